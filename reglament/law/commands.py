@@ -1,5 +1,5 @@
-"""Offline commands for regulations: calculate a deadline, lint legal acts, show procedures, and score an evaluation
-sheet.
+"""Offline commands for regulations: calculate a deadline, lint legal acts, show and draw procedures, and score an
+evaluation sheet.
 
 They need no running installation. Each command imports its code only when it runs, because the imports take longer than
 most commands do.
@@ -74,6 +74,32 @@ def lint(
     from reglament.law.lint import run
 
     raise typer.Exit(run.lint_legal_acts(folder, covering, as_json))
+
+
+@app.command()
+def draw(
+    code: ProcedureArgument,
+    kind: Annotated[
+        Literal["directory", "interaction"],
+        typer.Option(help="The directory of business processes, or the interaction of information systems."),
+    ] = "directory",
+    file_format: Annotated[
+        Literal["svg", "bpmn", "pdf"] | None,
+        typer.Option("--format", help="Default: the extension of the output file, or svg."),
+    ] = None,
+    lang: LanguageOption = "en",
+    output: Annotated[
+        Path | None, typer.Option("--output", "-o", metavar="FILE", help="Default: standard output.")
+    ] = None,
+) -> None:
+    """Draw a procedure's diagram from the data that the services run. The PDF is an annex that is ready to print.
+
+    Exit code 2: the procedure cannot be read, or it has no portal steps for an interaction diagram.
+    """
+    from reglament.law.draw import write_diagram
+    from reglament.law.input import load_input_or_exit
+
+    load_input_or_exit(lambda: write_diagram(code, kind, file_format, lang, output), as_json=False)
 
 
 @app.command("score")

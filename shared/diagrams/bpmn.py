@@ -1,0 +1,133 @@
+"""Writes a diagram as BPMN 2.0, with the geometry of the wide SVG.
+
+The directory is one pool with a lane per actor. The interaction has a pool per system, because only pools exchange
+messages. Its conditions are tasks with conditional flows, because BPMN allows no message to or from a gateway.
+"""
+
+from collections.abc import Sequence
+from xml.etree.ElementTree import Element, SubElement, indent, tostring
+
+from shared.diagrams.content import TextLine
+from shared.diagrams.layout import Layout, PlacedEdge, PlacedNode, Rectangle, lay_out_diagram
+from shared.diagrams.model import Diagram, NodeKind
+from shared.diagrams.outline import list_facts
+from shared.diagrams.shapes import add_element
+from shared.diagrams.text import clean_text
+
+NAMESPACES = {
+    "xmlns": "http://www.omg.org/spec/BPMN/20100524/MODEL",
+    "xmlns:bpmndi": "http://www.omg.org/spec/BPMN/20100524/DI",
+    "xmlns:dc": "http://www.omg.org/spec/DD/20100524/DC",
+    "xmlns:di": "http://www.omg.org/spec/DD/20100524/DI",
+}
+POOL_TITLE_PX = 30
+TAGS_BY_KIND: dict[NodeKind, tuple[str, ...]] = {
+    "start": ("startEvent",),
+    "message-start": ("startEvent", "messageEventDefinition"),
+    "action": ("task",),
+    "process": ("task",),
+    "document": ("task",),
+    "condition": ("task",),
+    "decision": ("exclusiveGateway",),
+    "merge": ("exclusiveGateway",),
+    "parallel": ("parallelGateway",),
+    "end": ("endEvent",),
+    "message-end": ("endEvent", "messageEventDefinition"),
+    "refusal": ("endEvent", "terminateEventDefinition"),
+    "error": ("endEvent", "errorEventDefinition"),
+}
+"""The element of each kind of node, and the definition of its event, if it has one."""
+
+
+def render_bpmn(diagram: Diagram) -> str:
+    layout = lay_out_diagram(diagram)
+    root = Element("definitions", NAMESPACES, id="definitions", targetNamespace="urn:reglament:diagrams")
+    collaboration = add_element(root, "collaboration", id="collaboration", name=clean_text(diagram.title))
+    notes = (f"{note.number}. {note.text}" for note in diagram.contradictions)
+    _add_documentation(collaboration, [diagram.official_name, diagram.act, diagram.total, *notes])
+    picture = Element("bpmndi:BPMNDiagram", id="diagram")
+    plane = add_element(picture, "bpmndi:BPMNPlane", id="plane", bpmnElement="collaboration")
+    add_pools = _add_pool_with_lanes if diagram.kind == "directory" else _add_pool_per_lane
+    processes = add_pools(diagram, layout, collaboration, plane)
+    root.extend([*dict.fromkeys(processes), picture])
+    for placed in layout.nodes:
+        _add_node(diagram, placed, processes[placed.column], plane)
+    columns = {placed.node.code: placed.column for placed in layout.nodes}
+    for number, edge in enumerate(layout.edges, 1):
+        parent = collaboration if edge.edge.is_message else processes[columns[edge.edge.source]]
+        _add_flow(f"flow_{number}", edge, parent, plane)
+    indent(root)
+    return f'<?xml version="1.0" encoding="UTF-8"?>\n{tostring(root, encoding="unicode")}\n'
+
+
+def _add_pool(code: str, name: str, bounds: Rectangle, collaboration: Element, plane: Element) -> Element:
+    """Add a participant, and return its empty process."""
+    add_element(collaboration, "participant", id=f"pool_{code}", name=clean_text(name), processRef=f"process_{code}")
+    _add_shape(plane, f"pool_{code}", bounds).set("isHorizontal", "false")
+    return Element("process", id=f"process_{code}", isExecutable="false")
+
+
+def _add_pool_with_lanes(diagram: Diagram, layout: Layout, collaboration: Element, plane: Element) -> list[Element]:
+    """Return the process of each column, which is the same for all."""
+    bounds = Rectangle(0, -POOL_TITLE_PX, layout.width, layout.height + POOL_TITLE_PX)
+    process = _add_pool("service", diagram.service, bounds, collaboration, plane)
+    lane_set = add_element(process, "laneSet", id="lanes")
+    for column, placed in enumerate(layout.lanes):
+        lane = add_element(lane_set, "lane", id=f"lane_{placed.lane.code}", name=clean_text(placed.lane.title))
+        _add_shape(plane, f"lane_{placed.lane.code}", placed.bounds).set("isHorizontal", "false")
+        for node in layout.nodes:
+            if node.column == column:
+                SubElement(lane, "flowNodeRef").text = f"node_{node.node.code}"
+    return [process] * len(layout.lanes)
+
+
+def _add_pool_per_lane(_: Diagram, layout: Layout, collaboration: Element, plane: Element) -> list[Element]:
+    return [_add_pool(p.lane.code, p.lane.title, p.bounds, collaboration, plane) for p in layout.lanes]
+
+
+def _add_documentation(parent: Element, lines: Sequence[str]) -> None:
+    if text := "\n".join(clean_text(line) for line in lines if line):
+        SubElement(parent, "documentation").text = text
+
+
+def _add_node(diagram: Diagram, placed: PlacedNode, process: Element, plane: Element) -> None:
+    node = placed.node
+    tag, *definitions = TAGS_BY_KIND[node.kind]
+    name = "\n".join(clean_text(line) for line in (node.full_title, *node.time_limits, node.source) if line)
+    element = add_element(process, tag, id=f"node_{node.code}", name=name or None)
+    _add_documentation(element, list_facts(diagram, node))
+    element.extend([Element(definition, id=f"event_{node.code}") for definition in definitions])
+    shape = _add_shape(plane, f"node_{node.code}", placed.bounds)
+    if tag != "task":
+        _add_label(shape, placed.lines)
+
+
+def _add_flow(code: str, placed: PlacedEdge, parent: Element, plane: Element) -> None:
+    edge, answer = placed.edge, placed.label.text if placed.label else None
+    tag = "messageFlow" if edge.is_message else "sequenceFlow"
+    flow = add_element(
+        parent, tag, id=code, name=answer, sourceRef=f"node_{edge.source}", targetRef=f"node_{edge.target}"
+    )
+    if answer and not edge.is_message:
+        SubElement(flow, "conditionExpression").text = answer
+    line = add_element(plane, "bpmndi:BPMNEdge", id=f"shape_{code}", bpmnElement=code)
+    for x, y in placed.points:
+        add_element(line, "di:waypoint", x=x, y=y)
+    _add_label(line, [placed.label] if placed.label else [])
+
+
+def _add_shape(plane: Element, code: str, bounds: Rectangle) -> Element:
+    shape = add_element(plane, "bpmndi:BPMNShape", id=f"shape_{code}", bpmnElement=code)
+    _add_bounds(shape, bounds)
+    return shape
+
+
+def _add_bounds(parent: Element, bounds: Rectangle) -> None:
+    add_element(parent, "dc:Bounds", x=bounds.x, y=bounds.y, width=bounds.width, height=bounds.height)
+
+
+def _add_label(parent: Element, lines: Sequence[TextLine]) -> None:
+    if lines:
+        left, right = min(line.x for line in lines), max(line.x + line.width for line in lines)
+        bounds = Rectangle(left, lines[0].y, right - left, lines[-1].bottom - lines[0].y)
+        _add_bounds(SubElement(parent, "bpmndi:BPMNLabel"), bounds)

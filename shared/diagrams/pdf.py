@@ -1,0 +1,89 @@
+"""Writes a diagram as an annex on A4, ready to print: PDF/A with a heading, the legend and the notes on contradictions."""
+
+import json
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import UTC, date, datetime, time
+from pathlib import Path
+
+from pydantic import TypeAdapter
+
+from shared.diagrams.layout import NARROW_WIDTH_PX, Layout, lay_out_diagram
+from shared.diagrams.legend import build_symbol_legend
+from shared.diagrams.model import Diagram, translate
+from shared.diagrams.shapes import add_element
+from shared.diagrams.svg import create_svg, describe_diagram, draw_flow, draw_lanes, serialise_svg
+from shared.documents.fonts import list_font_folders, replace_unprintable_characters
+from shared.documents.typst_compiler import CompileError, CompileJob, compile_pdf
+
+TEMPLATE_FILE = Path(__file__).parent / "annex.typ"
+PORTRAIT_AREA_PX, LANDSCAPE_AREA_PX = (695, 880), (1024, 570)
+"""The room for a picture below the heading, at 96 pixels per inch."""
+LEGEND_HEIGHT_PX = 130
+USUAL_SCALE, MIN_SCALE = 0.8, 0.67
+"""At the least scale, the smallest text has 6 points. A picture that would be smaller continues on further pages."""
+DIAGRAM_ADAPTER = TypeAdapter(Diagram)
+
+
+def render_annex_pdf(diagram: Diagram, day: date) -> bytes:
+    """Return the annex, dated `day` in its metadata. It takes a fraction of a second, so call it in a thread."""
+    diagram = DIAGRAM_ADAPTER.validate_python(replace_unprintable_characters(DIAGRAM_ADAPTER.dump_python(diagram)))
+    layout = _choose_layout(diagram)
+    is_landscape = layout.width * MIN_SCALE > PORTRAIT_AREA_PX[0]
+    values = {
+        **{name: getattr(diagram, name) for name in ("language", "title", "service", "official_name", "act", "total")},
+        **{key: translate(key, diagram.language) for key in ("annex", "heading-legend", "heading-contradictions")},
+        "landscape": is_landscape,
+        "description": describe_diagram(diagram),
+        "pictures": list(_split_into_pages(layout, *(LANDSCAPE_AREA_PX if is_landscape else PORTRAIT_AREA_PX))),
+        "legend": [{"svg": entry.svg, "title": entry.title} for entry in build_symbol_legend(diagram)],
+        "contradictions": [note.text for note in diagram.contradictions],
+    }
+    template, timestamp = TEMPLATE_FILE.read_text(encoding="utf-8"), datetime.combine(day, time(), UTC)
+    pdf = compile_pdf(
+        CompileJob(template, json.dumps(values), timestamp, str(TEMPLATE_FILE.parent), list_font_folders())
+    )
+    assert not isinstance(pdf, CompileError), pdf.diagnostic
+    return pdf
+
+
+def _choose_layout(diagram: Diagram) -> Layout:
+    """Widen a long diagram, which makes it shorter. If the lanes are too many for any page, use one column instead."""
+    width, height = PORTRAIT_AREA_PX
+    layout = lay_out_diagram(diagram, width=int(width / USUAL_SCALE))
+    if layout.width * MIN_SCALE > LANDSCAPE_AREA_PX[0]:
+        return lay_out_diagram(diagram, width=NARROW_WIDTH_PX)
+    needed_scale = (height - LEGEND_HEIGHT_PX) / layout.height
+    if needed_scale < USUAL_SCALE:
+        return lay_out_diagram(diagram, width=int(width / max((needed_scale + USUAL_SCALE) / 2, MIN_SCALE + 0.03)))
+    return layout
+
+
+def _split_into_pages(layout: Layout, page_width: float, page_height: float) -> Iterator[dict[str, str | float]]:
+    """Yield a picture per page. Cuts lie between rows, and every page repeats the lanes' titles."""
+    fits = layout.height * MIN_SCALE <= page_height
+    scale = 1 if fits else min(page_width / layout.width, USUAL_SCALE)
+    room = layout.height if fits else page_height / scale - layout.header_height
+    spans = [(n.bounds.y, n.bounds.bottom) for n in layout.nodes]
+    spans += [(line.y, line.bottom) for n in layout.nodes for line in n.lines]
+    spans += [(edge.label.y, edge.label.bottom) for edge in layout.edges if edge.label]
+    cuts = sorted({end + 4 for _, end in spans if not any(a <= end + 4 <= b for a, b in spans)})
+    top = layout.header_height
+    while top < layout.height:
+        later = [cut for cut in cuts[:-1] if cut > top] or [layout.height]
+        bottom = max((cut for cut in (*later, layout.height) if cut <= top + room), default=later[0])
+        height = layout.header_height + bottom - top
+        yield {"svg": _draw_part(layout, top, bottom), "width": layout.width * scale, "height": height * scale}
+        top = bottom
+
+
+def _draw_part(layout: Layout, top: float, bottom: float) -> str:
+    height = bottom - top
+    svg = create_svg(layout.width, layout.header_height + height)
+    draw_lanes(svg, layout, layout.header_height + height)
+    view = f"0 {top} {layout.width} {height}"
+    window = add_element(svg, "svg", y=layout.header_height, width=layout.width, height=height, viewBox=view)
+    nodes = tuple(node for node in layout.nodes if top <= node.bounds.y < bottom)
+    edges = tuple(e if e.label and top <= e.label.y < bottom else replace(e, label=None) for e in layout.edges)
+    draw_flow(window, replace(layout, nodes=nodes, edges=edges))
+    return serialise_svg(svg)
