@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from shared.procedure import playability
-from shared.procedure.editions import InvalidRegulation, load_editions_from_act_folder
+from shared.procedure.editions import InvalidRegulation, load_all_editions, load_editions_from_act_folder
 from shared.procedure.format import Procedure
 from shared.procedure.path_checks import check_all_procedure_paths
 from tests.journeys.generated.procedures import SITTING, Data, build_chain, lint_procedure_data
@@ -76,3 +76,10 @@ def test_lint_says_so_if_there_are_too_many_paths(tmp_path: Path, monkeypatch: p
 def test_notice_that_waits_for_itself_is_reported(tmp_path: Path) -> None:
     with pytest.raises(InvalidRegulation, match="notify can never begin"):
         lint_procedure_data(tmp_path / "act", build_chain("determine", step("notify", "determine", "notify")))
+
+
+def test_form_that_requires_an_amount_without_describing_it_asks_for_money() -> None:
+    """Released editions could have such a form, and their contracts keep their sums and payment orders."""
+    procedure = load_all_editions()["karaganda-2019/new-business-ideas"].edition.procedure
+    form = procedure.form.model_copy(update={"project": {"type": "object", "required": ["title", "amount"]}})
+    assert procedure.model_copy(update={"form": form}).asks_for_amount
