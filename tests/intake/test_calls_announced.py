@@ -183,3 +183,20 @@ class TestCallWithMoneyHasOneCode:
         edition["procedure"]["calls"]["announced"] = [coming | {"code": over["code"], "tenge": "3000000"}]
         with pytest.raises(InvalidRegulation, match=over["code"]):
             await publish_editions(counter.node, [parse_edition(canonical(edition))])
+
+    @pytest.mark.exhaustive
+    async def test_file_cannot_rename_an_opened_call(self, counter: IntakeClient) -> None:
+        edition = json.loads(load_all_editions()[GRANTS_PROCEDURE].text)
+        opened = edition["procedure"]["calls"]["announced"][0]
+        code, opened["tenge"] = opened["code"], "3000000"
+        await publish_editions(counter.node, [parse_edition(canonical(edition))])
+        opened["code"] = "renamed"
+        with pytest.raises(InvalidRegulation, match=f"{code} has opened"):
+            await publish_editions(counter.node, [parse_edition(canonical(edition))])
+
+    @pytest.mark.exhaustive
+    async def test_call_without_money_cannot_take_the_code_of_one_that_had_some(self, counter: IntakeClient) -> None:
+        later = {"opens": "2019-12-09T09:00:00+06:00", "closes": "2019-12-13T18:00:00+06:00"}
+        await announce_call(counter, code="winter", tenge="3000000", **later)
+        await announce_call(counter, code="renamed", instead="winter", **later)
+        assert await announce_call(counter, code="winter") == (422, "call-code-already-used")

@@ -78,6 +78,7 @@ REFUSALS_WITHOUT_FIELD = {
     *("IdempotencyKeyReused", "SubmissionChannelNotAllowed", "RegistrationFieldNotFound"),  # about the whole request
     *("ImportFileHasInvalidRows", "UnknownEvaluationSheetRow", "InvalidLegalActFiles"),  # about a file or a query
     "TooManyToExport",  # about all filters together
+    *("CallCodeAlreadyUsed", "OpenedCallKeepsItsCode"),  # about a file, or the field is set where it is raised
     *("ProblemAtLegalActFileLine", "ProblemInLegalActFile"),  # the field is set where the file is read
     *(
         "WrongOrganisationKind",

@@ -57,31 +57,51 @@ def choose_call_money(
     return {}
 
 
-def require_unused_call_codes(edition: RegulationEdition, earlier: Sequence[RegulationEdition], now: datetime) -> None:
-    """Raise CallCodeAlreadyUsed if a file gives a new call the code of one that is over, and so its money and ranking."""
-    last_by_code = {call.code: call for other in earlier for call in list_calls_for_applications(other)}
-    for call in list_calls_for_applications(edition):
-        last = last_by_code.get(call.code)
-        if last is None or not (call.tenge or last.tenge or edition.procedure.scores):
-            continue
-        if call.opens >= last.closes and local_time_to_instant(last.closes, edition.act.zone) <= now:
+def check_call_codes_in_file(edition: RegulationEdition, earlier: Sequence[RegulationEdition], now: datetime) -> None:
+    """Check that a file keeps one code for each call that has money or a ranking.
+
+    Raise CallCodeAlreadyUsed if a new call takes the code of one that is over, because they would share their money.
+    Raise OpenedCallKeepsItsCode if a new code replaces an opened call, because its money would be given out twice.
+    """
+    known, calls, zone = _index_calls_by_code(earlier), list_calls_for_applications(edition), edition.act.zone
+    codes = {call.code for call in calls}
+    dropped = [last for last in (list_calls_for_applications(earlier[-1]) if earlier else ()) if last.code not in codes]
+    for call in calls:
+        last = known.get(call.code)
+        is_new = last and call.opens >= last.closes and local_time_to_instant(last.closes, zone) <= now
+        if is_new and _is_money_or_ranking_shared(edition, call, last):
             raise CallCodeAlreadyUsed(call=call.code)
+        for replaced in (other for other in dropped if _do_application_periods_overlap(call, other)):
+            if (
+                _is_money_or_ranking_shared(edition, call, replaced)
+                and local_time_to_instant(replaced.opens, zone) <= now
+            ):
+                raise OpenedCallKeepsItsCode(call=replaced.code)
 
 
-def require_call_code_fits(
+def check_announced_call_code(
     editions: Sequence[RegulationEdition], call: Call, instead: str | None, now: datetime
 ) -> None:
     """Check that an announced call with money or a ranking has a new code, and that a moved one keeps its own.
 
-    Raise CallCodeAlreadyUsed or OpenedCallKeepsItsCode. Under a second code, the call's money would be given out twice.
+    Raise CallCodeAlreadyUsed or OpenedCallKeepsItsCode.
     """
-    if call.code == instead or not (call.tenge or editions[-1].procedure.scores):
+    known = _index_calls_by_code(editions)
+    if call.code == instead or not _is_money_or_ranking_shared(editions[-1], call, known.get(call.code)):
         return
-    known = {other.code: other for edition in editions for other in list_calls_for_applications(edition)}
     if call.code in known:
         raise CallCodeAlreadyUsed(call=call.code).attach_to_field("/code")
     if instead and local_time_to_instant(known[instead].opens, editions[-1].act.zone) <= now:
-        raise OpenedCallKeepsItsCode(call=instead)
+        raise OpenedCallKeepsItsCode(call=instead).attach_to_field("/code")
+
+
+def _index_calls_by_code(editions: Sequence[RegulationEdition]) -> dict[str, Call]:
+    """Return each call as the last of these editions that has it states it."""
+    return {call.code: call for edition in editions for call in list_calls_for_applications(edition)}
+
+
+def _is_money_or_ranking_shared(edition: RegulationEdition, call: Call, earlier: Call | None) -> bool:
+    return bool(edition.procedure.scores or call.tenge or (earlier and earlier.tenge))
 
 
 def merge_announced_calls_for_applications(

@@ -11,11 +11,11 @@ from zoneinfo import ZoneInfo
 from services.intake.act.archive import ACT_FILE_NAME, pack_act_archive, unpack_act_bytes
 from services.intake.act.calls import (
     add_call_for_applications_to_edition,
+    check_announced_call_code,
+    check_call_codes_in_file,
     choose_call_money,
     list_calls_for_applications,
     merge_announced_calls_for_applications,
-    require_call_code_fits,
-    require_unused_call_codes,
 )
 from services.intake.act.commands import AnnounceCallForApplications, CopyLegalActForRegion, SetStatutoryReferenceAmount
 from services.intake.act.domain import LegalActAggregate
@@ -143,7 +143,7 @@ async def publish_legal_act(
             )
         )
         if not previous or previous[-1].digest != published.digest:
-            require_unused_call_codes(published.edition, [p.edition for p in previous], work.now)
+            check_call_codes_in_file(published.edition, [p.edition for p in previous], work.now)
             await publish_edition_as_latest(work, published)
     await _publish_document_templates(work, act)
     aggregate.store_published_archive(
@@ -170,7 +170,7 @@ async def publish_edition_from_folder(work: UnitOfWork, published: PublishedEdit
         published = to_published_edition(
             merge_announced_calls_for_applications(edition, previous, aggregate.calls[edition.code])
         )
-    require_unused_call_codes(published.edition, previous, work.now)
+    check_call_codes_in_file(published.edition, previous, work.now)
     return await publish_regulation_edition(work, published)
 
 
@@ -295,7 +295,7 @@ async def announce_call_for_applications(
     editions = [published.edition for published in known_editions]
     money = choose_call_money(editions, command.instead, command.tenge)
     call = Call(code=command.code or command.instead or str(opens.date()), opens=opens, closes=closes, **money)
-    require_call_code_fits(editions, call, command.instead, work.now)
+    check_announced_call_code(editions, call, command.instead, work.now)
     await _publish_editions_with_application_period(work, edition_at_opening, known_editions[-1], call, command.instead)
     aggregate.record_call_for_applications(procedure, call.code)
     work.save_aggregate(aggregate)

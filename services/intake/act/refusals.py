@@ -215,7 +215,6 @@ class OpenedCallKeepsItsCode(Refused):
     """The call has opened, and its money and its applications are known by the code `call`."""
 
     status = 422
-    field = "/code"
     param_names = ("call",)
 
 

@@ -48,7 +48,7 @@ call-code-already-used:
   fix: {kk: "Жаңа конкурсқа жаңа код беріңіз.", ru: "Дайте новому конкурсу новый код.", en: "Give the new call a new code."}
 opened-call-keeps-its-code:
   title: {kk: "Басталған конкурстың коды өзгермейді", ru: "Код начавшегося конкурса не меняется", en: "A call that has opened keeps its code"}
-  fix: {kk: "Кодты көрсетпеңіз немесе бұрынғысын қалдырыңыз: {call}.", ru: "Не указывайте код или оставьте прежний: {call}.", en: "Leave the code out, or keep it as {call}."}
+  fix: {kk: "Бұрынғы кодты қалдырыңыз: {call}.", ru: "Оставьте прежний код: {call}.", en: "Keep the code {call}."}
 call-money-required:
   title: {kk: "Конкурс қаражаты көрсетілмеген", ru: "Не указаны средства конкурса", en: "The call's money is not stated"}
   fix: {kk: "Барлық жеңімпазға бөлінетін соманы теңгемен енгізіңіз.", ru: "Введите сумму в тенге на всех победителей.", en: "Enter the sum in tenge for all winners together."}
