@@ -1,12 +1,15 @@
 """A test driver for the example act's competition, at a provider of its own. The call has 3,000,000 tenge."""
 
+import json
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
-from shared.procedure.editions import PublishedEdition
+from services.intake.main import publish_editions
+from shared.contracts.canonical import canonical
+from shared.procedure.editions import PublishedEdition, parse_edition
 from tests.journeys.installation import Installation
 from tests.journeys.successors import COMMISSION, Chain
 from tests.support.law_today import local_time, prepare_case, prepare_stage
@@ -74,6 +77,13 @@ class Call:
         if rows:
             await chain.send("secretary", f"{path}/points", rows=rows)
         await chain.send("secretary", f"{path}/ranking")
+
+    async def publish_money(self, tenge: str) -> None:
+        edition = json.loads(self.stage.published.text)
+        edition["procedure"]["calls"]["announced"][0]["tenge"] = tenge
+        published = parse_edition(canonical(edition))
+        await publish_editions(self.installation.system.nodes["intake"], [published])
+        await self.installation.wait_until_consistent(published.digest)
 
     async def get_money(self) -> Any:
         path = f"{COMMISSION}/calls/{self.stage.published.edition.code}/spring"

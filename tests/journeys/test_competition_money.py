@@ -85,6 +85,15 @@ async def test_complaint_closes_the_waiting_contract_and_keeps_its_sum_for_the_s
     assert await winner.get_reserved() == "3000000.00"
 
 
+async def test_sum_that_is_kept_for_a_successor_stands_when_the_money_is_lowered(installation: Installation) -> None:
+    call, winner, _ = await grant_less_than_asked(installation, "lowered")
+    await winner.cancel_on_complaint("2026-03-20 10:00")
+    await call.publish_money("2000000")
+    assert await call.rank("2026-03-26", {}, winner) == [("20.00", "1000000.00")]
+    money = await call.get_money()
+    assert (money["reserved"], money["free"]) == ("2800000.00", "0.00")
+
+
 async def test_too_small_a_signed_grant_is_made_up_from_the_calls_money(installation: Installation) -> None:
     call, winner, _ = await grant_less_than_asked(installation, "signed")
     await sign_contract(winner, "2026-03-19")

@@ -53,14 +53,17 @@ class CallBudget(Aggregate):
         shares = (share for application, share in self.shares.items() if application not in without)
         return sum((share.sum for share in shares if is_final in (None, share.is_final)), Decimal(0))
 
-    def set_shares(self, shares: Mapping[UUID, GrantShare], money: Decimal | None) -> None:
+    def set_shares(self, shares: Mapping[UUID, GrantShare], money: Decimal | None, kept: Container[UUID] = ()) -> None:
         """Earmark, reserve or free these applications' sums together. Raises CallMoneyExceeded.
 
         Reserved sums stand even if a later edition lowers the money below them. Nothing more is then granted.
+        The shares of the `kept` applications only carry on a reserved sum, so they stand too.
         """
         changed = {a: share for a, share in shares.items() if share != self.shares.get(a, NO_GRANT)}
         total = self.sum_shares(without=shares) + sum(share.sum for share in shares.values())
-        takes_money = any(share.sum and (a in changed or not share.is_final) for a, share in shares.items())
+        takes_money = any(
+            share.sum and a not in kept and (a in changed or not share.is_final) for a, share in shares.items()
+        )
         if takes_money and money is not None and total > money:
             raise CallMoneyExceeded(money=f"{money:.2f}", needed=f"{total:.2f}")
         for application, share in changed.items():

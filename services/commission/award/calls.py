@@ -11,7 +11,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from services.commission.award.call_budget import CallBudget
-from services.commission.award.shares import load_grant_shares
+from services.commission.award.shares import find_kept_shares, load_grant_shares
 from services.commission.entitlement.budget import GrantShare
 from shared.case.case import Case
 from shared.case.competition import find_call
@@ -122,7 +122,7 @@ async def set_call_shares(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -
         if not current.has_budget:
             continue
         budget = await load_call_budget(work, current, call_shares)
-        budget.set_shares(call_shares, current.call.tenge)
+        budget.set_shares(call_shares, current.call.tenge, find_kept_shares(shares))
         if budget.shares:
             await work.load_person_keys([budget.key_id])
             work.save_aggregate(budget)

@@ -1,7 +1,8 @@
 """Works out what each case takes from the yearly budget and from its call's money."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from decimal import Decimal
+from uuid import UUID
 
 from services.commission.entitlement.budget import NO_GRANT, GrantShare
 from shared.case.award import is_protocol_final, is_sum_granted
@@ -27,6 +28,16 @@ async def load_grant_shares(work: UnitOfWork, cases: Iterable[Case]) -> dict[Cas
             if is_closed_for_successor(earlier):
                 shares[earlier] = NO_GRANT if share.sum or case.progress.ended else _build_share(earlier)
     return shares
+
+
+def find_kept_shares(shares: Mapping[Case, GrantShare]) -> set[UUID]:
+    """Return the cases that keep a sum for a successor, and the successors that take no more than that sum."""
+    kept = {case.application: _build_share(case).sum for case in shares if is_closed_for_successor(case)}
+    return {*kept} | {
+        case.application
+        for case, share in shares.items()
+        if (earlier := case.registered.anew_of) and share.sum <= kept.get(earlier, 0)
+    }
 
 
 def _build_share(case: Case) -> GrantShare:
