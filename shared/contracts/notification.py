@@ -22,8 +22,9 @@ class ActionEscalated(CaseFact):
     turn has not come, `escalated_step` is the open step at which the case waits. `action` is `total` for the time limit
     of the whole service.
 
-    For a deadline that belongs to no step, `action` is `carry_out` (the payment of a granted benefit), `pass_on_complaint`
-    or `answer_complaint`, and `escalated_step` is the last completed step. `complaint` says which complaint is meant.
+    For a deadline that belongs to no step, `action` is `carry_out` (the payment of a granted benefit), `pass_on_complaint`,
+    `answer_complaint` or `resume_benefit`, and `escalated_step` is the last completed step. `complaint` says which
+    complaint is meant.
     """
 
     action: str
