@@ -148,6 +148,22 @@ class TestVariations:
         await district.record_circumstance(0, "2016-06-02")
         assert await district.get_reserved_and_owed() == ("1500.00", "1000.00")
 
+    async def test_return_of_the_old_payment_is_not_recorded_again_in_the_successor(self, district: District) -> None:
+        office, old = district.office, await district.create_grant(0, "once", count="1000")
+        await district.issue_pay_list()
+        paper = {"month": "2016-04-01", "sent_on": "2016-04-20", "reason": "-"}
+        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back", **paper)
+        district.set_date(5, 20)
+        path = f"/entitlements/{await replace_grant(district, old, 'once', count='1500')}"
+        await office.put(EXECUTOR, f"{path}/account", iban=IBAN)
+        assert await district.issue_pay_list() == [(0, "1500.00")]
+        [offer] = [c for c in await office.get_json(EXECUTOR, f"{path}/commands") if c["name"] == "record-sent-back"]
+        assert "sent_on" in offer["form"]["required"]
+        paper["month"] = offer["form"]["properties"]["month"]["oneOf"][0]["const"]
+        assert await office.post_refused(EXECUTOR, f"{path}/sent-back", **paper) == "payment-sent-in-earlier-case"
+        await office.post_ok(EXECUTOR, f"{path}/sent-back", **paper | {"sent_on": "2016-05-20"})
+        assert (await office.get_json(EXECUTOR, path))["due"] == "1500.00"
+
     async def test_chain_of_monthly_benefits_pays_the_arrears(self, district: District) -> None:
         first = await district.create_grant(0, "monthly", count="1000")
         district.set_date(5, 20)
@@ -169,6 +185,11 @@ class TestVariations:
         await replace_grant(district, await district.create_grant(0, "once", count="1000"), "monthly", count="200")
         assert await district.issue_pay_list() == [(0, "200.00")]
         assert await district.get_reserved_and_owed() == ("1800.00", "0.00")
+
+    async def test_official_cannot_grant_less_than_before(self, district: District) -> None:
+        successor = await create_successor(district, await district.create_grant(0, "once", count="259500"))
+        assert await grant(district, successor, "once", count="216250") == "less-than-before"
+        assert await grant(district, successor, "once", count="259500") is None
 
     async def test_budget_must_cover_the_difference(self, district: District) -> None:
         await district.set_budget("1499.99")

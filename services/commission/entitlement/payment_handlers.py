@@ -18,7 +18,11 @@ from services.commission.entitlement.commands import (
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.refusals import ApplicantNotNotifiedYet, BenefitReplaced, ReturnAlreadyRecorded
-from services.commission.entitlement.succession import hold_if_paid_alike, load_newest_entitlement
+from services.commission.entitlement.succession import (
+    hold_if_paid_alike,
+    load_newest_entitlement,
+    require_not_sent_in_earlier_case,
+)
 from services.commission.entitlement.updates import (
     reapply_reasons_to_stop_benefit,
     save_entitlement_and_budget_on_exit,
@@ -84,8 +88,13 @@ async def set_payment_details(
 async def record_payment_returned_by_bank(
     work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordPaymentReturnedByBank
 ) -> str:
-    """Record that a month's payment came back. Raises ReturnAlreadyRecorded, or as `make_months_due_again` does."""
+    """Record that a month's payment came back.
+
+    Raises PaymentSentInEarlierCase, ReturnAlreadyRecorded, or an error of `make_months_due_again`.
+    """
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    if command.sent_on:
+        await require_not_sent_in_earlier_case(work, case, command.sent_on)
     month, zone = command.month.replace(day=1), case.calendar.zone
     sent = entitlement.find_payment_sent_on(month, command.sent_on, zone) if command.sent_on else None
     if sent and sent not in entitlement.standing_payments:

@@ -105,6 +105,12 @@ class ReturnAlreadyRecorded(Refused):
     param_names = ("sent",)
 
 
+class PaymentSentInEarlierCase(Refused):
+    """The payment was sent before this benefit replaced that of the case `number`, so its return is recorded there."""
+
+    param_names = ("number",)
+
+
 class NoPaymentMadeForMonth(Refused, code="never-paid"):
     """Nothing was paid for this month, so the bank cannot have sent it back."""
 

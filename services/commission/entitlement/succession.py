@@ -6,14 +6,19 @@ returns and overpayments are still recorded there, and `save_entitlement_and_bud
 
 from collections.abc import AsyncIterator
 from contextlib import suppress
-from datetime import datetime
+from datetime import date, datetime
 
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee, list_details_changes
-from services.commission.entitlement.refusals import BenefitAlreadyStopped, BenefitEndsBeforeStopDate
+from services.commission.entitlement.refusals import (
+    BenefitAlreadyStopped,
+    BenefitEndsBeforeStopDate,
+    PaymentSentInEarlierCase,
+)
 from services.commission.entitlement.updates import adjust_reservations
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.contracts.commission import ApplicationDetermined
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -29,6 +34,15 @@ async def find_earlier_entitlement(work: UnitOfWork, case: Case) -> tuple[Case, 
     """Return the benefit that this case's grant replaces, if a predecessor granted one."""
     earlier = [found async for found in iter_earlier_entitlements(work, case)]
     return earlier[0] if earlier else None
+
+
+async def require_not_sent_in_earlier_case(work: UnitOfWork, case: Case, sent_on: date) -> None:
+    """Raise PaymentSentInEarlierCase if a predecessor has paid, and this case had granted nothing yet on that day."""
+    determined = case.get_latest_event(ApplicationDetermined)
+    if determined is None or sent_on >= case.calendar.to_local_date(determined.happened_at):
+        return
+    if paying := [earlier async for earlier, benefit in iter_earlier_entitlements(work, case) if benefit.sent_payments]:
+        raise PaymentSentInEarlierCase(number=paying[0].registered.number)
 
 
 async def load_newest_entitlement(work: UnitOfWork, case: Case, entitlement: Entitlement) -> tuple[Case, Entitlement]:

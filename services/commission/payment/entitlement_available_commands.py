@@ -29,7 +29,7 @@ def offer_entitlement_commands(
         yield CandidateCommand("record-payment", api.record_benefit_payment, path_params, summary_values=due)
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
     if entitlement.paid_months and not is_granted_in_kind(case):
-        yield _offer_return_command(entitlement, today)
+        yield _offer_return_command(case, entitlement, today)
     example = {"since": min(entitlement.gives.first, today).isoformat()}
     choices = {"ground": grounds}
     if grounds and entitlement.months:
@@ -52,10 +52,13 @@ def offer_entitlement_commands(
     yield from _offer_repayment_commands(entitlement)
 
 
-def _offer_return_command(entitlement: Entitlement, today: date) -> CandidateCommand:
-    """Return the command to record a bank's return. If a month was sent more than once, it asks which payment is meant."""
+def _offer_return_command(case: Case, entitlement: Entitlement, today: date) -> CandidateCommand:
+    """Return the command to record a bank's return.
+
+    It asks which payment is meant if a month was sent more than once, or may have been sent under a cancelled decision.
+    """
     months = [payment.month for payment in entitlement.sent_payments]
-    is_ambiguous = any(months.count(month) > 1 for month in entitlement.paid_months)
+    is_ambiguous = bool(case.registered.held) or any(months.count(month) > 1 for month in entitlement.paid_months)
     return CandidateCommand(
         "record-sent-back",
         api.record_payment_returned_by_bank,

@@ -55,3 +55,10 @@ benefit-replaced:
 no-earlier-recipient-list:
   title: {kk: Көшіретін тізім жоқ, ru: "Нет списка, который можно перенести", en: There is no list to take over}
   fix: {kk: Адамдар тізімін жүктеңіз., ru: Загрузите список людей., en: Send the list of people.}
+payment-sent-in-earlier-case:
+  title: {kk: Бұл төлем бұрынғы іс бойынша жіберілген, ru: Эта выплата отправлена по прежнему делу, en: This payment was sent in an earlier case}
+  detail: {kk: "Ол күні осы іс бойынша шешім әлі қабылданбаған еді.", ru: "В тот день решения по этому делу ещё не было.", en: "This case had not been decided on that day."}
+  fix:
+    kk: "Күнін тексеріңіз. Қайтару әлі жазылмаған болса, оны № {number} істе жазыңыз."
+    ru: "Проверьте дату. Если возврат ещё не записан, запишите его в деле № {number}."
+    en: "Check the date. Unless the return is recorded already, record it in the case {number}."
