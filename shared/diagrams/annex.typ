@@ -13,7 +13,7 @@
 #show heading: set block(above: 1em, below: 0.6em)
 
 #let head = block(width: 100%, {
-  align(right, block(width: 85%, text(size: 8pt)[#strong(values.annex) \ #values.act]))
+  align(right, block(width: 85%, text(size: 8pt)[#strong(values.annex) \ #values.act.replace("№ ", "№\u{a0}")]))
   set align(center)
   heading(level: 1, values.title)
   par(values.official_name)
@@ -25,10 +25,10 @@
   heading(level: 2, values.heading-legend)
   set text(size: 8pt)
   set par(leading: 0.4em)
-  for entry in values.legend {
-    let sample = pdf.artifact(image(bytes(entry.svg), format: "svg", width: 8mm))
-    box(grid(columns: 2, column-gutter: 1mm, align: horizon, sample, entry.title), inset: (right: 3mm)) + [ ]
-  }
+  let cells = values.legend.map(entry => (pdf.artifact(image(bytes(entry.svg), format: "svg", width: 8mm)), entry.title))
+  let free-cells = calc.rem-euclid(-cells.len(), 3)
+  cells.last().last() = grid.cell(colspan: 1 + 2 * free-cells, cells.last().last())
+  grid(columns: (8mm, 1fr) * 3, column-gutter: 1.5mm, inset: (y: 0.5mm), align: horizon, ..cells.flatten())
 })
 
 #let notes = if values.contradictions.len() > 0 {

@@ -21,6 +21,8 @@ NAMESPACES = {
     "xmlns:di": "http://www.omg.org/spec/DD/20100524/DI",
 }
 POOL_TITLE_PX = 30
+LABEL_SLACK_PX = 8
+"""Other programs wrap a label again in their own font, which may be wider."""
 TAGS_BY_KIND: dict[NodeKind, tuple[str, ...]] = {
     "start": ("startEvent",),
     "message-start": ("startEvent", "messageEventDefinition"),
@@ -128,6 +130,7 @@ def _add_bounds(parent: Element, bounds: Rectangle) -> None:
 
 def _add_label(parent: Element, lines: Sequence[TextLine]) -> None:
     if lines:
-        left, right = min(line.x for line in lines), max(line.x + line.width for line in lines)
+        left = min(line.x for line in lines) - LABEL_SLACK_PX
+        right = max(line.x + line.width for line in lines) + LABEL_SLACK_PX
         bounds = Rectangle(left, lines[0].y, right - left, lines[-1].bottom - lines[0].y)
         _add_bounds(SubElement(parent, "bpmndi:BPMNLabel"), bounds)

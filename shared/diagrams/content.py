@@ -4,18 +4,22 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from shared.diagrams.marks import Mark
-from shared.diagrams.model import BOX_KINDS, Diagram, Node, translate
+from shared.diagrams.model import BOX_KINDS, Diagram, Node, format_numbers, translate
 from shared.diagrams.text import PLAIN, QUIET, STRONG, TITLE, TextStyle, measure_longest_word, measure_text, wrap_text
 
 ICON_INDENT_PX = 16
 PARAGRAPH_GAP_PX = 2
+BADGE_GAP_PX = 6
 
 
 @dataclass(frozen=True, slots=True)
 class Paragraph:
+    """A text with an optional icon. A badge stands at the right end of the line before it, if there is room."""
+
     text: str
     style: TextStyle
     icon: str | None = None
+    is_badge: bool = False
 
     @property
     def indent(self) -> int:
@@ -50,7 +54,7 @@ def list_paragraphs(diagram: Diagram, node: Node, mark: Mark, *, names_lane: boo
     if node.source:
         yield Paragraph(node.source, QUIET)
     if node.contradictions:
-        yield Paragraph(", ".join(map(str, node.contradictions)), STRONG, "contradiction")
+        yield Paragraph(format_numbers(node.contradictions), STRONG, "contradiction", is_badge=True)
     if mark.state:
         yield Paragraph(translate(f"state-{mark.state}", diagram.language), STRONG, mark.state)
     yield from (Paragraph(note, PLAIN) for note in mark.notes)
@@ -66,6 +70,11 @@ def set_paragraphs(paragraphs: Sequence[Paragraph], width: float, *, is_centred:
     lines: list[TextLine] = []
     y = 0
     for paragraph in paragraphs:
+        if paragraph.is_badge and lines and not is_centred:
+            last, length = lines[-1], measure_text(paragraph.text, paragraph.style)
+            if last.x + last.width + BADGE_GAP_PX + paragraph.indent + length <= width:
+                lines.append(TextLine(paragraph.text, paragraph.style, width - length, last.y, length, paragraph.icon))
+                continue
         for number, text in enumerate(wrap_text(paragraph.text, paragraph.style, width - paragraph.indent)):
             length = measure_text(text, paragraph.style)
             x = (width + paragraph.indent - length) / 2 if is_centred else paragraph.indent
@@ -80,4 +89,4 @@ def measure_height(lines: Sequence[TextLine]) -> float:
 
 
 def move_lines(lines: Sequence[TextLine], x: float, y: float) -> tuple[TextLine, ...]:
-    return tuple(replace(line, x=line.x + x, y=line.y + y) for line in lines)
+    return tuple(TextLine(line.text, line.style, line.x + x, line.y + y, line.width, line.icon) for line in lines)

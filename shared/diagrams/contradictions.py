@@ -15,7 +15,8 @@ def mark_contradictions(
 ) -> tuple[list[Node], list[Contradiction]]:
     """Number the contradictions that concern this kind of diagram, and put the numbers on the nodes where they occur.
 
-    Those that occur at a node come first, in reading order. The others concern the procedure as a whole.
+    Those that occur at a node come first, in reading order. The others concern the procedure as a whole,
+    and are marked at its start.
     """
     found = [
         (_find_places(procedure, contradiction, nodes), contradiction)
@@ -24,7 +25,7 @@ def mark_contradictions(
     ]
     found.sort(key=lambda entry: min(entry[0], default=len(nodes)))
     marked = [
-        replace(node, contradictions=tuple(n for n, (places, _) in enumerate(found, 1) if index in places))
+        replace(node, contradictions=tuple(n for n, (places, _) in enumerate(found, 1) if index in (places or {0})))
         for index, node in enumerate(nodes)
     ]
     return marked, [Contradiction(n, c.code, _describe(c, language)) for n, (_, c) in enumerate(found, 1)]

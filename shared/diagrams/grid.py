@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from shared.diagrams.model import BOX_KINDS, END_KINDS, Diagram, Node
+from shared.diagrams.model import BOX_KINDS, Diagram, Node
 from shared.diagrams.order import find_main_line
 
 NARROW_TEXT_COLUMN = 2
@@ -34,14 +34,17 @@ def place_in_one_column(diagram: Diagram) -> dict[str, Cell]:
 
 
 def place_in_lanes(diagram: Diagram) -> dict[str, Cell]:
-    """Put each node into its lane's column, as high as it can go with a free way from the node before it."""
+    """Put each node into its lane's column, as high as it can go with a free way from the node before it.
+
+    An end stays in the lane that leads to it, so that a refusal never seems to be another actor's.
+    """
     columns = {lane.code: column for column, lane in enumerate(diagram.lanes)}
     free_rows = [0] * len(columns)
     cells: dict[str, Cell] = {}
     for node in diagram.nodes:
         sources = [cells[edge.source] for edge in diagram.edges if edge.target == node.code and edge.source in cells]
         before = max(sources, key=lambda cell: cell.row, default=None)
-        column = columns[node.lane] if node.lane else _choose_end_column(diagram, node, sources[0], free_rows)
+        column = columns[node.lane] if node.lane else sources[0].column
         row = free_rows[column]
         if before:
             way = range(before.column + 1, column + 1) if column > before.column else range(column, before.column)
@@ -65,16 +68,3 @@ def _must_be_entered_from_above(diagram: Diagram, node: Node, direction: int) ->
         if n.code in targets and n.lane and node.lane
     }
     return len(turns) > 1 and any(turn * direction < 0 for turn in turns)
-
-
-def _choose_end_column(diagram: Diagram, end: Node, before: Cell, free_rows: list[int]) -> int:
-    """Put an end beside its question if another branch goes on, preferably on the side that this branch leaves free."""
-    source = next(edge.source for edge in diagram.edges if edge.target == end.code)
-    later = {node.code: node for node in diagram.nodes[diagram.nodes.index(end) + 1 :]}
-    others = [later[edge.target] for edge in diagram.edges if edge.source == source and edge.target in later]
-    if not others:
-        return before.column
-    lanes = [lane.code for lane in diagram.lanes]
-    goes_right = any(n.kind not in END_KINDS and n.lane in lanes[before.column + 1 :] for n in others)
-    sides = (before.column - 1, before.column + 1) if goes_right else (before.column + 1, before.column - 1)
-    return next((side for side in sides if 0 <= side < len(lanes) and free_rows[side] <= before.row), before.column)

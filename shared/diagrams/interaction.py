@@ -32,12 +32,13 @@ def build_interaction_graph(procedure: Procedure, language: Language) -> tuple[l
 
 
 def _build_box(step: PortalStep, language: Language) -> Node:
+    title = format_value_in_language(step.title, language)
     numbered = NUMBERED_CODE_PATTERN.fullmatch(step.code)
     return Node(
         step.code,
         "document" if step.ends == "result" else step.kind,
         step.where,
-        format_value_in_language(step.title, language),
+        f"{title.rstrip('?.')}?" if step.kind == "condition" else title,
         steps=(step.code,),
         number=translate(f"number-{step.kind}", language, number=numbered[1]) if numbered else "",
         details=(translate("optional", language),) if step.optional else (),

@@ -120,7 +120,7 @@ def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, width: int = W
     """Lay a diagram out in lanes, or in one column if `width` is NARROW_WIDTH_PX. Many lanes may exceed the width."""
     narrow = width <= NARROW_WIDTH_PX
     cells = place_in_one_column(diagram) if narrow else place_in_lanes(diagram)
-    router = route_edges(cells, diagram.edges)
+    router = route_edges(tuple(cells.items()), diagram.edges)
     corners = {edge: _list_corners(route) for edge, route in router.routes.items()}
     mark = {node.code: select_mark(node, marks) for node in diagram.nodes}
     texts = {n.code: list(list_paragraphs(diagram, n, mark[n.code], names_lane=narrow)) for n in diagram.nodes}
@@ -154,10 +154,12 @@ def _widen_gaps(router: Router, corners: Corners, gaps: list[float]) -> tuple[li
     step = router.tracks + 1
     tracks = [sum(line in used for line in range(i * step, i * step + router.tracks)) for i in range(len(gaps))]
     gaps = [max(gap, 3 * TRACK_GAP_PX + 2) if count else gap for gap, count in zip(gaps, tracks, strict=True)]
-    for edge, ((start, _), (bend, _), *_) in corners.items():
+    taken = {point for route in router.routes.values() for point in route}
+    for edge, ((start, y), (bend, _), *_) in corners.items():
         if edge.answer and start != bend:
             index = start // step + (bend > start)
-            gaps[index] = max(gaps[index], 2 * ANSWER_GAP_PX - TRACK_GAP_PX if tracks[index] else ANSWER_GAP_PX)
+            is_passed = any((index * step + track, y - 1) in taken for track in range(router.tracks))
+            gaps[index] = max(gaps[index], 2 * ANSWER_GAP_PX - TRACK_GAP_PX if is_passed else ANSWER_GAP_PX)
     return [gap + max(count - 1, 0) * TRACK_GAP_PX for gap, count in zip(gaps, tracks, strict=True)], used
 
 
@@ -181,9 +183,9 @@ def _size_lanes(
         lengths[column] = max(lengths[column], sum(measure_text(p.text, p.style) for p in texts[node.code]))
     squares = [sqrt(length * SQUARE_BOX_LINE_PX) for length in lengths]
     sizes = [min(2 * ceil(max(pair) / 2), MAX_COLUMN_PX) for pair in zip(needs, squares, strict=True)]
-    while sum(sizes) + sum(gaps) < width and min(sizes) < MAX_COLUMN_PX:
-        growing = [column for column in range(count) if sizes[column] < MAX_COLUMN_PX]
-        sizes[max(growing, key=lambda column: lengths[column] / sizes[column] ** 3)] += 2
+    for _ in range(int(width - sum(sizes) - sum(gaps)) // 2):
+        if growing := [column for column in range(count) if sizes[column] < MAX_COLUMN_PX]:
+            sizes[max(growing, key=lambda column: lengths[column] / sizes[column] ** 3)] += 2
     return Columns(gaps, sizes, used, router.tracks)
 
 

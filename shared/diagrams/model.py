@@ -1,5 +1,6 @@
 """What a diagram says, in one language and without geometry: its lanes, nodes, edges and contradictions."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal, get_args
 
@@ -45,12 +46,12 @@ class Node:
     """A box or a symbol.
 
     - `code`: the code of its first step. A node without steps has a code with an underscore, such as `end_1`.
-    - `lane`: None for an end that belongs to no actor; the layout puts it where there is room.
+    - `lane`: None for an end of the procedure, which is drawn in the lane that leads to it.
     - `steps`: the codes of the steps that it shows. Consecutive steps of one action share a box.
     - `action`: the code of their action. An action that branches has several boxes.
     - `number`: the text's own number of a portal step, such as "Process 3".
     - `source`: the paragraph of the act.
-    - `contradictions`: the numbers of the contradictions that occur here.
+    - `contradictions`: the numbers of the contradictions that occur here. The start has those of the whole procedure.
     """
 
     code: str
@@ -116,6 +117,13 @@ class Diagram:
 def translate(key: str, language: Language, **params: object) -> str:
     """Return a text of `shared/texts/names/diagrams.yaml`."""
     return load_display_names("diagrams")[key].render(language, params)
+
+
+def format_numbers(numbers: Sequence[int]) -> str:
+    """Return a list such as "1, 4", or a range such as "5–8" for three or more consecutive numbers."""
+    if len(numbers) > 2 and numbers[-1] - numbers[0] == len(numbers) - 1:
+        return f"{numbers[0]}–{numbers[-1]}"
+    return ", ".join(map(str, numbers))
 
 
 def capitalise(text: str) -> str:

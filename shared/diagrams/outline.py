@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from shared.diagrams.marks import Marks, MarkState, select_mark
-from shared.diagrams.model import END_KINDS, START_KINDS, Diagram, Edge, Node, capitalise, translate
+from shared.diagrams.model import END_KINDS, START_KINDS, Diagram, Edge, Node, capitalise, format_numbers, translate
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +45,7 @@ def list_facts(diagram: Diagram, node: Node) -> list[str]:
         ("list-lane", diagram.get_lane_title(node) if node.steps else ""),
         *(("list-time-limit", limit) for limit in node.time_limits),
         ("list-source", node.source),
-        ("list-contradictions", ", ".join(map(str, node.contradictions))),
+        ("list-contradictions", format_numbers(node.contradictions)),
     ]
     facts = [translate(key, diagram.language, value=value) for key, value in values if value]
     return [*map(capitalise, node.details), *facts]

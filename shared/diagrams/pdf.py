@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, date, datetime, time
+from math import inf
 from pathlib import Path
 
 from pydantic import TypeAdapter
@@ -20,8 +21,10 @@ TEMPLATE_FILE = Path(__file__).parent / "annex.typ"
 PORTRAIT_AREA_PX, LANDSCAPE_AREA_PX = (695, 880), (1024, 570)
 """The room for a picture below the heading, at 96 pixels per inch."""
 LEGEND_HEIGHT_PX = 130
+SHORT_EDGE_PX = 100
 USUAL_SCALE, MIN_SCALE = 0.8, 0.67
 """At the least scale, the smallest text has 6 points. A picture that would be smaller continues on further pages."""
+SMALLER_SCALES = (0.75, 0.71, MIN_SCALE)
 DIAGRAM_ADAPTER = TypeAdapter(Diagram)
 
 
@@ -48,19 +51,25 @@ def render_annex_pdf(diagram: Diagram, day: date) -> bytes:
 
 
 def _choose_layout(diagram: Diagram) -> Layout:
-    """Widen a long diagram, which makes it shorter. If the lanes are too many for any page, use one column instead."""
+    """Return the layout that can be printed largest. Widening a long diagram makes it shorter.
+
+    If the lanes are too many for any page, use one column instead.
+    """
     width, height = PORTRAIT_AREA_PX
-    layout = lay_out_diagram(diagram, width=int(width / USUAL_SCALE))
-    if layout.width * MIN_SCALE > LANDSCAPE_AREA_PX[0]:
+    layouts = [lay_out_diagram(diagram, width=int(width / USUAL_SCALE))]
+    if layouts[0].width * MIN_SCALE > LANDSCAPE_AREA_PX[0]:
         return lay_out_diagram(diagram, width=NARROW_WIDTH_PX)
-    needed_scale = (height - LEGEND_HEIGHT_PX) / layout.height
-    if needed_scale < USUAL_SCALE:
-        return lay_out_diagram(diagram, width=int(width / max((needed_scale + USUAL_SCALE) / 2, MIN_SCALE + 0.03)))
-    return layout
+    if layouts[0].height * USUAL_SCALE > height - LEGEND_HEIGHT_PX:
+        layouts += [lay_out_diagram(diagram, width=int(width / scale)) for scale in SMALLER_SCALES]
+    for room in (height - LEGEND_HEIGHT_PX, height):
+        scales = [min(width / layout.width, room / layout.height) for layout in layouts]
+        if max(scales) >= MIN_SCALE:
+            return layouts[scales.index(max(scales))]
+    return layouts[len(layouts) // 2]
 
 
 def _split_into_pages(layout: Layout, page_width: float, page_height: float) -> Iterator[dict[str, str | float]]:
-    """Yield a picture per page. Cuts lie between rows, and every page repeats the lanes' titles."""
+    """Yield a picture per page. A cut lies between rows, where the fewest arrows pass. Each page repeats the lanes."""
     fits = layout.height * MIN_SCALE <= page_height
     scale = 1 if fits else min(page_width / layout.width, USUAL_SCALE)
     room = layout.height if fits else page_height / scale - layout.header_height
@@ -71,10 +80,17 @@ def _split_into_pages(layout: Layout, page_width: float, page_height: float) -> 
     top = layout.header_height
     while top < layout.height:
         later = [cut for cut in cuts[:-1] if cut > top] or [layout.height]
-        bottom = max((cut for cut in (*later, layout.height) if cut <= top + room), default=later[0])
+        fitting = [cut for cut in (*later, layout.height) if cut <= top + room] or later[:1]
+        bottom = min(fitting, key=lambda cut: (_price_cut(layout, cut), -cut) if cut > top + room / 2 else (inf, -cut))
         height = layout.header_height + bottom - top
         yield {"svg": _draw_part(layout, top, bottom), "width": layout.width * scale, "height": height * scale}
         top = bottom
+
+
+def _price_cut(layout: Layout, y: float) -> float:
+    """Add up the edges that a cut at this height divides. A short one costs most, as it joins what belongs together."""
+    heights = [[point[1] for point in placed.points] for placed in layout.edges]
+    return sum(1 + SHORT_EDGE_PX / (max(ys) - min(ys)) for ys in heights if min(ys) < y < max(ys))
 
 
 def _draw_part(layout: Layout, top: float, bottom: float) -> str:

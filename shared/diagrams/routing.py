@@ -6,6 +6,7 @@ gap, the middle of column `c` is grid line `c * (tracks + 1) + tracks`, and like
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from heapq import heappop, heappush
 from itertools import pairwise
 
@@ -123,8 +124,13 @@ def _can_share_line(edge: Edge, others: Sequence[Edge], is_first_step: bool) -> 
     return not is_first_step and all(other.target == edge.target for other in others)
 
 
-def route_edges(cells: Mapping[str, Cell], edges: Sequence[Edge]) -> Router:
-    """Route the shortest edges first, with as few tracks per gap as keep all edges apart."""
+@lru_cache(maxsize=128)
+def route_edges(cell_by_node: tuple[tuple[str, Cell], ...], edges: tuple[Edge, ...]) -> Router:
+    """Route the shortest edges first, with as few tracks per gap as keep all edges apart.
+
+    The routes depend on neither language, width nor marks, so they are cached. Do not change the result.
+    """
+    cells = dict(cell_by_node)
 
     def measure_distance(edge: Edge) -> tuple[int, int]:
         source, target = cells[edge.source], cells[edge.target]

@@ -24,7 +24,9 @@ def render_svg(diagram: Diagram, marks: Marks | None = None, *, narrow: bool = F
 def create_svg(width: float, height: float) -> Element:
     size = {"width": format_number(width), "height": format_number(height)}
     view = {"viewBox": f"0 0 {size['width']} {size['height']}", "font-family": FONT_FAMILIES}
-    return Element("svg", {"xmlns": "http://www.w3.org/2000/svg", **size, **view})
+    # Without this, a browser rounds each letter's width to whole pixels, and a line no longer has its measured length.
+    precision = {"text-rendering": "geometricPrecision"}
+    return Element("svg", {"xmlns": "http://www.w3.org/2000/svg", **size, **view, **precision})
 
 
 def create_titled_svg(diagram: Diagram, width: float, height: float) -> Element:

@@ -13,8 +13,10 @@ from fontTools.varLib.varStore import VarStoreInstancer
 
 FONT_FAMILY = "Noto Sans"
 BOLD_WEIGHT = 700
-LINE_BREAK_PATTERN = re.compile(r"(?<= )(?<!\d )(?<! [^\W\d] )(?![§—]|\d+(?:,|$))|(?<=[^\W\d]{3}-)(?=\w{3})")
-"""Lines break after a space or a hyphen, but numbers, paragraph signs and one-letter words stay with their neighbours."""
+LINE_BREAK_PATTERN = re.compile(r"(?<= )(?<!\d )(?<! [^\W\d] )(?![§—]|\d+(?:,|$)|\w\w\?)|(?<=[^\W\d]{3}-)(?=\w{3})")
+"""Lines break after a space or a hyphen. Numbers, paragraph signs, one-letter words and Kazakh question particles stay
+with their neighbours.
+"""
 HIDDEN_UNICODE_CATEGORIES = ("Cc", "Cf", "Cs", "Cn")
 """Characters that have no glyph, some of which XML forbids."""
 
@@ -37,6 +39,7 @@ PLAIN = TextStyle(12)
 QUIET = TextStyle(12, is_quiet=True)
 
 
+@lru_cache(maxsize=4096)
 def clean_text(text: str) -> str:
     """Return the text on one line and without invisible characters."""
     spaced = unicodedata.normalize("NFC", " ".join(text.split()))
@@ -49,6 +52,7 @@ def measure_text(text: str, style: TextStyle) -> float:
     return style.size * sum(_measure_character(sign, style.is_bold) for sign in text)
 
 
+@lru_cache(maxsize=4096)
 def measure_longest_word(text: str, style: TextStyle) -> float:
     return max(measure_text(word.rstrip(), style) for word in _split_words(text))
 
@@ -64,8 +68,9 @@ def wrap_text(text: str, style: TextStyle, width: float) -> list[str]:
     return [line.strip() for line in lines if line.strip()]
 
 
-def _split_words(text: str) -> list[str]:
-    return LINE_BREAK_PATTERN.split(clean_text(text))
+@lru_cache(maxsize=4096)
+def _split_words(text: str) -> tuple[str, ...]:
+    return tuple(LINE_BREAK_PATTERN.split(clean_text(text)))
 
 
 def _cut_word(word: str, style: TextStyle, width: float) -> Iterator[str]:

@@ -1,19 +1,24 @@
 """Diagrams as Chromium draws them: the measured boxes, labels and lines, and the BPMN files in bpmn-js."""
 
+import base64
 import hashlib
 import shutil
 import subprocess
 import tarfile
+from itertools import product
 from pathlib import Path
 
+import fontpkg
 import pytest
-from playwright.async_api import Browser
+from playwright.async_api import Browser, Page
 
 from shared.diagrams.bpmn import render_bpmn
 from shared.diagrams.build import build_diagram
 from shared.diagrams.layout import Rectangle
+from shared.diagrams.model import DiagramKind
 from shared.diagrams.svg import render_svg
-from shared.texts.languages import LANGUAGES, Language
+from shared.diagrams.text import FONT_FAMILY
+from shared.texts.languages import LANGUAGES
 from tests.diagrams.geometry import Picture, find_faults
 from tests.diagrams.samples import build_all_diagrams, get_editions, mark_every_node
 
@@ -21,8 +26,12 @@ pytestmark = pytest.mark.asyncio(loop_scope="session")
 
 BPMN_JS = "bpmn-js@18.31.1"
 BPMN_JS_SHA256 = "060ce3966426bcc8705140ec75626ffb51038d17f54b5dcd1a2f28d36bf797d6"
+FULLEST_PROCEDURE_BY_KIND: dict[DiagramKind, str] = {
+    "directory": "sozak-2015/hardship",
+    "interaction": "karaganda-2019/infrastructure",
+}
 MEASURE_SCRIPT = """markup => {
-  document.body.innerHTML = markup;
+  document.body.innerHTML = markup.replaceAll(/ textLength="[^"]*"/g, "");  // Let the browser find each line's length.
   const all = selector => [...document.querySelectorAll(selector)];
   const bounds = element => { const b = element.getBBox(); return [b.x, b.y, b.width, b.height] };
   const view = document.querySelector("svg").viewBox.baseVal;
@@ -34,6 +43,10 @@ MEASURE_SCRIPT = """markup => {
     lines: all("[data-from]").map(g => [g.dataset.from, g.dataset.to, [...g.firstChild.points].map(p => [p.x, p.y])]),
   };
 }"""
+FONT_SCRIPT = """async data => {
+  const font = new FontFace("Noto Sans", `url(data:font/ttf;base64,${data})`, {weight: "100 900"});
+  document.fonts.add(await font.load());
+}"""
 IMPORT_SCRIPT = """async xml => {
   const viewer = new BpmnJS({container: document.body.appendChild(document.createElement("div"))});
   const {warnings} = await viewer.importXML(xml);
@@ -43,24 +56,31 @@ IMPORT_SCRIPT = """async xml => {
 }"""
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
-async def test_measured_boxes_labels_and_lines_keep_clear_of_each_other(
-    browser: Browser, language: Language, exhaustive: bool
-) -> None:
-    hardest = build_diagram(get_editions()["sozak-2015/hardship"], "directory", language)
+async def measure_picture(page: Page, svg: str) -> Picture:
+    found = await page.evaluate(MEASURE_SCRIPT, svg)
+    return Picture(
+        Rectangle(*found["page"]),
+        {code: Rectangle(*bounds) for code, bounds in found["shapes"]},
+        [(text, owner, Rectangle(*bounds)) for text, owner, bounds in found["labels"]],
+        found["lines"],
+    )
+
+
+async def test_measured_boxes_labels_and_lines_keep_clear_of_each_other(browser: Browser, exhaustive: bool) -> None:
+    diagrams = [
+        build_diagram(get_editions()[code], kind, language)
+        for language in LANGUAGES
+        for kind, code in FULLEST_PROCEDURE_BY_KIND.items()
+    ]
+    if exhaustive:
+        diagrams = [diagram for language in LANGUAGES for diagram in build_all_diagrams(language).values()]
     async with await browser.new_page() as page:
-        for name, diagram in (build_all_diagrams(language) if exhaustive else {"hardship": hardest}).items():
-            for marks in (mark_every_node(diagram), None) if exhaustive else (mark_every_node(diagram),):
-                for narrow in (False, True):
-                    found = await page.evaluate(MEASURE_SCRIPT, render_svg(diagram, marks, narrow=narrow))
-                    picture = Picture(
-                        Rectangle(*found["page"]),
-                        {code: Rectangle(*bounds) for code, bounds in found["shapes"]},
-                        [(text, owner, Rectangle(*bounds)) for text, owner, bounds in found["labels"]],
-                        found["lines"],
-                    )
-                    assert (len(picture.shapes), len(picture.lines)) == (len(diagram.nodes), len(diagram.edges))
-                    assert (name, narrow, find_faults(picture)) == (name, narrow, [])
+        await page.evaluate(FONT_SCRIPT, base64.b64encode(fontpkg.path(FONT_FAMILY).read_bytes()).decode())
+        for diagram, narrow, is_marked in product(diagrams, (False, True), (True, False) if exhaustive else (True,)):
+            marks = mark_every_node(diagram) if is_marked else None
+            picture = await measure_picture(page, render_svg(diagram, marks, narrow=narrow))
+            assert (len(picture.shapes), len(picture.lines)) == (len(diagram.nodes), len(diagram.edges))
+            assert find_faults(picture) == [], (diagram.act, diagram.service, diagram.kind, narrow, is_marked)
 
 
 def download_bpmn_viewer(folder: Path) -> str:

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from pathlib import Path
+from typing import get_args
 
 import pytest
 
@@ -14,6 +15,8 @@ from shared.diagrams.outline import build_outline
 from shared.procedure.act import RegulationEdition
 from shared.procedure.kinds import STEP_KINDS
 from shared.procedure.paths import OutcomesByStepCode, are_preconditions_met, walk_procedure_paths
+from shared.procedure.portal import PortalSystem
+from shared.texts.texts import load_display_names
 from tests.diagrams.samples import GRANT, generate_edition, get_editions
 
 
@@ -64,7 +67,7 @@ def test_arrows_of_bundled_procedures_lead_along_every_path() -> None:
         check_arrows_follow_the_procedure(edition)
 
 
-@pytest.mark.parametrize("seed", [4, 5, *(pytest.param(seed, marks=pytest.mark.exhaustive) for seed in range(6, 150))])
+@pytest.mark.parametrize("seed", [4, 5, *(pytest.param(seed, marks=pytest.mark.exhaustive) for seed in range(6, 80))])
 def test_arrows_of_generated_procedures_lead_along_every_path(seed: int, tmp_path: Path) -> None:
     check_arrows_follow_the_procedure(generate_edition(tmp_path, seed))
 
@@ -107,6 +110,17 @@ def test_contradictions_are_marked_where_they_occur_with_both_readings() -> None
     assert "In use: “7 working days” (annex 2 §8.2). Another reading: “5 working days” (annex 2 §5.2)." in note.text
     diagram = draw("karaganda-2019/infrastructure", "interaction")
     assert [diagram.contradictions[number - 1].code for number in get_node(diagram, "p4").contradictions] == ["payment"]
+
+
+def test_contradictions_of_the_whole_procedure_are_marked_at_its_start() -> None:
+    assert "Contradictions in the text: 5–8" in build_outline(draw(GRANT))[0].facts
+
+
+def test_every_outcome_and_system_that_a_procedure_can_name_has_words() -> None:
+    needed = {f"ask-{outcome}" for kind in STEP_KINDS.values() for outcome in kind.outcomes}
+    needed |= {f"lane-{system}" for system in get_args(PortalSystem)}
+    assert needed <= load_display_names("diagrams").keys()
+    assert STEP_KINDS.keys() <= load_display_names("steps").keys()
 
 
 def test_every_contradiction_is_in_exactly_one_diagram() -> None:

@@ -118,7 +118,7 @@ def test_a_large_diagram_continues_on_further_pages_and_loses_nothing(lanes: int
 
 @pytest.mark.exhaustive
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_every_bundled_annex_takes_one_sheet_of_a4(language: Language) -> None:
+def test_every_bundled_annex_fits_on_two_pages_of_a4(language: Language) -> None:
     for name, diagram in build_all_diagrams(language).items():
         pages = PdfReader(BytesIO(render_annex_pdf(diagram, DAY))).pages
         assert len(pages) <= 2, name
@@ -126,8 +126,13 @@ def test_every_bundled_annex_takes_one_sheet_of_a4(language: Language) -> None:
 
 
 class TestCommand:
+    @pytest.fixture(autouse=True)
+    def _use_empty_home(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setenv("REGLAMENT_HOME", str(tmp_path / "home"))
+
     def test_the_readmes_picture_is_current(self) -> None:
         """To update it, run `reglament draw karaganda-2019/new-business-ideas -o docs/regulations/diagram.svg`."""
+        assert "(docs/regulations/diagram.svg)" in (ROOT / "README.md").read_text()
         assert draw(GRANT).stdout_bytes == (ROOT / "docs" / "regulations" / "diagram.svg").read_bytes()
 
     def test_the_pdf_is_an_annex_with_heading_picture_and_legend(self, tmp_path: Path) -> None:
@@ -147,6 +152,8 @@ class TestCommand:
         [
             (["sozak-2015/hardship", "--kind", "interaction"], "sozak-2015/hardship has no portal steps"),
             (["sozak-2015/nothing"], "no procedure sozak-2015/nothing"),
+            (["my-act/grant"], "give the path of its YAML file, or publish its act first"),
+            (["my-act/grant.yaml"], "my-act/grant.yaml: there is no such file"),
             ([GRANT, "--lang", "de"], "there is no language de"),
             ([GRANT, "-o", "no-such-folder/a.svg"], "no-such-folder/a.svg: cannot write the file"),
             ([GRANT, "-o", "a.png"], "a.png: cannot tell the format"),

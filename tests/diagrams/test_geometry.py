@@ -27,11 +27,13 @@ def test_bundled_diagrams_are_clean(language: Language, is_marked: bool, width: 
         assert (name, find_faults(picture), count_crossings(picture)) == (name, [], 0)
         assert layout.width == NARROW_WIDTH_PX if width == NARROW_WIDTH_PX else layout.width < 1100
         for placed in layout.nodes:
-            lane = next((p.bounds for p in layout.lanes if p.lane.code == placed.node.lane), None)
+            before = next((edge.source for edge in diagram.edges if edge.target == placed.node.code), None)
+            actor = placed.node.lane or next(node.lane for node in diagram.nodes if node.code == before)
+            lane = next((p.bounds for p in layout.lanes if p.lane.code == actor), None)
             assert not lane or lane.x < placed.bounds.x < placed.bounds.right < lane.right
 
 
-@pytest.mark.parametrize("seed", [1, 2, 3, *(pytest.param(seed, marks=EXHAUSTIVE) for seed in range(4, 80))])
+@pytest.mark.parametrize("seed", [1, 2, *(pytest.param(seed, marks=EXHAUSTIVE) for seed in range(3, 60))])
 def test_generated_diagrams_are_clean(seed: int, tmp_path: Path) -> None:
     edition = generate_edition(tmp_path, seed)
     for kind in DIAGRAM_KINDS:

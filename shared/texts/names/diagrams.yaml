@@ -67,7 +67,7 @@ ask-signed: {kk: "Қол қойылды ма?", ru: "Подписано?", en: "
 ask-not-signed: {kk: "Қол қоюдан бас тартылды ма?", ru: "В подписи отказано?", en: "Was signing refused?"}
 ask-complete: {kk: "Құжаттар толық па?", ru: "Все документы на месте?", en: "Are all documents present?"}
 ask-asked: {kk: "Басқа органға сұрау салынды ма?", ru: "Направлен запрос в другой орган?", en: "Was another body asked?"}
-ask-office: {kk: "Өтінішті {office} қабылдады ма?", ru: "Место приёма — {office}?", en: "Received by: {office}?"}
+ask-office: {kk: "Қабылдау орны: {office}?", ru: "Место приёма: {office}?", en: "Received by: {office}?"}
 
 state-done: {kk: Орындалды, ru: Выполнено, en: Done}
 state-current: {kk: Орындалуда, ru: Выполняется, en: In progress}
@@ -89,7 +89,10 @@ legend-parallel: {kk: Қатар жүретін тармақтар, ru: Пара
 legend-merge: {kk: Нұсқалардың қосылуы, ru: Слияние вариантов, en: Alternatives meet}
 legend-transition: {kk: Келесі іс-қимылға өту, ru: Переход к следующему действию, en: Move to the next action}
 legend-time-limit: {kk: Орындау мерзімі, ru: Срок выполнения, en: Time limit}
-legend-contradiction: {kk: Мәтіндегі қайшылық және оның нөмірі, ru: Противоречие в тексте и его номер, en: "Contradiction in the text, with its number"}
+legend-contradiction:
+  kk: Мәтіндегі қайшылықтың нөмірі (басында тұрса — бүкіл рәсімге қатысты)
+  ru: Номер противоречия в тексте (у начала — для всей процедуры)
+  en: Number of a contradiction in the text (at the start, of the whole procedure)
 legend-system: {kk: Ақпараттық жүйе немесе қатысушы, ru: Информационная система или участник, en: Information system or participant}
 legend-message-start: {kk: Бастапқы хабарлама, ru: Начальное сообщение, en: Initial message}
 legend-message-end: {kk: Аяқтаушы хабарлама, ru: Завершающее сообщение, en: Final message}
