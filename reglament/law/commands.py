@@ -94,6 +94,8 @@ def draw(
 ) -> None:
     """Draw a procedure's diagram from the data that the services run. The PDF is an annex that is ready to print.
 
+    A code that is neither bundled nor in REGLAMENT_REGULATIONS is looked up in the running installation.
+
     Exit code 2: the procedure cannot be read, or it has no portal steps for an interaction diagram.
     """
     from reglament.law.draw import write_diagram

@@ -1,5 +1,6 @@
 """Draw a procedure's diagram as SVG, BPMN or PDF."""
 
+import re
 import sys
 from pathlib import Path
 from typing import Literal
@@ -11,6 +12,11 @@ from shared.diagrams.build import build_diagram, list_diagram_kinds
 from shared.diagrams.model import DiagramKind
 from shared.diagrams.pdf import render_annex_pdf
 from shared.diagrams.sheet import render_svg_sheet
+from shared.texts.languages import Language
+
+PROCEDURE_CODE_PATTERN = re.compile(r"[a-z0-9-]+/[a-z0-9-]+")
+NO_PORTAL_STEPS_MESSAGE = "{code} has no portal steps, so it has no interaction diagram; use --kind directory"
+OWN_PROCEDURE_HINT = "To draw your own procedure, give the path of its YAML file, or publish its act first."
 
 
 def write_diagram(
@@ -23,18 +29,9 @@ def write_diagram(
     extension = file_format or (output.suffix.lower().removeprefix(".") if output else "svg")
     if extension not in ("svg", "bpmn", "pdf"):
         raise InvalidArgument(f"{output}: cannot tell the format from this name; add --format svg, bpmn or pdf")
-    edition = find_procedure_edition(code)
-    if kind not in list_diagram_kinds(edition):
-        raise InvalidArgument(
-            f"{edition.code} has no portal steps, so it has no interaction diagram; use --kind directory"
-        )
-    diagram = build_diagram(edition, kind, parse_language(language))
-    if extension != "pdf":
-        content = (render_bpmn if extension == "bpmn" else render_svg_sheet)(diagram).encode()
-    elif output is None and sys.stdout.isatty():
+    if extension == "pdf" and output is None and sys.stdout.isatty():
         raise InvalidArgument("a terminal cannot show a PDF; add -o FILE, or redirect the output")
-    else:
-        content = render_annex_pdf(diagram, edition.act.adopted)
+    content = _render_file(code, kind, extension, parse_language(language))
     if output is None:
         sys.stdout.buffer.write(content)
         return
@@ -42,3 +39,44 @@ def write_diagram(
         output.write_bytes(content)
     except OSError as error:
         raise InvalidArgument(f"{output}: cannot write the file: {error.strerror}") from None
+
+
+def _render_file(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes:
+    """Draw a procedure from its files. One that was only uploaded has none here, so its installation draws it."""
+    try:
+        edition = find_procedure_edition(code)
+    except InvalidArgument as unknown:
+        if PROCEDURE_CODE_PATTERN.fullmatch(code) and (content := _download_file(code, kind, extension, language)):
+            return content
+        raise InvalidArgument(f"{unknown}\n{OWN_PROCEDURE_HINT}") from None
+    if kind not in list_diagram_kinds(edition):
+        raise InvalidArgument(NO_PORTAL_STEPS_MESSAGE.format(code=edition.code))
+    diagram = build_diagram(edition, kind, language)
+    if extension == "pdf":
+        return render_annex_pdf(diagram, edition.act.adopted)
+    return (render_bpmn if extension == "bpmn" else render_svg_sheet)(diagram).encode()
+
+
+def _download_file(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes | None:
+    """Return None if no installation is running, or if it does not have the procedure."""
+    from reglament.client.client import Answered, Client
+    from reglament.client.connection import NotServing, known
+    from reglament.operate.rest import call_api
+
+    async def download(client: Client) -> bytes | None:
+        path = f"/api/intake/v1/procedures/{code}/diagrams"
+        try:
+            diagrams = (await client.get(path))["diagrams"]
+        except Answered as error:
+            if error.status == 404:
+                return None
+            raise
+        if all(diagram["kind"] != kind for diagram in diagrams):
+            raise InvalidArgument(NO_PORTAL_STEPS_MESSAGE.format(code=code))
+        return (await client.file(f"{path}/{kind}?format={extension}&lang={language}"))[1]
+
+    try:
+        known()
+    except NotServing:
+        return None
+    return call_api(download)

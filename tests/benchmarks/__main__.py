@@ -37,6 +37,7 @@ BENCHMARK_NAMES = (
     "sweep",
     "scoring",
     "people",
+    "diagrams",
     "cold",
 )
 RESULTS_FILE = Path(__file__).parent / "RESULTS.md"
