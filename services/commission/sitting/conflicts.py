@@ -55,8 +55,8 @@ async def find_conflicts(
 
 
 def _filter_parties_by_number(case: Case, numbers: dict[UUID, str]) -> set[UUID]:
-    people = (case.registered.applicant, *filter(None, list_representatives(case)))
-    party_numbers = get_party_numbers(case) | {person.number.text for person in people}
+    party_numbers = get_party_numbers(case) | {case.registered.applicant.number.text}
+    party_numbers |= {person.number.text for person in list_representatives(case) if person}
     return {member for member, number in numbers.items() if number in party_numbers}
 
 

@@ -23,6 +23,7 @@ from services.intake.register.filters import (
     format_scope_sql,
 )
 from services.intake.register.refusals import TooManyToExport
+from services.intake.register.rows import ERASED_NAME_KEY
 from services.intake.register.schemas import (
     RegisterChoices,
     RegisterCounts,
@@ -112,7 +113,7 @@ async def export_register(
     if (found := await projections.count_matches(work.store, predicate)) > MAX_EXPORTED_ROWS:
         raise TooManyToExport(found=found, most=MAX_EXPORTED_ROWS)
     readable_sql = await format_scope_sql(work, caller, CasePart.SUMMARY, predicate)
-    named_sql = f"{readable_sql} and name_key <> {predicate.bind(projections.ERASED_NAME_KEY)}"
+    named_sql = f"{readable_sql} and name_key <> {predicate.bind(ERASED_NAME_KEY)}"
     matched, named = await projections.fetch_matching_ids(work.store, predicate, _choose_sort(caller, asked), named_sql)
     await log_data_access(request, caller, named)
     return StreamingResponse(
