@@ -12,7 +12,9 @@ compare: {kk: "Органдар мен жылдарды салыстыру", ru:
 is-approved: {kk: "Бекітілді", ru: "Утверждено", en: "Approved"}
 of-most: {kk: "балл, ең көбі {0}", ru: "из {0} баллов", en: "of {0} points"}
 organisations: {kk: "Ұйымдар", ru: "Организации", en: "Organisations"}
-all-organisations: {kk: "Барлық ұйым: {0}", ru: "Все организации: {0}", en: "All organisations: {0}"}
+all-organisations: {kk: "Барлық ұйым", ru: "Все организации", en: "All organisations"}
+counted-organisations: {kk: "Есепті жылы саналатыны: {0}", ru: "Учитываются в отчётном году: {0}", en: "Counted in the reporting year: {0}"}
+counts-until-answered: {kk: "Жауап берілгенше ұйым есепке алынады", ru: "Пока нет ответа, организация учитывается", en: "Until this is answered, the organisation counts"}
 my-organisations: {kk: "Менің ұйымдарым", ru: "Мои организации", en: "My organisations"}
 sheet-on-paper: {kk: "Бағалау парағы", ru: "Оценочный лист", en: "Evaluation sheet"}
 versions: {kk: "Бекітілген нұсқалар", ru: "Утверждённые версии", en: "Approved versions"}
@@ -60,7 +62,7 @@ to-mend: {kk: "Кестеде нені түзету керек", ru: "Что и�
 sheet: {kk: "«{0}» парағы", ru: "Лист «{0}»", en: "Sheet “{0}”"}
 evaluation-of: {kk: "{0} жылғы бағалау", ru: "Оценка за {0} год", en: "Evaluation of {0}"}
 no-evaluations-how: {kk: "Алдымен бағаланатын органдарды қосып, содан кейін жылды ашыңыз.", ru: "Сначала добавьте оцениваемые органы, затем откройте год.", en: "First add the bodies that are evaluated, then open a year."}
-nothing-reported: {kk: "Әзірге бірде-бір ұйым енгізілмеген.", ru: "Пока не внесена ни одна организация.", en: "No organisation has been entered yet."}
+nothing-reported: {kk: "Әзірге есепке алынатын бірде-бір ұйым енгізілмеген.", ru: "Пока не внесена ни одна учитываемая организация.", en: "No organisation that counts has been entered yet."}
 facts-lack: {kk: "Мәлімет толық болмайынша балдарды есептеу мүмкін емес.", ru: "Пока сведений не хватает, рассчитать баллы нельзя.", en: "The points can't be computed while facts are missing."}
 facts-whole: {kk: "Енгізілген ұйымдардың мәліметі толық. Балдар әзірге алдын ала.", ru: "По внесённым организациям есть всё. Баллы пока предварительные.", en: "No facts are missing for the organisations entered. The points are provisional."}
 this-part: {kk: "Осы бөлім", ru: "Эта часть", en: "This part"}
