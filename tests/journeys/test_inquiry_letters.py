@@ -42,16 +42,19 @@ async def test_act_names_its_members_and_each_body_gets_a_letter(installation: I
         return [" ".join(PdfReader(io.BytesIO(file)).pages[0].extract_text().split()) for file in files]
 
     letter: dict[str, Any] = {"to": "Өрт сөндіру бөлімі", "asked": "Өрт туралы акті"}
-    await installation.send_ok(inspector, f"{path}/reports", REPORT | {"members": "\r\n\r\n".join(MEMBERS)})
+    assert (await installation.send(inspector, f"{path}/reports", REPORT | {"members": "1.\n"})).status_code == 422
+    typed = f"1) {MEMBERS[0]}\r\n\r\n– {MEMBERS[1]}"
+    await installation.send_ok(inspector, f"{path}/reports", REPORT | {"members": typed})
     await installation.send_ok(inspector, f"{path}/reports/corrections", REPORT | {"reason": "Қате жазылған."})
     [act] = await read_documents("report")
     assert f"Члены участковой комиссии 1. {MEMBERS[0]} 2. {MEMBERS[1]}" in act
 
-    await installation.send_ok(executor, f"{path}/inquiries/letters", letter)
+    for _ in range(2):
+        assert (await installation.send_ok(executor, f"{path}/inquiries/letters", letter))["id"] == "1"
     await installation.send_ok(executor, f"{path}/inquiries/letters", {"to": "Зейнетақы орталығы", "asked": "Табысы"})
     assert (await installation.send(inspector, f"{path}/inquiries/letters", letter)).status_code == 403
     first, second = await read_documents("inquiry")
-    assert all(text in first for text in (*letter.values(), "Сейітова Күләш", "§17"))
+    assert all(text in first for text in (*letter.values(), "Сейітова Күләш", "(от 19.03.2015 № 241), §17"))
     assert "Зейнетақы орталығы" in second
     assert "на уголь" not in first + second
     inquiry = (await installation.load_case("expertise", application)).progress.get_step_completion("inquire")

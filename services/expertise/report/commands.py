@@ -1,11 +1,13 @@
 """Request bodies of the commands that file or correct reports."""
 
+import re
 from collections import Counter
 from collections.abc import Iterable
 from decimal import Decimal
 from typing import Annotated, Literal
 
 from pydantic import BeforeValidator, Field
+from pydantic_core import PydanticKnownError
 
 from services.expertise.report.domain import ReportVerdict
 from shared.contracts.common import Digest
@@ -35,14 +37,23 @@ AttachmentOrDigest = Annotated[
 ]
 
 MAX_MEMBERS_PER_REPORT = 30
-PrintedLine = Annotated[PrintedText, Field(max_length=300)]
+LIST_MARKER_PATTERN = re.compile(r"^\s*(?:\d{1,2}[.)]|[-–—•*])\s*")
+
+
+def _split_member_lines(value: object) -> object:
+    """Split a text into one name per line. The act numbers the names itself, so typed numbers and bullets go."""
+    if not isinstance(value, str):
+        return value
+    lines = (LIST_MARKER_PATTERN.sub("", line) for line in value.splitlines())
+    if names := [line for line in lines if line.strip()]:
+        return names
+    raise PydanticKnownError("string_too_short", {"min_length": 1})
+
+
 MemberLines = Annotated[
-    tuple[PrintedLine, ...],
+    tuple[Annotated[PrintedText, Field(max_length=300)], ...],
     Field(max_length=MAX_MEMBERS_PER_REPORT),
-    BeforeValidator(
-        lambda value: [line for line in value.splitlines() if line.strip()] if isinstance(value, str) else value,
-        json_schema_input_type=list[str] | str,
-    ),
+    BeforeValidator(_split_member_lines, json_schema_input_type=list[str] | str),
 ]
 
 
@@ -99,7 +110,9 @@ class RecordMissingDocumentInquiry(BackdatableCommand):
 class WriteInquiryLetter(BackdatableCommand):
     """Writes a letter that asks another body for information about the applicant."""
 
-    to: PrintedLine = Field(description="The body that is asked", examples=["Төтенше жағдайлар бөлімі"])
+    to: Annotated[PrintedText, Field(max_length=1200)] = Field(
+        description="The body that is asked, perhaps with its address", examples=["Төтенше жағдайлар бөлімі"]
+    )
     asked: PrintedText = Field(description="What it is asked for", examples=["Өрт туралы акті"])
 
 

@@ -1,5 +1,6 @@
 """Letters that ask another body for the information that an application lacks (Sozak 2015 rules, §17)."""
 
+from datetime import datetime
 from uuid import UUID
 
 from services.expertise.report.commands import WriteInquiryLetter
@@ -32,6 +33,7 @@ async def write_inquiry_letter(
 ) -> str:
     """Store a letter and return its position in the case. If the inquiry step is open, complete it as `asked`.
 
+    The same letter on the same day is stored once.
     Raises InquiryClosed or TooManyInquiryLetters, or as any step does.
     """
     case, at = await load_case(work, application), command.resolve_action_time(work)
@@ -39,10 +41,12 @@ async def write_inquiry_letter(
     inquiry = await work.find_aggregate(OfficialReport, OfficialReport.create_id(application, step.code))
     if inquiry is None:
         case.require_open_step(step.code, acting.caller, at, work.now)
-        summary = Personal(person=case.person, text=f"{command.to}: {command.asked}")
+        summary = Personal(person=case.person, text=f"{', '.join(command.to.splitlines())}: {command.asked}")
         inquiry = OfficialReport(application, step.code, "asked", summary, acting.account, at)
     else:
         acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
+        if earlier_position := _find_same_letter(case, inquiry, command, at):
+            return str(earlier_position)
         _require_further_letter_allowed(case, inquiry)
         case.validate_step_completion_time(at, work.now, step.code)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
@@ -53,6 +57,14 @@ async def write_inquiry_letter(
     await issuer.store_document(work, case.person, document, build_inquiry_letter_location(case, position))
     work.save_aggregate(inquiry)
     return str(position)
+
+
+def _find_same_letter(case: Case, inquiry: OfficialReport, command: WriteInquiryLetter, at: datetime) -> int | None:
+    written = [
+        (letter.to.text, letter.asked.text, case.calendar.to_local_date(letter.at)) for letter in inquiry.letters
+    ]
+    new = (command.to, command.asked, case.calendar.to_local_date(at))
+    return written.index(new) + 1 if new in written else None
 
 
 def _require_further_letter_allowed(case: Case, inquiry: OfficialReport) -> None:
@@ -95,7 +107,7 @@ async def build_inquiry_letter(
         "service": to_bilingual_text(get_display_names(case.edition).service),
         "to": letter.to.text,
         "asked": letter.asked.text,
-        "act": to_bilingual_text(act.title),
+        "act": to_bilingual_text(act.title) | {"number": act.number, "adopted": f"{act.adopted:%d.%m.%Y}"},
         "paragraph": paragraph
         and {language: format_paragraph_reference(paragraph, language) for language in ("kk", "ru")},
         "signers": [{"name": await load_official_name(work, letter.by), "role": role}],

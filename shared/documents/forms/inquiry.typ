@@ -13,9 +13,10 @@
 
 #quoted(said.asked)
 
-#let cited(language) = said.act.at(language) + if said.paragraph != none { ", " + said.paragraph.at(language) }
+#let adopted = (kk: said.act.adopted + " № " + said.act.number, ru: "от " + said.act.adopted + " № " + said.act.number)
+#let cited(language) = said.act.at(language) + " (" + adopted.at(language) + ")" + if said.paragraph != none { ", " + said.paragraph.at(language) }
 #values(
-  (both([Өтініш беруші], [Заявитель]), [#said.applicant.name #linebreak() #said.applicant.number.kk]),
+  (both([Өтініш беруші], [Заявитель]), [#said.applicant.name #linebreak() #said.applicant.number.kk.split(" ").first() / #said.applicant.number.ru]),
   (claim-label, both([#said.received.kk № #said.application], [№ #said.application #said.received.ru])),
   (both([Мемлекеттік қызмет], [Государственная услуга]), pair(said.service)),
 )
