@@ -25,6 +25,7 @@ from services.commission.sitting.agenda_available_commands import (
 from services.commission.sitting.available_commands import (
     offer_agenda_item_corrections,
     offer_member_commands,
+    offer_scan_addition,
     offer_secretary_commands,
 )
 from services.commission.sitting.competition.available_commands import offer_ranking_commands, offer_scoring
@@ -85,11 +86,14 @@ async def offer_sitting_commands(
 ) -> list[CandidateCommand]:
     """Return the available commands for a sitting and for the agenda items now under consideration.
 
-    If `selected_item` is given, use that agenda item instead. There are no commands once the sitting is over or its
-    protocol is final.
+    If `selected_item` is given, use that agenda item instead. Once the protocol is final, only its scan can be
+    added to.
     """
-    if sitting.end_reason or (sitting.protocol and sitting.protocol.is_final):
+    if sitting.end_reason:
         return []
+    scan_offers = [] if selected_item else await _offer_scan_commands(work, sitting, caller)
+    if sitting.protocol and sitting.protocol.is_final:
+        return scan_offers
     body, items = (
         await load_deciding_body(work, sitting.body),
         [selected_item] if selected_item else sitting.current_agenda_items,
@@ -108,7 +112,14 @@ async def offer_sitting_commands(
         offers += offer_agenda_item_corrections(sitting, selected_item, names) if selected_item else ()
         offers += await offer_item_hearing_commands(work, sitting, selected_item, language) if selected_item else ()
         offers = await add_ground_fields(work, sitting, offers, language)
-    return offers
+    return offers + scan_offers
+
+
+async def _offer_scan_commands(work: UnitOfWork, sitting: Sitting, caller: Caller) -> list[CandidateCommand]:
+    if not (sitting.protocol and sitting.protocol.scans):
+        return []
+    body = await load_deciding_body(work, sitting.body)
+    return [offer_scan_addition(sitting)] if body.is_secretary(caller.account, sitting.to_local_date(work.now)) else []
 
 
 async def _load_benefit_choices(

@@ -5,7 +5,7 @@ from uuid import UUID
 from services.commission.body.access import load_deciding_body
 from services.commission.body.commands import AppointMemberWithoutAccount, AppointToDecidingBody
 from services.commission.body.domain import DecidingBody
-from services.commission.body.members_without_account import seat_member_without_account
+from services.commission.body.members_without_account import require_not_seated_by_name, seat_member_without_account
 from services.commission.body.refusals import UnknownPerson
 from services.commission.duties import are_duties_separated
 from services.commission.sitting.domain import Sitting
@@ -21,7 +21,10 @@ from shared.web.commands import ActorContext
 async def appoint_to_deciding_body(
     work: UnitOfWork, acting: ActorContext, body_id: UUID, command: AppointToDecidingBody
 ) -> str:
-    """Appoint a person to a commission or council and invite them to its upcoming sittings. Raises UnknownPerson."""
+    """Appoint a person to a commission or council and invite them to its upcoming sittings.
+
+    Raises UnknownPerson or MemberSeatedByName.
+    """
     body = await load_deciding_body(work, body_id)
     acting.require_current_version(body)
     await _require_no_self_appointment(work, acting, body, command.account)
@@ -34,6 +37,7 @@ async def appoint_to_deciding_body(
         if display_name and display_name != UNKNOWN_NAME_PLACEHOLDER
         else None
     )
+    await require_not_seated_by_name(work, body, command.account, display_name, command.since)
     body.appoint_to_seat(command.account, command.seat, command.since, name)
     for sitting in body.list_sittings_on_or_after(command.since):
         await _invite_to_sitting(work, body, sitting, command.account)

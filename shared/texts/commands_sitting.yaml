@@ -65,3 +65,10 @@ commands:
       ru: Протокол станет окончательным, исправить его будет нельзя. Будет записано, что утверждение внесли вы.
       en: The protocol becomes final and can no longer be corrected. The record says that you entered the approval.
     fields: *paper-signatures
+  add-protocol-scan:
+    title: {kk: "Сканға файл қосу", ru: "Добавить файл к скану", en: "Add a file to the scan"}
+    effect:
+      kk: Бет қалып қойса немесе басқа файл тіркелсе, керегін қосыңыз. Бұрынғы файлдар сақталады, ал жаңасының жанында оны кім және қашан қосқаны көрсетіледі.
+      ru: Если пропущена страница или приложен не тот файл, добавьте нужный. Прежние файлы останутся, а у нового будет указано, кто и когда его добавил.
+      en: If a page is missing or the wrong file was attached, add the right one. The earlier files stay, and the new one shows who added it and when.
+    fields: *paper-signatures

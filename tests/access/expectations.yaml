@@ -340,6 +340,7 @@ commission:
   POST /sittings/{sitting}/protocol: secretary
   POST /sittings/{sitting}/protocol/refusals: secretary
   POST /sittings/{sitting}/protocol/paper-signatures: secretary
+  POST /sittings/{sitting}/protocol/scans: secretary
   GET /sittings/{sitting}/protocol/scans/{file}: sitting-readers no-example
   POST /sittings/{sitting}/protocol/approval: body
   POST /sittings/{sitting}/protocol/signatures: body

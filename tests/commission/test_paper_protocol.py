@@ -10,6 +10,7 @@ from uuid import UUID
 import pytest
 from pypdf import PdfReader
 
+from reglament.demo.people import make_valid_iin_or_bin
 from services.commission.duties import is_barred_decider
 from shared.case.loading import load_case
 from shared.case.policies import POLICIES_SUBJECT
@@ -20,6 +21,7 @@ from shared.documents.sample_scan import make_scan_pdf
 from tests.commission.competitions import JURY, open_competition, split_total
 from tests.commission.office import (
     ASEL,
+    BOLAT,
     CLERK,
     FARIDA,
     HEAD,
@@ -33,6 +35,7 @@ from tests.commission.office import (
 from tests.commission.test_sitting_hearing import hold_sitting
 
 CHAIR_IIN, MEMBER_IIN = "800101300006", "800101400002"
+LATER_IIN = make_valid_iin_or_bin("80010140001")
 SCAN = make_scan_pdf("1")
 
 
@@ -122,6 +125,37 @@ async def test_nobody_counts_twice_and_the_quorum_holds(body: PaperBody) -> None
     application = await body.office.create_admitted_application()
     path, rows = f"/sittings/{await body.convene(application)}/results", [{"application": application, "votes": "for"}]
     assert "quorum" in await body.office.post_refused(FARIDA, path, present=[body.chair], items=rows)
+
+
+async def test_member_by_name_is_not_seated_again_by_account(body: PaperBody) -> None:
+    office, path = body.office, f"/bodies/{body.office.body}"
+    seat: dict[str, Any] = {"account": BOLAT, "seat": "member", "name": "Дана Ахметова", "since": "2019-11-20"}
+    assert await office.post_refused(OPERATOR, f"{path}/appointments", **seat) == "member-seated-by-name"
+    await office.post_ok(OPERATOR, f"{path}/reliefs", account=body.second, seat="member", until="2019-11-20")
+    await office.post_ok(OPERATOR, f"{path}/appointments", **seat)
+
+
+async def test_repeated_appointment_adds_the_iin(body: PaperBody) -> None:
+    assert (await body.appoint("Дана Ахметова", iin=LATER_IIN))["id"] == body.second
+    assert (await body.appoint("Д. Ахметова", "deputy", iin=LATER_IIN))["id"] == body.second
+
+
+async def test_no_scan_is_lost_and_a_page_can_be_added_to_a_final_protocol(body: PaperBody) -> None:
+    office = body.office
+    sitting, digest = await body.decide(await office.create_admitted_application())
+    path, repeated, forgotten = f"/sittings/{sitting}/protocol", make_scan_pdf("2"), make_scan_pdf("3")
+    refused = await office.upload(FARIDA, f"{path}/scans", forgotten, digest=digest)
+    assert refused.json()["code"] == "protocol-not-signed-on-paper"
+    form: dict[str, Any] = {"digest": digest, "members": [body.first, body.second], "approved": "true"}
+    for scan in (SCAN, repeated, SCAN):
+        assert (await office.upload(FARIDA, f"{path}/paper-signatures", scan, **form)).is_success
+    assert [c["name"] for c in await office.get_json(FARIDA, f"/sittings/{sitting}/commands")] == ["add-protocol-scan"]
+    assert (await office.upload(FARIDA, f"{path}/scans", forgotten, digest=digest)).is_success
+
+    scans = (await office.get_json(HEAD, f"/sittings/{sitting}"))["scans"]
+    assert [scan["added_by"] for scan in scans] == [None, "Фарида Омарова", "Фарида Омарова"]
+    files = [(await office.get_ok(HEAD, f"{path}/scans/{scan['digest']}")).content for scan in scans]
+    assert files == [SCAN, repeated, forgotten]
 
 
 @pytest.mark.exhaustive

@@ -72,6 +72,7 @@ A digest, a list of digests, or a document's address or format: >
   IssuedDocument.Issued.place MaterialsSent.digests ProtocolApproved.digest ProtocolDrawn.digest ProtocolSigned.digest
   ProtocolSigning.ProtocolDrafted.digest ProtocolSigning.ProtocolDrafted.files ProtocolSigning.ProtocolSigned.digest
   ProtocolSigned.scans ProtocolSigning.ProtocolSigned.scans ProtocolApproved.scans ProtocolSigning.ProtocolApproved.scans
+  ProtocolSigning.ProtocolScanAdded.scans
   ResultDocumentData.edition ResultDocumentData.files ResultDocumentData.protocol_digest
   ResultDocuments.DocumentsPrepared.digests ResultDocuments.DocumentsPreparedAgain.digests ResultIssued.papers
   ResultPrepared.papers ResultSigned.papers SecondFactor.RecoveryCodeAccepted.digest

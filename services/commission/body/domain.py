@@ -110,6 +110,10 @@ class DecidingBody(Aggregate):
         name: Personal
         number: Personal | None
 
+    class MemberNumberAdded(Aggregate.Event):
+        member: UUID
+        number: Personal
+
     class PersonRemovedFromSeat(Aggregate.Event):
         account: UUID
         seat: DecidingBodySeat
@@ -150,9 +154,11 @@ class DecidingBody(Aggregate):
     def appoint_without_account(
         self, member: UUID, seat: DecidingBodySeat, since: date, name: Personal, number: Personal | None
     ) -> None:
-        """Appoint a person who has no account. Raises as `appoint_to_seat` does."""
+        """Appoint a person who has no account. Repeating it can add the IIN. Raises as `appoint_to_seat` does."""
         if self._check_is_new_appointment(member, seat, since):
             self._record_member_without_account_appointed(member, seat, since, name, number)
+        elif number and not self.without_account[member]:
+            self._record_member_number_added(member, number)
 
     def _check_is_new_appointment(self, account: UUID, seat: DecidingBodySeat, since: date) -> bool:
         tenures = [t for t in self.tenures if t.seat == seat and t.is_seat_held_on_or_after(since)]
@@ -230,6 +236,10 @@ class DecidingBody(Aggregate):
         self.names[member] = name
         self.without_account[member] = number or self.without_account.get(member)
 
+    @event(MemberNumberAdded)
+    def _record_member_number_added(self, member: UUID, number: Personal) -> None:
+        self.without_account[member] = number
+
     @event(PersonAppointed)
     def _record_person_appointed(
         self, account: UUID, seat: DecidingBodySeat, since: date, name: Personal | None
@@ -254,6 +264,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "body.formed": DecidingBody.DecidingBodyFormed,
     "body.appointed": DecidingBody.PersonAppointed,
     "body.appointed-without-account": DecidingBody.MemberWithoutAccountAppointed,
+    "body.member-number-added": DecidingBody.MemberNumberAdded,
     "body.relieved": DecidingBody.PersonRemovedFromSeat,
     "body.sitting-fixed": DecidingBody.SittingDateSet,
 }

@@ -3,11 +3,13 @@
 Such a member has an id of its own, but no encryption key, so the provider's key encrypts the texts about them.
 """
 
+from collections.abc import Collection, Mapping
+from datetime import date
 from uuid import UUID, uuid4
 
 from services.commission.body.commands import AppointMemberWithoutAccount
 from services.commission.body.domain import DecidingBody
-from services.commission.body.refusals import MemberHasAccount, MemberNumberRequired
+from services.commission.body.refusals import MemberHasAccount, MemberNumberRequired, MemberSeatedByName
 from services.commission.duties import are_duties_separated
 from shared.case.officials import load_official_numbers
 from shared.case.policies import SelfGrantForbidden
@@ -28,16 +30,13 @@ async def seat_member_without_account(
             raise MemberNumberRequired
         if acting.identity.has_number(command.iin):
             raise SelfGrantForbidden().attach_to_field("/iin")
-    seated = {t.account for t in body.tenures if t.is_seat_held_on_or_after(command.since)} - set(body.without_account)
-    numbers = await load_official_numbers(work, seated)
-    if any(_is_same_person(command, body.names.get(account), numbers.get(account)) for account in seated):
+    accounts = _get_seat_holders(body, command.since) - set(body.without_account)
+    numbers = await load_official_numbers(work, accounts)
+    if _find_same_person(body, accounts, numbers, command.name, command.iin):
         raise MemberHasAccount
-    known = (
-        member
-        for member, number in body.without_account.items()
-        if _is_same_person(command, body.names.get(member), number.text if number else None)
-    )
-    member, office = next(known, uuid4()), derive_provider_encryption_key_id(body.provider)
+    numbers = body.get_numbers_of_members_without_account()
+    member = _find_same_person(body, body.without_account, numbers, command.name, command.iin) or uuid4()
+    office = derive_provider_encryption_key_id(body.provider)
     await work.load_person_keys([office])
     number = Personal(person=office, text=command.iin) if command.iin else None
     body.appoint_without_account(
@@ -46,11 +45,32 @@ async def seat_member_without_account(
     return member
 
 
-def _is_same_person(command: AppointMemberWithoutAccount, name: Personal | None, number: str | None) -> bool:
-    """Compare the IINs if both are known, and otherwise the names."""
-    if command.iin and number:
-        return command.iin == number
-    return name is not None and (name.text or "").casefold().split() == command.name.casefold().split()
+async def require_not_seated_by_name(
+    work: UnitOfWork, body: DecidingBody, account: UUID, name: str, since: date
+) -> None:
+    """Raise MemberSeatedByName if the account's owner has a seat without it, and so would count twice in a quorum."""
+    if members := _get_seat_holders(body, since).intersection(body.without_account):
+        number = (await load_official_numbers(work, [account])).get(account)
+        if _find_same_person(body, members, body.get_numbers_of_members_without_account(), name, number):
+            raise MemberSeatedByName
+
+
+def _get_seat_holders(body: DecidingBody, since: date) -> set[UUID]:
+    return {tenure.account for tenure in body.tenures if tenure.is_seat_held_on_or_after(since)}
+
+
+def _find_same_person(
+    body: DecidingBody, members: Collection[UUID], numbers: Mapping[UUID, str], name: str, number: str | None
+) -> UUID | None:
+    """Return the member with this IIN. Otherwise return one with this name, unless the IINs show a namesake."""
+    if number and (found := next((member for member in members if numbers.get(member) == number), None)):
+        return found
+    for member in members:
+        known_name = body.names.get(member)
+        has_same_name = known_name and known_name.text and known_name.text.casefold().split() == name.casefold().split()
+        if has_same_name and not (number and member in numbers):
+            return member
+    return None
 
 
 async def build_texts_about_members(

@@ -51,6 +51,12 @@ class MemberHasAccount(Refused):
     field = "/name"
 
 
+class MemberSeatedByName(Refused):
+    """A person with this account's IIN or name already has a seat in the body, without an account."""
+
+    field = "/account"
+
+
 class MemberNumberRequired(Refused):
     """The policy `separate-duties` needs the IIN of a member without an account, to recognise them as an official."""
 

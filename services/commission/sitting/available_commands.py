@@ -122,6 +122,16 @@ def _offer_paper_signatures(sitting: Sitting, unanswered: Mapping[str, str], nam
     )
 
 
+def offer_scan_addition(sitting: Sitting) -> CandidateCommand:
+    return CandidateCommand(
+        "add-protocol-scan",
+        protocol_api.add_protocol_scan,
+        {"sitting": sitting.sitting},
+        {"digest": sitting.drafted_protocol.digest},
+        schema=PAPER_SIGNATURE_SCHEMA,
+    )
+
+
 def _offer_paper_approval(sitting: Sitting, approver_name: str, is_own_step: bool) -> CandidateCommand:
     """Return the command that records the approval on paper. It is the secretary's step if the chair has no account."""
     return CandidateCommand(

@@ -275,6 +275,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "sitting.protocol-signed": ProtocolSigning.ProtocolSigned,
     "sitting.protocol-not-signed": ProtocolSigning.MemberDidNotSignProtocol,
     "sitting.protocol-approved": ProtocolSigning.ProtocolApproved,
+    "sitting.protocol-scan-added": ProtocolSigning.ProtocolScanAdded,
     "sitting.roll-call-corrected": Sitting.RollCallCorrected,
     "sitting.note-corrected": Sitting.DiscussionNoteCorrected,
     "sitting.vote-corrected": Sitting.VoteCorrected,

@@ -1,5 +1,6 @@
 """Records a protocol that was signed and approved on paper, with its scan."""
 
+from collections.abc import Iterable
 from uuid import UUID
 
 from services.commission.body.domain import DecidingBody
@@ -15,12 +16,13 @@ from services.commission.sitting.refusals import (
     NotAProtocolSigner,
     PaperSignaturesNotAccepted,
     ProtocolNeedsNoApproval,
+    ProtocolNotSignedOnPaper,
 )
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.documents.issuing import DocumentIssuer
 from shared.documents.scans import check_and_hash_scans
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.texts.texts import get_display_name_for_code
+from shared.texts.texts import load_display_names
 from shared.web.commands import ActorContext
 
 
@@ -48,17 +50,43 @@ async def record_paper_signatures(
     signers = list(dict.fromkeys((*command.members, *command.dissenting)))
     await _require_may_sign(work, sitting, signers, command.approved)
     files_by_digest = await check_and_hash_scans(files, "/scan")
-    scans, note = tuple(files_by_digest), get_display_name_for_code("sitting-record", "dissent", acting.caller.language)
-    dissents = await build_texts_about_members(work, body, dict.fromkeys(command.dissenting, note))
+    scans, note = tuple(files_by_digest), load_display_names("sitting-record")["dissent"]
+    dissents = await build_texts_about_members(work, body, dict.fromkeys(command.dissenting, f"{note.kk}\n{note.ru}"))
     for member in signers:
         sitting.sign_protocol(member, command.digest, at, dissents.get(member), scans, acting.account)
     if command.approved and (approver := sitting.drafted_protocol.approver):
         sitting.approve_protocol(approver, command.digest, at, scans, acting.account)
-    if sitting.pending_events:
-        await _store_scan(work, body, list(files_by_digest.values()))
+    if not sitting.pending_events:  # all of it was recorded before, perhaps with another scan
+        return await _add_scan(work, acting, sitting, body, command.digest, files_by_digest)
+    await _store_scan(work, body, files_by_digest.values())
     await check_cases_and_save(work, sitting, "sign-protocol" if signers else "approve-protocol", at)
     await draft_contracts_if_final(work, issuer, sitting, at)
     return str(sitting_id)
+
+
+async def add_protocol_scan(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, digest: str, files: list[bytes]
+) -> str:
+    """Add a forgotten page, or the right file after a wrong one. Raises ProtocolNotSignedOnPaper."""
+    sitting, body = await load_sitting_as_secretary(work, sitting_id, acting)
+    if not sitting.drafted_protocol.scans:
+        raise ProtocolNotSignedOnPaper
+    return await _add_scan(work, acting, sitting, body, digest, await check_and_hash_scans(files, "/scan"))
+
+
+async def _add_scan(
+    work: UnitOfWork,
+    acting: ActorContext,
+    sitting: Sitting,
+    body: DecidingBody,
+    digest: str,
+    files_by_digest: dict[str, bytes],
+) -> str:
+    sitting.add_protocol_scans(digest, files_by_digest, acting.account, work.now)
+    if sitting.pending_events:
+        await _store_scan(work, body, files_by_digest.values())
+        work.save_aggregate(sitting)
+    return str(sitting.sitting)
 
 
 async def _require_may_sign(work: UnitOfWork, sitting: Sitting, signers: list[UUID], is_approved: bool) -> None:
@@ -76,7 +104,7 @@ async def _require_may_sign(work: UnitOfWork, sitting: Sitting, signers: list[UU
         raise ApproverIsBarred
 
 
-async def _store_scan(work: UnitOfWork, body: DecidingBody, files: list[bytes]) -> None:
+async def _store_scan(work: UnitOfWork, body: DecidingBody, files: Iterable[bytes]) -> None:
     office = derive_provider_encryption_key_id(body.provider)
     await work.load_person_keys([office])
     for file in files:

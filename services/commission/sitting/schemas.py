@@ -133,6 +133,14 @@ class ProtocolSignerStatusResponse(BaseModel):
     entered_by: PersonalText = Field(description="For a signature on paper, the name of the secretary who recorded it")
 
 
+class ProtocolScanResponse(BaseModel):
+    """One file of the scan of a protocol that was signed on paper."""
+
+    digest: str
+    added_at: AwareDatetime | None = Field(description="Set if the file was added after the signatures")
+    added_by: PersonalText = Field(description="The name of the secretary who added it then")
+
+
 @published_as("SittingShown")
 class SittingResponse(BaseModel):
     """One sitting of a commission or council. Send its `version` in the If-Match header of commands.
@@ -163,6 +171,7 @@ class SittingResponse(BaseModel):
     items: list[AgendaItemResponse]
     signers: list[ProtocolSignerStatusResponse] = Field(description="Empty until the protocol is drafted")
     approval: ProtocolSignerStatusResponse | None = Field(description="Set if a drafted protocol needs an approval")
+    scans: list[ProtocolScanResponse] = Field(description="Empty unless the protocol was signed on paper")
     without_account: list[UUID] = Field(description="The members who have no account, and so get no invitation")
     abstention: bool = Field(description="Whether the members may abstain")
     call: str | None = Field(description="Set if the sitting ranks this call by points instead of voting")
@@ -250,6 +259,7 @@ def build_sitting_response(
             for member in (sitting.protocol.signers if sitting.protocol else ())
         ],
         approval=_build_approval_response(sitting, body),
+        scans=_build_scan_responses(sitting, body),
         without_account=[
             m for m in (roll.composition if roll else sitting.composition).members if m in body.without_account
         ],
@@ -389,6 +399,17 @@ def _describe_proposal(item: AgendaItem, summary: dict[str, Any], language: Lang
     if item.proposed is None or definition is None:
         return None
     return describe_benefit_proposal(definition["title"], definition["unit"], item.proposed.count)[language]
+
+
+def _build_scan_responses(sitting: Sitting, body: DecidingBody) -> list[ProtocolScanResponse]:
+    return [
+        ProtocolScanResponse(
+            digest=digest,
+            added_at=addition.at if addition else None,
+            added_by=_get_personal_text(body.names.get(addition.by)) if addition else None,
+        )
+        for digest, addition in (sitting.protocol.scans.items() if sitting.protocol else ())
+    ]
 
 
 def _build_approval_response(sitting: Sitting, body: DecidingBody) -> ProtocolSignerStatusResponse | None:

@@ -2,7 +2,7 @@
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
 from typing import Literal
@@ -31,6 +31,7 @@ from services.commission.sitting.state import (
     ProtocolExclusions,
     ProtocolSignatureOrRefusal,
     RollCall,
+    ScanAddition,
     SittingProtocol,
 )
 from shared.contracts.canonical import digest_of
@@ -79,6 +80,11 @@ class ProtocolSigning(SittingMeeting):
         scans: tuple[str, ...] = ()
         entered_by: UUID | None = None
 
+    class ProtocolScanAdded(Aggregate.Event):
+        scans: tuple[str, ...]
+        by: UUID
+        at: datetime
+
     # -- rules
 
     def prepare_protocol(self, number: str, excluded: ProtocolExclusions = NO_EXCLUSIONS) -> SittingProtocol:
@@ -126,8 +132,10 @@ class ProtocolSigning(SittingMeeting):
         protocol = self._get_protocol_for_signer(member)
         self._require_current_protocol_digest(digest)
         answer = protocol.answers.get(member)
-        if answer and answer.signed and not (answer.scans and dissent and not (scans and answer.dissent)):
-            return
+        if answer and answer.signed:
+            adds_dissent = answer.scans and dissent and not (scans and answer.dissent)
+            if not adds_dissent:
+                return
         if protocol.is_approved:
             raise ProtocolAlreadyApproved
         self._record_protocol_signed(member, digest, dissent, at, scans, entered_by)
@@ -155,6 +163,13 @@ class ProtocolSigning(SittingMeeting):
             raise SignaturesMissing(missing=len(protocol.pending_signers))
         if not protocol.is_approved:
             self._record_protocol_approved(by, at, scans, entered_by)
+
+    def add_protocol_scans(self, digest: str, scans: Iterable[str], by: UUID, at: datetime) -> None:
+        """Add files to the protocol's scan, even if the protocol is final. The earlier files stay, as they are proof."""
+        protocol = self.drafted_protocol
+        self._require_current_protocol_digest(digest)
+        if new_scans := tuple(scan for scan in scans if scan not in protocol.scans):
+            self._record_protocol_scan_added(new_scans, by, at)
 
     # -- reading
 
@@ -244,6 +259,7 @@ class ProtocolSigning(SittingMeeting):
         entered_by: UUID | None,
     ) -> None:
         self.drafted_protocol.answers[member] = ProtocolSignatureOrRefusal(True, at, dissent, None, scans, entered_by)
+        self._keep_scans(scans)
 
     @event(MemberDidNotSignProtocol)
     def _record_protocol_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
@@ -254,3 +270,12 @@ class ProtocolSigning(SittingMeeting):
         self, by: UUID, at: datetime, scans: tuple[str, ...], entered_by: UUID | None
     ) -> None:
         self.drafted_protocol.approval = ProtocolSignatureOrRefusal(True, at, scans=scans, entered_by=entered_by)
+        self._keep_scans(scans)
+
+    @event(ProtocolScanAdded)
+    def _record_protocol_scan_added(self, scans: tuple[str, ...], by: UUID, at: datetime) -> None:
+        self._keep_scans(scans, ScanAddition(by, at))
+
+    def _keep_scans(self, scans: tuple[str, ...], addition: ScanAddition | None = None) -> None:
+        for scan in scans:
+            self.drafted_protocol.scans.setdefault(scan, addition)

@@ -157,12 +157,20 @@ class ProtocolExclusions:
 NO_EXCLUSIONS = ProtocolExclusions()
 
 
+@dataclass(frozen=True, slots=True)
+class ScanAddition:
+    """The secretary who added a file to a protocol's scan after the signatures, and when."""
+
+    by: UUID
+    at: datetime
+
+
 @dataclass(slots=True)
 class SittingProtocol:
     """The drafted protocol (minutes) of a sitting, with who has signed or refused to sign.
 
     `form` is the format number of its signed text. `approver` is None if signatures are enough. `files` holds the
-    digests of its documents; annexes are keyed by application id.
+    digests of its documents; annexes are keyed by application id. `scans` has every file of the signed paper, by digest.
     """
 
     number: str
@@ -173,6 +181,7 @@ class SittingProtocol:
     files: Mapping[str, str] = field(default_factory=dict)
     answers: dict[UUID, ProtocolSignatureOrRefusal] = field(default_factory=dict)
     approval: ProtocolSignatureOrRefusal | None = None
+    scans: dict[str, ScanAddition | None] = field(default_factory=dict)
 
     @property
     def is_approved(self) -> bool:

@@ -118,6 +118,7 @@ invite-yourself:
   kk: "Есептік жазбасы жоқ мүшелерге жүйе шақыру жібермейді. Оларды өзіңіз шақырыңыз:"
   ru: "Членам без учётной записи система приглашений не отправляет. Пригласите их сами:"
   en: "Members without an account get no invitation from the system. Invite them yourself:"
+scan-added-later: {kk: "Кейін қосылған: {0}, {1}", ru: "Добавлен позже: {0}, {1}", en: "Added later: {0}, {1}"}
 signatures-scan: {kk: "Қол қойылған хаттаманың сканы", ru: "Скан подписанного протокола", en: "Scan of the signed protocol"}
 look-again: {kk: "Мына шешімдерді қайта қарап шығыңыз", ru: "Посмотрите на эти решения ещё раз", en: "Look at these decisions again"}
 granted-against-report:

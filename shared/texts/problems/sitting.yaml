@@ -38,6 +38,9 @@ no-paper-signature-named:
 protocol-needs-no-approval:
   title: {kk: Бұл хаттама бекітілмейді, ru: Этот протокол не утверждают, en: This protocol needs no approval}
   fix: {kk: Төрағаны қол қойғандардың қатарында белгілеңіз., ru: Отметьте председателя среди подписавших., en: Name the chair among the signers.}
+protocol-not-signed-on-paper:
+  title: {kk: Бұл хаттаманың сканы жоқ, ru: У этого протокола нет скана, en: This protocol has no scan}
+  fix: {kk: Алғашқы скан қағаздағы қолдармен бірге енгізіледі., ru: Первый скан вносят вместе с подписями с бумаги., en: The first scan is entered together with the signatures on paper.}
 approver-is-barred:
   title:
     kk: Төрағалық етуші бұл хаттаманы бекіте алмайды
@@ -56,6 +59,15 @@ member-has-account:
     kk: Оны есептік жазбасымен тағайындаңыз. Егер бұл аттас басқа адам болса, оның ЖСН-ін көрсетіңіз.
     ru: Назначьте его по учётной записи. Если это тёзка, укажите его ИИН.
     en: Appoint them by their account. If this is a namesake, give the IIN.
+member-seated-by-name:
+  title:
+    kk: Бұл адам құрамға есептік жазбасыз енгізілген
+    ru: Этот человек уже в составе без учётной записи
+    en: This person already has a seat, without an account
+  fix:
+    kk: Алдымен оны босатыңыз, әйтпесе ол кворумда екі рет саналады. Аттас болса, бұрынғы мүшені ЖСН-ін көрсетіп, сол күнмен қайта тағайындаңыз.
+    ru: Сначала освободите его, иначе в кворуме он будет учтён дважды. Если это тёзка, назначьте прежнего члена ещё раз с той же даты, указав его ИИН.
+    en: Relieve them first, or they would count twice in the quorum. If this is a namesake, appoint the earlier member again from the same day, with their IIN.
 member-number-required:
   title: {kk: ЖСН көрсетіңіз, ru: Укажите ИИН, en: Give the IIN}
   fix:
