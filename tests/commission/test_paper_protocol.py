@@ -154,6 +154,7 @@ async def test_no_scan_is_lost_and_a_page_can_be_added_to_a_final_protocol(body:
 
     scans = (await office.get_json(HEAD, f"/sittings/{sitting}"))["scans"]
     assert [scan["added_by"] for scan in scans] == [None, "Фарида Омарова", "Фарида Омарова"]
+    assert scans[-1]["added_at"].endswith("+06:00")
     files = [(await office.get_ok(HEAD, f"{path}/scans/{scan['digest']}")).content for scan in scans]
     assert files == [SCAN, repeated, forgotten]
 

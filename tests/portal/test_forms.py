@@ -204,8 +204,8 @@ async def test_documents_and_then_the_required_confirmation_follow_what_is_typed
     assert [field.name for field in fields] == ["address", "documents", "consent"]
 
 
-async def test_spaces_in_a_required_text_area_reach_the_api_as_an_empty_text():
-    lines = {"type": "string", "title": "Мүшелер", "maxLength": 8000}
+async def test_spaces_reach_the_api_as_an_empty_text_where_only_the_form_requires_a_field():
+    lines = {"type": "string", "title": "Мүшелер", "maxLength": 8000, "send_blank": True}
     schema = {"required": ["members"], "properties": {"members": lines, "note": lines}}
     fields = await build_form_fields(schema, no_options)
     assert build_request_body(schema, fields, {"members": [" \r\n"], "note": [" "]}, None) == {"members": ""}

@@ -405,7 +405,7 @@ def _build_scan_responses(sitting: Sitting, body: DecidingBody) -> list[Protocol
     return [
         ProtocolScanResponse(
             digest=digest,
-            added_at=addition.at if addition else None,
+            added_at=sitting.terms.to_local_time(addition.at) if addition else None,
             added_by=_get_personal_text(body.names.get(addition.by)) if addition else None,
         )
         for digest, addition in (sitting.protocol.scans.items() if sitting.protocol else ())

@@ -21,7 +21,7 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
 
-MEMBERS_SCHEMA = {"type": "string", "maxLength": 8000}
+MEMBERS_SCHEMA = {"type": "string", "maxLength": 8000, "send_blank": True}
 
 
 def list_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:

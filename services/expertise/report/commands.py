@@ -47,7 +47,7 @@ def _split_member_lines(value: object) -> object:
     lines = (LIST_MARKER_PATTERN.sub("", line) for line in value.splitlines())
     if names := [line for line in lines if line.strip()]:
         return names
-    raise PydanticKnownError("string_too_short", {"min_length": 1})
+    raise PydanticKnownError("missing")
 
 
 MemberLines = Annotated[
