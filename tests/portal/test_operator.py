@@ -245,6 +245,6 @@ async def test_people_page_lists_a_person_with_roles_with_and_without_a_place():
         {"role": "auditor", "role_name": "аудитор", "place": None},
     ]
     people = {"items": [{"account": ACCOUNT, "name": "Ерлан", "offices": roles, "has_password": True}], "next": None}
-    api, _ = stub_api(accounts=people, posts=[], commands=[])
+    api, _ = stub_api(accounts=people, posts=[], commands=[], bodies=[])
     response = await portal_browser(api, session=fake_token(role="operator")).get("/people")
     assert "Оператор, аудитор; Руководитель (Созак)" in " ".join(response.text.split()).replace(" ;", ";")

@@ -260,9 +260,7 @@ def build_sitting_response(
         ],
         approval=_build_approval_response(sitting, body),
         scans=_build_scan_responses(sitting, body),
-        without_account=[
-            m for m in (roll.composition if roll else sitting.composition).members if m in body.without_account
-        ],
+        without_account=_list_members_without_account(sitting, body),
         abstention=sitting.terms.rules.abstention,
         call=sitting.terms.competition.call if sitting.terms.competition else None,
         version=sitting.version,
@@ -399,6 +397,11 @@ def _describe_proposal(item: AgendaItem, summary: dict[str, Any], language: Lang
     if item.proposed is None or definition is None:
         return None
     return describe_benefit_proposal(definition["title"], definition["unit"], item.proposed.count)[language]
+
+
+def _list_members_without_account(sitting: Sitting, body: DecidingBody) -> list[UUID]:
+    composition = sitting.roll.composition if sitting.roll else sitting.composition
+    return [member for member in composition.members if member in body.without_account]
 
 
 def _build_scan_responses(sitting: Sitting, body: DecidingBody) -> list[ProtocolScanResponse]:

@@ -94,7 +94,8 @@ class AvailableCommandResponse(BaseModel):
         "`max_megabytes` limit a scan; `more` names the field for a scan's further files; a field that is `part_of` another is "
         "shown within that one; `default` is the field's present value; the scans in a `default` with `copy_from` must be "
         "fetched from that URL plus their digest, and uploaded again; for a table, `empty` is the URL of a blank template and "
-        "`progress` the URL of the upload progress; a `rare` field may be folded away"
+        "`progress` the URL of the upload progress; a `rare` field may be folded away; a `send_blank` field is sent "
+        "even if it is empty"
     )
     zone: str | None = Field(description="The time zone for the times that the form asks for")
     item: str | None = Field(
