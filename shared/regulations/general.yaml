@@ -25,9 +25,9 @@ grounds:    # a later entry replaces the ground with the same code; the titles s
     - code: not-as-required
       paragraph: "Law 19-1(2).2"
       title:
-        kk: Өтініш беруші немесе ол ұсынған материалдар белгіленген талаптарға сай емес
-        ru: Заявитель или представленные материалы не отвечают установленным требованиям
-        en: The applicant or the materials submitted do not meet the legal requirements
+        kk: Өтініш беруші немесе ұсынылған материалдар, объектілер не мәліметтер нормативтік құқықтық актілердің талаптарына сай емес
+        ru: Заявитель или представленные материалы, объекты либо сведения не отвечают требованиям нормативных правовых актов
+        en: The applicant, or the materials, objects or data submitted, do not meet the legal requirements
     - code: negative-answer
       paragraph: "Law 19-1(2).3"
       title:
@@ -46,9 +46,10 @@ grounds:    # a later entry replaces the ground with the same code; the titles s
         kk: Заңды күшіне енген сот шешімі өтініш берушіні осы қызметке байланысты арнайы құқықтан айырған
         ru: Вступившее в силу решение суда лишило заявителя специального права, связанного с этой услугой
         en: A final court decision deprived the applicant of a special right that is connected with the service
+  2022-03-02:    # assumed: the amendment of 30 December 2021 added it, from 60 days after a publication whose day was not read
     - code: no-consent
       paragraph: "Law 19-1(2).6"
       title:
-        kk: Өтініш беруші қызмет көрсетуге қажетті дербес деректеріне қол жеткізуге келісім бермеді
-        ru: Заявитель не дал согласия на доступ к персональным данным, которые нужны для оказания услуги
-        en: The applicant did not consent to access to the personal data that the service needs
+        kk: Өтініш беруші қызмет көрсетуге қажетті, қолжетімділігі шектеулі дербес деректеріне қол жеткізуге келісім бермеді
+        ru: Заявитель не дал согласия на доступ к персональным данным ограниченного доступа, которые нужны для оказания услуги
+        en: The applicant did not consent to access to the restricted personal data that the service needs

@@ -44,10 +44,11 @@ def test_mistake_in_an_amendment_is_found_on_loading(change: dict[str, object]) 
 
 def test_general_grounds_follow_those_of_the_act_whose_own_code_wins() -> None:
     procedure = load_all_editions()["sozak-2015/hardship"].edition.procedure
-    grounds = list_refusal_grounds(procedure, date(2021, 7, 1))
+    grounds = list_refusal_grounds(procedure, date(2022, 3, 2))
     assert tuple(grounds[:-5]) == procedure.refusal_grounds
     assert [ground.paragraph for ground in grounds[-5:]] == [f"Law 19-1(2).{item}" for item in range(2, 7)]
-    assert find_refusal_ground(procedure, "no-consent", date(2021, 6, 30)) is None
+    assert find_refusal_ground(procedure, "no-consent", date(2022, 3, 1)) is None
+    assert find_refusal_ground(procedure, "not-as-required", date(2021, 6, 30)) is None
 
 
 def test_reference_to_the_general_law_is_spelt_out() -> None:
