@@ -5,11 +5,13 @@ import subprocess
 import sys
 from dataclasses import replace
 from hashlib import sha256
+from io import BytesIO
 from pathlib import Path
 
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
+from pypdf import PdfReader
 
 from shared.documents.fonts import find_unprintable_characters
 from shared.documents.rendering import render_pdf
@@ -89,6 +91,16 @@ def test_only_characters_missing_from_the_fonts_are_replaced():
         render_pdf(replace(document, values={**document.values, "reasons": "3 000 000 ₸ 🚀, й as й"}))
     )
     assert "3 000 000 ₸ [U+1F680 ROCKET], й as й" in text
+
+
+@pytest.mark.parametrize("lines", [1, 26, 32])
+def test_no_page_of_a_refusal_holds_the_signature_alone(lines: int) -> None:
+    document = build_sample_document(EDITION, "refusal")
+    values = {"reasons": "\n".join(["Себеп"] * lines), "remedies": {"complaint": {"kk": "Шағым", "ru": "Жалоба"}}}
+    pages = PdfReader(BytesIO(render_pdf(replace(document, values=document.values | values)))).pages
+    assert [
+        text for text in ("Как обжаловать", "Руководитель", "Подписано") if text not in pages[-1].extract_text()
+    ] == []
 
 
 def test_sample_decision_shows_the_benefit_of_its_procedure() -> None:

@@ -45,5 +45,4 @@
   quoted(said.reasons)
 }
 
-#remedies()
-#signers(said.signers)
+#closing()

@@ -117,7 +117,7 @@
   show heading.where(level: 2): it => block(width: 100%, above: 1.2em, below: 0.7em, sticky: true, text(size: size, it.body))
   body
   if "objections" in said { context if query(<objections>).len() == 0 { objections(in-template: false) } }
-  if said.signed.len() > 0 { signatures() }
+  if said.signed.len() > 0 { context if query(<signed>).len() == 0 { signatures() } }
 }
 
 // The document's title, in Kazakh with Russian below it.
@@ -156,7 +156,7 @@
   set par(justify: false)
   let row(..names) = ("kk", "ru").map(language =>
     text(lang: language, names.pos().filter(name => name in found).map(name => found.at(name).at(language)).join(" ")))
-  block(breakable: false, above: 1.2em, below: 1.2em, grid(columns: (1fr, 1fr), column-gutter: 8mm, row-gutter: 0.8em,
+  block(breakable: false, above: 1.2em, below: 0.6em, grid(columns: (1fr, 1fr), column-gutter: 4mm, row-gutter: 0.8em,
     ..if "basis" in found { row("basis") },
     strong[Қалай шағымдануға болады], strong(ru[Как обжаловать]),
     ..if "last_day" in found { row("last_day").map(strong) },
@@ -178,6 +178,18 @@
       pair(post(row.role)), line(length: 100%, stroke: 0.5pt), if row.name != none { strong(row.name) } else { line(length: 100%, stroke: 0.5pt) }))
   }
 }
+
+// The end of a decision that one official signs: the remedies, the signer's line, and when and how it was signed in the system.
+// They stay together, so that no page holds a signature alone. A certificate's details need the table of `signatures`.
+#let closing() = block(breakable: false, width: 100%, {
+  remedies()
+  signers(said.signers)
+  if said.signed.len() == 1 and said.signed.first().at("proof", default: none) == none {
+    let (at, way, ..) = said.signed.first()
+    block(above: -0.6em, text(size: 8.5pt, both([Қол қойылды: #at.kk, #ways.at(way).kk], [Подписано: #at.ru, #ways.at(way).ru])))
+    [#metadata(none) <signed>]
+  }
+})
 
 // The printed names of codes.
 #let decisions = (

@@ -1,6 +1,6 @@
 // assumed: the Standard asks for a reasoned answer and lists its grounds; no act prints its form.
 #import "house.typ": *
-#show: paper.with("Бас тарту туралы дәлелді жауап · Мотивированный отказ № " + said.application, size: 10.5pt)
+#show: paper.with("Бас тарту туралы дәлелді жауап · Мотивированный отказ № " + said.application, size: 10pt)
 
 #letterhead()
 #addressed()
@@ -19,5 +19,4 @@
 #quoted(said.reasons)
 #objections()
 
-#remedies()
-#signers(said.signers)
+#closing()
