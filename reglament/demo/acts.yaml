@@ -34,12 +34,12 @@ intend-refusal: {kk: "Өтініш берушіге бас тарту ниеті
 object: {kk: "Өтініш беруші қарсылық білдіреді", ru: "Заявитель возражает", en: "The applicant objects"}
 waive-hearing: {kk: "Өтініш беруші шешімді күттірмей шығаруды сұрайды", ru: "Заявитель просит решить, не дожидаясь возражений", en: "The applicant asks for the decision without a hearing"}
 complain: {kk: "Өтініш беруші шағым береді", ru: "Заявитель подаёт жалобу", en: "The applicant complains"}
-decide-complaint: {kk: "Шағым қанағаттандырылады: шешімнің күші жойылып, өтініш қайта қаралады", ru: "Жалобу удовлетворяют: решение отменено, заявление рассматривают заново", en: "The complaint succeeds: the decision is cancelled and the application is considered again"}
+decide-complaint: {kk: "Шағым қанағаттандырылады: шешімнің күші жойылып, өтінім қайта қаралады", ru: "Жалобу удовлетворяют: решение отменено, заявку рассматривают заново", en: "The complaint succeeds: the decision is cancelled and the application is considered again"}
 score: {kk: "Мүшелер әр жобаға балл қояды", ru: "Члены комиссии ставят баллы каждому проекту", en: "The members give points to each project"}
 # Captions of a kind with one outcome, or in one situation.
 decide-complaint.dismissed: {kk: "Жоғары тұрған орган шағымды қанағаттандырмайды", ru: "Вышестоящий орган оставляет жалобу без удовлетворения", en: "The higher body dismisses the complaint"}
 decide-complaint.unconsidered: {kk: "Шағым қараусыз қалдырылады", ru: "Жалобу оставляют без рассмотрения", en: "The complaint is left unconsidered"}
-determine.granted: {kk: "Лауазымды адам өтінішті қанағаттандырады", ru: "Должностное лицо удовлетворяет заявление", en: "An official grants the application"}
+determine.granted: {kk: "Лауазымды адам өтінімді қанағаттандырады", ru: "Должностное лицо удовлетворяет заявку", en: "An official grants the application"}
 determine.refused: {kk: "Лауазымды адам бас тартады", ru: "Должностное лицо отказывает", en: "An official refuses the application"}
 decide.by-points: {kk: "Рейтинг шығарылады: ақша жеткенше үздік жобалар жеңеді, қалғандары тыңдалады", ru: "Подводят рейтинг: лучшие побеждают, пока хватает денег, остальных заслушивают", en: "The ranking is closed: the best win while the money lasts, and the others are heard"}
 register.with-rivals: {kk: "Өтінім конкурсқа бәсекелестерімен бірге тіркеледі", ru: "Заявку регистрируют на конкурс вместе с соперниками", en: "The application is registered for the competition, and so are its rivals"}

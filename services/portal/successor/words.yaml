@@ -4,8 +4,8 @@ cancelled-refusal: {kk: "Бұл бас тартудың күші жойылды"
 cancelled-grant: {kk: "Бұл шешімнің күші жойылды", ru: "Это решение отменено", en: "This decision is cancelled"}
 cancelled-on-complaint: {kk: "{}, шағым бойынша.", ru: "{}, по жалобе.", en: "{}, after a complaint."}
 cancelled-unasked: {kk: "{}, басшының шешімімен.", ru: "{}, решением руководителя.", en: "{}, by the head of the office."}
-cancelled-goes-on-in: {kk: "Өтініш жаңа іске көшірілді: №\u00a0{}.", ru: "Заявление перенесено в новое дело №\u00a0{}.", en: "The application has moved to a new case, {}."}
-cancelled-no-new-application: {kk: "Қайта өтініш берудің және құжат әкелудің қажеті жоқ.", ru: "Подавать заявление и приносить документы заново не нужно.", en: "You need not apply or bring your documents again."}
+cancelled-goes-on-in: {kk: "Өтінім жаңа іске көшірілді: №\u00a0{}.", ru: "Заявка перенесена в новое дело №\u00a0{}.", en: "The application has moved to a new case, {}."}
+cancelled-no-new-application: {kk: "Қайта өтінім берудің және құжат әкелудің қажеті жоқ.", ru: "Подавать заявку и приносить документы заново не нужно.", en: "You need not apply or bring your documents again."}
 cancelled-grant-goes-on: {kk: "Жаңа шешім шыққанша, бұрын берілгеннің бәрі сақталады.", ru: "До нового решения всё, что было предоставлено, сохраняется.", en: "Everything that was granted goes on until there is a new decision."}
 cancelled-contract-stands: {kk: "Қол қойылған шарт күшінде қалады.", ru: "Подписанный договор остаётся в силе.", en: "The signed contract stays in force."}
 cancelled-grant-replaced: {kk: "Бұдан былай көмек №\u00a0{} іс бойынша беріледі. Бұрын төленгені есепке алынды.", ru: "Дальше помощь идёт по делу №\u00a0{}. Уже выплаченное зачтено.", en: "The benefit now goes on in the case {}. What was paid counts towards it."}
@@ -16,7 +16,7 @@ cancelled-why-refused: {kk: "Бұрын неге бас тартылған ед�
 cancelled-moved-to: {kk: "жалғасы: №\u00a0{}", ru: "продолжение: №\u00a0{}", en: "continued in {}"}
 anew-of: {kk: "№\u00a0{} істің жалғасы", ru: "продолжение дела №\u00a0{}", en: "continues {}"}
 anew-heading: {kk: "Бұрынғы шешімнің күші жойылған", ru: "Прежнее решение отменено", en: "The earlier decision was cancelled"}
-anew-applied: {kk: "Бұл – сол өтініш. Құқықтар ол берілген күннен есептеледі: {}.", ru: "Это то же заявление. Права считаются со дня его подачи ({}).", en: "This is the same application. Rights count from the day on which it was filed: {}."}
+anew-applied: {kk: "Бұл – сол өтінім. Құқықтар ол берілген күннен есептеледі: {}.", ru: "Это та же заявка. Права считаются со дня её подачи ({}).", en: "This is the same application. Rights count from the day on which it was filed: {}."}
 anew-least: {kk: "Жаңа сома бұрынғыдан ({}) кем болмайды. Төленгені есепке алынады.", ru: "Новая сумма не может быть меньше прежней ({}). Выплаченное будет зачтено.", en: "The new sum cannot be less than the earlier one ({}). What was paid counts towards it."}
 anew-contract-sum: {kk: "Жаңа шарт тек айырмаға жасалады: {}. Бұрынғы шарт күшінде қалады.", ru: "Новый договор заключается только на разницу: {}. Прежний договор остаётся в силе.", en: "The new contract covers only the difference: {}. The earlier contract stays in force."}
 anew-earlier-case: {kk: "Бұрынғы іс: №\u00a0{}", ru: "Прежнее дело №\u00a0{}", en: "Earlier case {}"}

@@ -14,11 +14,11 @@ contract-contested:
   fix: {kk: Шағым бойынша шешімді күтіңіз., ru: Дождитесь решения по жалобе., en: Wait for the decision on the complaint.}
 no-decision-to-cancel:
   title: {kk: Күшін жоятын шешім жоқ, ru: "Нет решения, которое можно отменить", en: There is no decision to cancel}
-  detail: {kk: Өтініш кері қайтарып алынған немесе тіркеудің күші жойылған., ru: Заявление отозвано или его регистрация аннулирована., en: The application was withdrawn or annulled.}
-  fix: {kk: Өтініш беруші жаңа өтініш бере алады., ru: Заявитель может подать новое заявление., en: The applicant can apply again.}
+  detail: {kk: Өтінім кері қайтарып алынған немесе тіркеудің күші жойылған., ru: Заявка отозвана или её регистрация аннулирована., en: The application was withdrawn or annulled.}
+  fix: {kk: Өтініш беруші жаңа өтінім бере алады., ru: Заявитель может подать новую заявку., en: The applicant can apply again.}
 decision-already-cancelled:
   title: {kk: Бұл шешімнің күші жойылған, ru: Это решение уже отменено, en: This decision is already cancelled}
-  detail: {kk: "Өтініш {number} нөмірімен қайта тіркелді.", ru: "Заявление зарегистрировано заново под номером {number}.", en: "The application was registered again as {number}."}
+  detail: {kk: "Өтінім {number} нөмірімен қайта тіркелді.", ru: "Заявка зарегистрирована заново под номером {number}.", en: "The application was registered again as {number}."}
   fix: {kk: Жаңа істі ашыңыз., ru: Откройте новое дело., en: Open the new case.}
 grant-cancelled-only-on-complaint:
   title: {kk: Бұл шешім бас тарту емес, ru: Это решение — не отказ, en: This decision is not a refusal}
@@ -27,8 +27,8 @@ grant-cancelled-only-on-complaint:
 refusal-after-own-complaint:
   title: {kk: Бұл істе бас тартуға болмайды, ru: В этом деле отказать нельзя, en: This case cannot be refused}
   detail:
-    kk: "Өтініш бұрын қанағаттандырылған (№ {number} іс), ал шағым шағымданушының жағдайын нашарлата алмайды."
-    ru: "Заявление уже было удовлетворено (дело № {number}), а жалоба не может ухудшить положение заявителя."
+    kk: "Өтінім бұрын қанағаттандырылған (№ {number} іс), ал шағым шағымданушының жағдайын нашарлата алмайды."
+    ru: "Заявка уже была удовлетворена (дело № {number}), а жалоба не может ухудшить положение заявителя."
     en: "The application was granted before (case {number}), and a complaint cannot leave the applicant worse off."
   fix: {kk: Бұрынғыдан кем емес етіп беріңіз., ru: Предоставьте не меньше прежнего., en: Grant at least as much as before.}
 less-than-before:
