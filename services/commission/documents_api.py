@@ -72,7 +72,10 @@ async def list_printable_documents(
         *_iter_official_decision_documents(case, caller, is_applicant),
         *await _list_result_documents(work, case, caller, is_applicant),
     ]
-    return list_preliminary_decision_links(COMMISSION_API_PREFIX, case, caller, work.now, language) + [
+    preliminary = list_preliminary_decision_links(
+        COMMISSION_API_PREFIX, case, caller, work.now, language, with_replaced=is_file
+    )
+    return preliminary + [
         build_document_link(kind, url, language)
         for kind, url in kinds_and_urls
         if not (is_file if kind in KINDS_ABOUT_MANY_PEOPLE else case.is_erased)

@@ -14,6 +14,7 @@ INCIDENTAL_MESSAGE_TEMPLATES = frozenset(
         *("refusal-cancelled", "grant-cancelled"),  # the page has a section of its own for these
         *("message-posted", "document-asked-again", "fee-unpaid"),
         *("complaint-registered", "complaint-passed-on", "complaint-extended", "complaint-decided"),
+        "complaint-decision-retracted",
         *("action-escalated", "outcome-escalated", "escalation-withdrawn", "escalation-moved"),
     }
 )

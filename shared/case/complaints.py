@@ -5,12 +5,15 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
-from shared.case.case import Case
+from shared.calendar.calendar import Calendar
+from shared.calendar.deadline import CalculatedDeadline, compute_deadline
+from shared.case.case import Case, decode_deadline_reasons
 from shared.case.events import CaseEvent
+from shared.case.successors import find_cancellation
 from shared.contracts.commission import GrantStopped
-from shared.contracts.common import Because
 from shared.contracts.complaints import (
     ComplaintDecided,
+    ComplaintDecisionRetracted,
     ComplaintExtended,
     ComplaintOutcome,
     ComplaintPassedOn,
@@ -18,20 +21,45 @@ from shared.contracts.complaints import (
     ComplaintSubject,
 )
 from shared.contracts.money import GrantResumed
+from shared.procedure.general_law import ComplaintRule, find_complaint_rule
+from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
 
 ComplaintState = Literal["registered", "passed-on", "decided"]
-COMPLAINT_EVENT_TYPES = (ComplaintRegistered, ComplaintPassedOn, ComplaintExtended, ComplaintDecided)
+COMPLAINT_EVENT_TYPES = (
+    ComplaintRegistered,
+    ComplaintPassedOn,
+    ComplaintExtended,
+    ComplaintDecided,
+    ComplaintDecisionRetracted,
+)
 
 
 @dataclass(frozen=True, slots=True)
 class CaseComplaint:
-    """One complaint, as the events about it. `decisions` are in order: a court's comes after the higher body's."""
+    """One complaint, as the events about it.
+
+    - `calendar`: today's, by which the deadlines are counted like those of open steps.
+    - `recorded_decisions`: in order, so a court's comes after the higher body's.
+    - `retracted_ordinals`: the places among them, counted from 1, of those that were recorded by mistake.
+    """
 
     registered: ComplaintRegistered
+    calendar: Calendar
     passed_on: ComplaintPassedOn | None = None
     extended: ComplaintExtended | None = None
-    decisions: tuple[ComplaintDecided, ...] = ()
+    recorded_decisions: tuple[ComplaintDecided, ...] = ()
+    retracted_ordinals: frozenset[int] = frozenset()
+
+    @property
+    def decisions_by_ordinal(self) -> dict[int, ComplaintDecided]:
+        """The decisions that stand, oldest first. The ordinal identifies a decision's notice."""
+        numbered = enumerate(self.recorded_decisions, 1)
+        return {ordinal: decision for ordinal, decision in numbered if ordinal not in self.retracted_ordinals}
+
+    @property
+    def decisions(self) -> list[ComplaintDecided]:
+        return list(self.decisions_by_ordinal.values())
 
     @property
     def id(self) -> UUID:
@@ -62,18 +90,23 @@ class CaseComplaint:
         return self.decisions[-1].happened_at if self.decisions else None
 
     @property
-    def pass_on_by(self) -> datetime:
+    def rule(self) -> ComplaintRule:
+        rule = find_complaint_rule(self.calendar.to_local_date(self.registered.received_at))
+        assert rule, "a complaint is registered only under a known law"
+        return rule
+
+    @property
+    def pass_on_deadline(self) -> CalculatedDeadline:
         """The deadline for satisfying the complaint or passing it on. It matters while the state is `registered`."""
-        return self.registered.pass_on_by
+        return compute_deadline(self.registered.received_at, self.rule.pass_on, self.calendar)
 
     @property
-    def answer_by(self) -> datetime:
-        """The deadline for the answer, after any extension. It matters while the complaint is open."""
-        return (self.extended or self.registered).answer_by
-
-    @property
-    def answer_because(self) -> tuple[Because, ...]:
-        return (self.extended or self.registered).answer_because
+    def answer_deadline(self) -> CalculatedDeadline:
+        """The deadline for the answer. It matters while the complaint is open. An extension keeps the day it names."""
+        if self.extended is None:
+            return compute_deadline(self.registered.received_at, self.rule.answer, self.calendar)
+        because = tuple(decode_deadline_reasons(self.extended.answer_because))
+        return CalculatedDeadline(at=self.extended.answer_by, because=because, provisional=False)
 
 
 def list_complaints(case: Case) -> list[CaseComplaint]:
@@ -83,13 +116,17 @@ def list_complaints(case: Case) -> list[CaseComplaint]:
     for event in sorted(events, key=lambda event: event.version):
         match body := event.body:
             case ComplaintRegistered():
-                complaints[body.complaint] = CaseComplaint(body)
+                complaints[body.complaint] = CaseComplaint(body, case.calendar)
             case ComplaintPassedOn() if known := complaints.get(body.complaint):
                 complaints[body.complaint] = replace(known, passed_on=body)
             case ComplaintExtended() if known := complaints.get(body.complaint):
                 complaints[body.complaint] = replace(known, extended=body)
             case ComplaintDecided() if known := complaints.get(body.complaint):
-                complaints[body.complaint] = replace(known, decisions=(*known.decisions, body))
+                complaints[body.complaint] = replace(known, recorded_decisions=(*known.recorded_decisions, body))
+            case ComplaintDecisionRetracted() if known := complaints.get(body.complaint):
+                complaints[body.complaint] = replace(
+                    known, retracted_ordinals=known.retracted_ordinals | {body.ordinal}
+                )
     return list(complaints.values())
 
 
@@ -97,18 +134,29 @@ def find_complaint(case: Case, complaint: UUID) -> CaseComplaint | None:
     return next((found for found in list_complaints(case) if found.id == complaint), None)
 
 
-def describe_complaint_decision(decision: ComplaintDecided) -> dict[str, dict[str, str]]:
+def describe_complaint_decision(case: Case, decision: ComplaintDecided) -> dict[str, dict[str, str]]:
     """Return the texts `title`, `decider` and `next_step` of a decision on a complaint, each by language."""
     kind: str = "withdrawn" if decision.decided_by == "applicant" else decision.outcome
     detail = decision.about if kind == "cancelled" else decision.decided_by
     codes = {"title": kind, "decider": f"by-{decision.decided_by}", "next_step": f"after-{kind}-{detail}"}
-    return {name: load_display_names("complaints")[code].model_dump() for name, code in codes.items()}
+    words = load_display_names("complaints")
+    texts = {name: words[code].model_dump() for name, code in codes.items()}
+    if (kind, decision.about) == ("cancelled", "decision") and (cancellation := find_cancellation(case)):
+        for language in LANGUAGES:
+            texts["next_step"][language] += " " + words["successor"].render(language, {"number": cancellation.number})
+    return texts
 
 
 def list_complaint_scans(case: Case) -> list[str]:
-    """Return the digests of the files that came with the complaints, and with the decisions on them."""
-    events = (event.body for event in case.events.values())
-    return [scan for body in events if isinstance(body, ComplaintRegistered | ComplaintDecided) for scan in body.scans]
+    """Return the digests of the files that came with the complaints, and with the decisions on them.
+
+    Those of a retracted decision are left out, because they may be about somebody else.
+    """
+    complaints = list_complaints(case)
+    return [
+        *(scan for complaint in complaints for scan in complaint.registered.scans),
+        *(scan for complaint in complaints for decision in complaint.decisions for scan in decision.scans),
+    ]
 
 
 def find_standing_stop(case: Case) -> CaseEvent | None:

@@ -31,6 +31,11 @@ class CaseEvent:
         account = from_json(self.meta).get("account")
         return UUID(account) if account else None
 
+    @property
+    def author_role(self) -> str | None:
+        role: str | None = from_json(self.meta).get("role")
+        return role
+
 
 def get_event_time_sort_key(event: CaseEvent) -> tuple[datetime, tuple[str, int]]:
     """Return a sort key that orders events by their time of legal effect, then by their position in the event store."""

@@ -9,9 +9,9 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
+from shared.case.award import is_protocol_final
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.hearing import (
     AnnouncementDelivered,
     AnswersObjections,
@@ -124,18 +124,13 @@ def _find_hearing_state(case: Case, intent: RefusalIntended, later: Sequence[Cas
     if any(outcome != "refused" for outcome in outcomes):
         return "granted"
     if intent.sitting:
-        if _is_protocol_final(case):
+        if is_protocol_final(case):
             return "refused"
     elif outcomes:
         return "refused"
     elif any(after.step == intent.refusing_step for done in case.progress.done for after in done.step.after):
         return "lapsed"  # the decision that was going to be corrected has been told to the applicant
     return "lapsed" if case.progress.ended else "open"
-
-
-def _is_protocol_final(case: Case) -> bool:
-    steps = (step for kind in PROTOCOL_STEP_KINDS for step in case.get_steps_of_kind(kind))
-    return all(case.progress.get_step_completion_or_skip(step.code) for step in steps)
 
 
 def _collect_answers(events: Sequence[CaseEvent]) -> dict[UUID, ObjectionAnswer]:

@@ -109,6 +109,17 @@ def require_open_hearing(case: Case) -> Hearing:
     return hearing
 
 
+async def require_no_correction_heard(work: UnitOfWork, case: Case, step: str) -> None:
+    """Raise CorrectionBeingHeard if `step` would make a decision final that an official is about to correct to a refusal."""
+    hearing = find_hearing(case)
+    if hearing is None or not hearing.is_open or hearing.intent.sitting:
+        return
+    decision = hearing.intent.refusing_step
+    is_made_final = decision in case.procedure.preceding_steps[step] and case.progress.get_step_completion(decision)
+    if is_made_final and await load_is_hearing_required(work, case, work.now):
+        raise refusals.CorrectionBeingHeard
+
+
 def find_hearing_of_refusal(case: Case, step: str) -> Hearing | None:
     """Return the hearing on which a refusal in this step would rest. One that ended in a refusal serves its correction."""
     hearing = find_hearing(case)

@@ -26,6 +26,12 @@ class GroundNotAnnounced(Refused, code="not-heard-yet"):
         return "ground-not-announced"
 
 
+class CorrectionBeingHeard(Refused):
+    """The decision is about to be corrected to a refusal, so nothing may make it final before the hearing ends."""
+
+    is_temporary = True
+
+
 class ObjectionNotAnswered(Refused):
     """A refusal must answer each objection."""
 

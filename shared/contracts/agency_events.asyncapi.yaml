@@ -30,6 +30,8 @@ channels:
         $ref: '#/components/messages/complaint.extended'
       complaint.decided:
         $ref: '#/components/messages/complaint.decided'
+      complaint.decision-retracted:
+        $ref: '#/components/messages/complaint.decision-retracted'
       decision.cancelled:
         $ref: '#/components/messages/decision.cancelled'
       action.done:
@@ -82,6 +84,8 @@ channels:
         $ref: '#/components/messages/complaint.extended'
       complaint.decided:
         $ref: '#/components/messages/complaint.decided'
+      complaint.decision-retracted:
+        $ref: '#/components/messages/complaint.decision-retracted'
       decision.cancelled:
         $ref: '#/components/messages/decision.cancelled'
       action.done:
@@ -135,6 +139,8 @@ channels:
         $ref: '#/components/messages/complaint.extended'
       complaint.decided:
         $ref: '#/components/messages/complaint.decided'
+      complaint.decision-retracted:
+        $ref: '#/components/messages/complaint.decision-retracted'
       decision.cancelled:
         $ref: '#/components/messages/decision.cancelled'
       action.done:
@@ -1006,6 +1012,87 @@ components:
             provider: region
             complaint: REG/2019/C000001
             outcome: cancelled
+    complaint.decision-retracted:
+      name: reglament.complaint.decision-retracted.v1
+      summary: The latest `complaint.decided` was recorded by mistake. The complaint stands as it did before that event.
+      x-rights:
+      - cases
+      payload:
+        type: object
+        required:
+        - specversion
+        - id
+        - source
+        - type
+        - subject
+        - time
+        - data
+        properties:
+          specversion:
+            title: Specversion
+            type: string
+            x-extensible-enum:
+            - '1.0'
+          id:
+            description: The same whenever and however the event is delivered
+            format: uuid
+            title: Id
+            type: string
+          source:
+            description: The installation
+            examples:
+            - https://grants.example.kz
+            title: Source
+            type: string
+          type:
+            type: string
+            const: reglament.complaint.decision-retracted.v1
+          subject:
+            description: The application's id, unless the event is about a pay list or an evaluation
+            title: Subject
+            type: string
+          time:
+            description: When it happened, in legal time
+            format: date-time
+            title: Time
+            type: string
+          data:
+            properties:
+              number:
+                description: The application's number
+                title: Number
+                type: string
+              procedure:
+                title: Procedure
+                type: string
+              provider:
+                title: Provider
+                type: string
+              complaint:
+                description: The complaint's number
+                title: Complaint
+                type: string
+            required:
+            - number
+            - procedure
+            - provider
+            - complaint
+            title: ComplaintDecisionRetractedData
+            type: object
+      examples:
+      - name: complaint.decision-retracted
+        payload:
+          specversion: '1.0'
+          id: 63a1ba22-99a8-5471-89c2-9c0179b2fb6e
+          source: https://grants.example.kz
+          type: reglament.complaint.decision-retracted.v1
+          subject: 9dad5356-7c1e-4b52-8a3f-0e6d2c91b7a4
+          time: '2019-12-12T06:00:00Z'
+          data:
+            number: REG/2019/000001
+            procedure: region-2019/grants
+            provider: region
+            complaint: REG/2019/C000001
     decision.cancelled:
       name: reglament.decision.cancelled.v1
       summary: The case's decision was cancelled. The case stays ended, and what it granted goes on until it is replaced.

@@ -158,6 +158,12 @@ class ComplaintDecidedData(ComplaintEventData):
     outcome: str = Field(description="`cancelled` if it was satisfied, or else `dismissed` or `unconsidered`")
 
 
+class ComplaintDecisionRetractedData(ComplaintEventData):
+    """The latest `complaint.decided` was recorded by mistake. The complaint stands as it did before that event."""
+
+    name = "complaint.decision-retracted"
+
+
 class SuccessorEventData(CaseEventData):
     """Base class of the data of events that name the successor: the case in which a decision is made again."""
 
@@ -312,6 +318,7 @@ EVENT_DATA_CLASSES: tuple[type[AgencyEventData], ...] = (
     ComplaintForwardedData,
     ComplaintExtendedData,
     ComplaintDecidedData,
+    ComplaintDecisionRetractedData,
     DecisionCancelledData,
     ActionDoneData,
     TermMissedData,

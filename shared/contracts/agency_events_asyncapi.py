@@ -30,6 +30,7 @@ EXAMPLE_DATA: dict[type[AgencyEventData], dict[str, Any]] = {
     feed.ComplaintForwardedData: _COMPLAINT,
     feed.ComplaintExtendedData: {**_COMPLAINT, "due": "2020-01-10T12:30:00Z"},
     feed.ComplaintDecidedData: {**_COMPLAINT, "outcome": "cancelled"},
+    feed.ComplaintDecisionRetractedData: _COMPLAINT,
     feed.DecisionCancelledData: _SUCCESSOR,
     feed.GrantReplacedData: _SUCCESSOR,
     feed.GrantReinstatedData: _CASE,

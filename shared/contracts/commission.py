@@ -221,8 +221,11 @@ class MoneyReturned(CaseFact, SensitiveModel):
     owed: SensitiveText
 
 
-class ProtocolDrawn(CaseFact):
-    """The protocol (minutes) of the sitting was drawn up. `step.parts` lists the people who must sign it."""
+class ProtocolDrawn(AnswersObjections):
+    """The protocol (minutes) of the sitting was drawn up. `step.parts` lists the people who must sign it.
+
+    `answers` is filled only if the procedure has no step in which the protocol is signed.
+    """
 
     sitting: UUID
     number: str

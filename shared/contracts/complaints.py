@@ -68,3 +68,14 @@ class ComplaintDecided(CaseFact):
     decided_by: ComplaintDecider
     reasons: Personal | None = None
     scans: tuple[Digest, ...] = ()
+
+
+class ComplaintDecisionRetracted(CaseFact):
+    """A decision on the complaint was recorded by mistake. The complaint stands as it did before that decision.
+
+    `ordinal` counts the complaint's ComplaintDecided events from 1. A satisfied complaint is never retracted.
+    """
+
+    complaint: UUID
+    ordinal: int
+    reason: Personal

@@ -46,6 +46,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         complaints.ComplaintPassedOn,
         complaints.ComplaintExtended,
         complaints.ComplaintDecided,
+        complaints.ComplaintDecisionRetracted,
         questions.QuestionAsked,
         questions.QuestionAnswered,
         people.PeopleProposed,

@@ -85,8 +85,8 @@ def add_answers_to_refusal(document: PdfDocument, case: Case, answers: Sequence[
     return replace(document, values={**document.values, "objections": objections}) if objections else document
 
 
-def add_body_answers_to_refusal(document: PdfDocument, case: Case) -> PdfDocument:
-    """Add the answers of a body, whose refusal reaches the applicant as a notice or as a result document."""
+def add_recorded_answers_to_refusal(document: PdfDocument, case: Case) -> PdfDocument:
+    """Add the answers to a notice or a result document. It may be the only paper that the refused applicant gets."""
     hearing = find_hearing(case)
-    objections = hearing.objections if hearing and hearing.intent.sitting else ()
+    objections = hearing.objections if hearing else ()
     return add_answers_to_refusal(document, case, [objection.answer for objection in objections if objection.answer])

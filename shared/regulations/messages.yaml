@@ -11,17 +11,17 @@ registered:
     en: "We received your documents on {receipt:instant}. Your application number is {number}. Our answer is due by {due:instant}."
 registered-anew:
   values: [number, earlier, "applied:day", least, "due:instant"]
-  title: {kk: Өтінішіңіз қайта қаралады, ru: Ваше заявление рассмотрят заново, en: Your application will be considered again}
+  title: {kk: Өтініміңіз қайта қаралады, ru: Вашу заявку рассмотрят заново, en: Your application will be considered again}
   text:
-    kk: "№ {earlier} істегі шешімнің күші жойылды. Өтінішіңіздің жаңа нөмірі – {number}; мекемеге келгенде осы нөмірді атаңыз. Құқықтарыңыз алғаш өтініш берген күннен есептеледі: {applied:day}. Жаңа сома {least} теңгеден кем болмайды. Жауап берудің соңғы мерзімі – {due:instant}."
-    ru: "Решение по делу № {earlier} отменено. Новый номер Вашего заявления – {number}; назовите его, если придёте в учреждение. Ваши права считаются со дня первого обращения: {applied:day}. Новая сумма будет не меньше {least} тенге. Ответим не позднее {due:instant}."
+    kk: "№ {earlier} істегі шешімнің күші жойылды. Өтініміңіздің жаңа нөмірі – {number}; мекемеге келгенде осы нөмірді атаңыз. Құқықтарыңыз алғаш өтінім берген күннен есептеледі: {applied:day}. Жаңа сома {least} теңгеден кем болмайды. Жауап берудің соңғы мерзімі – {due:instant}."
+    ru: "Решение по делу № {earlier} отменено. Новый номер Вашей заявки – {number}; назовите его, если придёте в учреждение. Ваши права считаются со дня первого обращения: {applied:day}. Новая сумма будет не меньше {least} тенге. Ответим не позднее {due:instant}."
     en: "The decision in the case {earlier} is cancelled. The new number of your application is {number}; quote it at the counter. Your rights count from the day on which you first applied: {applied:day}. The new sum will be at least {least} tenge. Our answer is due by {due:instant}."
 refusal-cancelled:
   values: [successor, reasons]
   title: {kk: Бас тартудың күші жойылды, ru: Отказ отменён, en: The refusal is cancelled}
   text:
-    kk: "Өтінішіңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Қайта өтініш берудің және құжат әкелудің қажеті жоқ. Себебі: {reasons}"
-    ru: "Мы рассмотрим Ваше заявление заново в деле № {successor} и сообщим новое решение. Подавать заявление и приносить документы заново не нужно. Причина: {reasons}"
+    kk: "Өтініміңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Қайта өтінім берудің және құжат әкелудің қажеті жоқ. Себебі: {reasons}"
+    ru: "Мы рассмотрим Вашу заявку заново в деле № {successor} и сообщим новое решение. Подавать заявку и приносить документы заново не нужно. Причина: {reasons}"
     en: "We will consider your application again in the case {successor}, and tell you the new decision. You need not apply or bring your documents again. Reason: {reasons}"
 contract-closed-for-successor:
   values: []
@@ -41,8 +41,8 @@ grant-cancelled:
   values: [successor, reasons]
   title: {kk: Шешім қайта қабылданады, ru: Решение примут заново, en: The decision will be made again}
   text:
-    kk: "Өтінішіңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Оған дейін бұрын берілгеннің бәрі сақталады, ал жаңа шешім бұрынғыдан кем бермейді. Қайта өтініш берудің қажеті жоқ. Себебі: {reasons}"
-    ru: "Мы рассмотрим Ваше заявление заново в деле № {successor} и сообщим новое решение. До тех пор всё, что Вы получаете, сохраняется, а новое решение не даст меньше прежнего. Подавать заявление заново не нужно. Причина: {reasons}"
+    kk: "Өтініміңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Оған дейін бұрын берілгеннің бәрі сақталады, ал жаңа шешім бұрынғыдан кем бермейді. Қайта өтінім берудің қажеті жоқ. Себебі: {reasons}"
+    ru: "Мы рассмотрим Вашу заявку заново в деле № {successor} и сообщим новое решение. До тех пор всё, что Вы получаете, сохраняется, а новое решение не даст меньше прежнего. Подавать заявку заново не нужно. Причина: {reasons}"
     en: "We will consider your application again in the case {successor}, and tell you the new decision. Until then you keep what you receive, and the new decision will not give less. You need not apply again. Reason: {reasons}"
 registration-corrected:
   values: [field]
@@ -314,6 +314,13 @@ complaint-decided:
     kk: "Шағымның нөмірі – {number}. Кім шешті: {decider}. {next_step} Жазбаша хабарламаны өтінім бетінен немесе кеңседен ала аласыз. Себептері: {reasons}"
     ru: "Номер жалобы – {number}. Кто решил: {decider}. {next_step} Письменное уведомление можно взять на странице заявки или в канцелярии. Причины: {reasons}"
     en: "This is about complaint {number}. Decided by: {decider}. {next_step} You can get the written notice on the application's page or at the counter. The reasons: {reasons}"
+complaint-decision-retracted:
+  values: [number, "answer_by:day", reason]
+  title: {kk: Шағым туралы соңғы хабарлама қате болған, ru: Последнее сообщение о жалобе было ошибкой, en: The last message about your complaint was a mistake}
+  text:
+    kk: "№ {number} шағымның нәтижесін қате жаздық, ол туралы хабарламаның күші жоқ. Шағым қаралып жатыр, жауап берудің соңғы күні – {answer_by:day}. Себебі: {reason}"
+    ru: "Мы ошибочно записали результат жалобы № {number}, уведомление о нём недействительно. Жалобу продолжают рассматривать, последний день для ответа – {answer_by:day}. Причина: {reason}"
+    en: "We recorded the outcome of complaint {number} by mistake, and its notice is not valid. The complaint is still being considered, and the answer is due by {answer_by:day}. The reason: {reason}"
 grant-resumed:
   values: []
   title: {kk: Тоқтату қате болған, ru: Прекращение было ошибкой, en: The payments were stopped by mistake}

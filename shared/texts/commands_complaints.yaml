@@ -4,12 +4,12 @@ commands:
     title: {kk: "Шағым беру", ru: "Подать жалобу", en: "Complain"}
     effect:
       kk: Шағымды мекеме басшысы немесе жоғары тұрған орган қарайды. Шағым бергеннен жағдайыңыз нашарламайды.
-      ru: Жалобу рассмотрит руководитель учреждения или вышестоящий орган. Из-за жалобы ваше положение не ухудшится.
+      ru: Жалобу рассмотрит руководитель учреждения или вышестоящий орган. Из-за жалобы Ваше положение не ухудшится.
       en: The head of the office or a higher body will consider it. Complaining cannot leave you worse off.
     fields:
       about: &about {title: {kk: "Шағым не туралы", ru: "На что жалоба", en: "What the complaint is about"}}
       text:
-        title: {kk: "Немен келіспейсіз?", ru: "С чем вы не согласны?", en: "What do you disagree with?"}
+        title: {kk: "Немен келіспейсіз?", ru: "С чем Вы не согласны?", en: "What do you disagree with?"}
         hint:
           kk: Өз сөзіңізбен жазыңыз. Немесе шағымды қағазға жазып, төменде фотосуретін тіркеңіз.
           ru: Напишите своими словами. Или напишите жалобу на бумаге и приложите ниже её фотографию.
@@ -76,9 +76,9 @@ commands:
   record-complaint-decision:
     title: {kk: "Шағым бойынша шешімді жазу", ru: "Записать решение по жалобе", en: "Record the decision on it"}
     effect: &decision-effect
-      kk: Шағым қанағаттандырылса, даулы шешімнің немесе тоқтатудың күші бірден жойылады. Жазбаны түзетуге болмайды.
-      ru: Если жалоба удовлетворена, обжалованное решение или прекращение сразу отменяется. Исправить запись нельзя.
-      en: If the complaint was satisfied, the decision or the stop is cancelled at once. The record cannot be corrected.
+      kk: Шағым қанағаттандырылса, даулы шешімнің немесе тоқтатудың күші бірден жойылады, мұны кері қайтаруға болмайды.
+      ru: Если жалоба удовлетворена, обжалованное решение или прекращение сразу отменяется, и вернуть его нельзя.
+      en: If the complaint was satisfied, the decision or the stop is cancelled at once, which cannot be undone.
     fields: &decision-fields
       complaint: *complaint
       about: *about
@@ -90,6 +90,18 @@ commands:
     title: {kk: "Сот шешімін жазу", ru: "Записать решение суда", en: "Record a court's decision"}
     effect: *decision-effect
     fields: *decision-fields
+  retract-complaint-decision:
+    title: {kk: "Қате жазбаны жою", ru: "Отменить ошибочную запись", en: "Retract a mistaken record"}
+    effect:
+      kk: Соңғы жазылған шешім мен оның хабарламасы күшін жояды. Шағым бұрынғы қалпына, бұрынғы мерзімдерімен келеді. Одан кейін дұрыс шешімді жазуға болады.
+      ru: Последнее записанное решение и уведомление о нём утратят силу. Жалоба вернётся в прежнее состояние с прежними сроками. Затем можно записать верное решение.
+      en: The latest recorded decision and its notice are no longer valid. The complaint stands as before, with the same deadlines. You can then record the right decision.
+    fields:
+      complaint: *complaint
+      about: *about
+      reason:
+        title: {kk: "Қате неде", ru: "В чём ошибка", en: "What the mistake was"}
+        hint: {kk: "Мұны өтініш беруші оқиды.", ru: "Это прочитает заявитель.", en: "The applicant will read this."}
   withdraw-complaint:
     title: {kk: "Шағымды қайтарып алу", ru: "Отозвать жалобу", en: "Take the complaint back"}
     effect:

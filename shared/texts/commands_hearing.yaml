@@ -45,11 +45,11 @@ commands:
           en: You may also write on paper and attach a photo below
       scans: {title: {kk: "Сөзіңізді растайтын құжаттар", ru: "Документы, которые это подтверждают", en: "Documents that support it"}}
   waive-hearing:
-    title: {kk: "Күтпей шешуді сұрау", ru: "Попросить решить, не дожидаясь срока", en: "Ask for a decision without waiting"}
+    title: {kk: "Қарсылығым жоқ", ru: "Возражений нет", en: "I have no objections"}
     effect:
-      kk: Сіз тыңдаудан бас тартасыз, сондықтан мекеме Сізге бірден бас тарта алады. Мұны қайтарып алуға болмайды. Түпкілікті шешімге шағым беру құқығыңыз сақталады.
-      ru: Вы отказываетесь от заслушивания, и Вам смогут отказать сразу. Отменить это нельзя. Право обжаловать окончательное решение у Вас остаётся.
-      en: You waive the hearing, so the office may refuse at once. This cannot be undone. You keep the right to complain of the final decision.
+      kk: Мекеме қарсылығыңызды күтпейді және Сізге бүгін-ақ бас тарта алады. Мұны қайтарып алуға болмайды. Күмәніңіз болса, түймені баспаңыз. Түпкілікті шешімге шағым беру құқығыңыз сақталады.
+      ru: Учреждение не станет ждать Ваших возражений и сможет отказать Вам уже сегодня. Отменить это нельзя. Если сомневаетесь, не нажимайте кнопку. Право обжаловать окончательное решение у Вас остаётся.
+      en: The office will not wait for your objections, and may refuse today. This cannot be undone. If in doubt, do not press the button. You keep the right to complain of the final decision.
   record-objection:
     title: {kk: "Қарсылықты тіркеу", ru: "Зарегистрировать возражение", en: "Record an objection"}
     effect:

@@ -5,7 +5,7 @@ from functools import cache
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import Field
 
 from shared.case.annulment import require_not_disowned
@@ -40,6 +40,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, build_event_actor
 from shared.web.command_request import (
@@ -103,9 +104,7 @@ async def announce_refusal_in_step(
 def build_hearing_router(prefix: str) -> APIRouter:
     router = APIRouter(prefix=f"{prefix}/applications/{{application}}/hearing", tags=["hearing"])
     router.post("/delivery", summary="Record when the preliminary decision reached the applicant")(record_delivery)
-    router.get("/paper", summary="The latest preliminary decision as a PDF", **PDF_ROUTE_OPTIONS)(
-        download_preliminary_decision
-    )
+    router.get("/paper", summary="A preliminary decision as a PDF", **PDF_ROUTE_OPTIONS)(download_preliminary_decision)
     return router
 
 
@@ -134,30 +133,46 @@ async def _record_delivery(
     return case.subject
 
 
-async def download_preliminary_decision(application: UUID, request: Request, caller: DecisionReaderCaller) -> Response:
+async def download_preliminary_decision(
+    application: UUID,
+    request: Request,
+    caller: DecisionReaderCaller,
+    ordinal: Annotated[
+        int | None, Query(ge=1, description="Counts this service's announcements. Default: the latest")
+    ] = None,
+) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
         require_reader(caller, CasePart.DECISION, CaseScope.from_case(case))
         await log_data_access(request, caller, [application])
     case.require_not_erased()
-    if not (announcements := _list_own_announcements(case)):
+    announcements = _list_own_announcements(case)[:ordinal]
+    if len(announcements) < (ordinal or 1):
         raise NotFound
     step = announcements[-1][1].refusing_step
-    location = build_preliminary_decision_location(case, step, len(_list_own_announcements(case, step)))
+    location = build_preliminary_decision_location(case, step, sum(i.refusing_step == step for _, i in announcements))
     return await issue_and_serve_pdf(request, await _load_document(request, work, case, *announcements[-1]), location)
 
 
 def list_preliminary_decision_links(
-    prefix: str, case: Case, caller: Caller, now: datetime, language: Language
+    prefix: str, case: Case, caller: Caller, now: datetime, language: Language, *, with_replaced: bool
 ) -> list[PrintableDocumentListItem]:
-    """Return the link to the latest preliminary decision of this service, if there is one and the caller may read it."""
-    if case.is_erased or not _list_own_announcements(case):
+    """Return the links to this service's preliminary decisions, oldest first, if the caller may read them.
+
+    The case's file also holds those that a later one has replaced, because an objection may answer them.
+    """
+    if case.is_erased or not (announcements := _list_own_announcements(case)):
         return []
     if not (can_act_for_applicant(case, caller, now) or can_read(caller, CasePart.DECISION, CaseScope.from_case(case))):
         return []
     href = f"{prefix}/applications/{case.application}/hearing/paper"
-    return [build_document_link(PRELIMINARY_DECISION_KIND, href, language)]
+    links = []
+    for ordinal, (event, _) in enumerate(announcements[:-1] if with_replaced else (), 1):
+        day = f"{case.calendar.to_local_date(event.at):%d.%m.%Y}"
+        qualifier = load_display_names("hearing")["replaced"].render(language, {"day": day})
+        links.append(build_document_link(PRELIMINARY_DECISION_KIND, f"{href}?ordinal={ordinal}", language, qualifier))
+    return [*links, build_document_link(PRELIMINARY_DECISION_KIND, href, language)]
 
 
 async def find_preliminary_decision_by_code(
@@ -181,5 +196,5 @@ def _list_own_announcements(case: Case, step: str | None = None) -> list[tuple[C
 async def _load_document(
     request: Request, work: UnitOfWork, case: Case, event: CaseEvent, intent: RefusalIntended
 ) -> PdfDocument:
-    official = await load_official_name(work, event.author)
+    official = None if intent.sitting else await load_official_name(work, event.author)
     return build_preliminary_decision(case, intent, official, is_demo_installation(request))

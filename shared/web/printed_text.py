@@ -29,11 +29,12 @@ def require_printable_text(text: str) -> str:
 
 
 def _require_visible_text(text: str) -> str:
-    """Refuse a text of invisible characters alone like an empty one, because the document would show nothing."""
+    """Refuse a text of invisible characters alone like an empty one, because its reader would see nothing."""
     if not remove_invisible_characters(text).strip():
         raise PydanticKnownError("string_too_short", {"min_length": 1})
     return text
 
 
 REQUIRE_PRINTABLE = AfterValidator(require_printable_text)
-PrintedText = Annotated[NonEmptyInputText, AfterValidator(_require_visible_text), REQUIRE_PRINTABLE]
+VisibleText = Annotated[NonEmptyInputText, AfterValidator(_require_visible_text)]
+PrintedText = Annotated[VisibleText, REQUIRE_PRINTABLE]

@@ -231,6 +231,7 @@ intake:
   POST /applications/{application}/complaints/{complaint}/extension: clerk
   POST /applications/{application}/complaints/{complaint}/satisfaction: head
   POST /applications/{application}/complaints/{complaint}/decisions: clerk
+  POST /applications/{application}/complaints/{complaint}/decisions/{ordinal}/retraction: clerk
   POST /applications/{application}/complaints/{complaint}/withdrawal: applicant clerk
   GET /applications/{application}/complaints: applicant officials auditor
   GET /applications/{application}/complaints/{complaint}/receipt/paper: applicant officials auditor no-example

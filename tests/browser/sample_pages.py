@@ -7,7 +7,7 @@ from playwright.async_api import Page
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import FictionalApplicant, make_fictional_iban
-from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case import ScriptedCaseAction, parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.online_filing import fill_draft_application
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
@@ -18,6 +18,8 @@ from tests.journeys.conftest import PROCEDURE
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.support.agencies import add_agency
+from tests.support.hearing import prepare_heard_case
+from tests.support.law_today import build_grant, prepare_stage
 
 REFUSAL_REASONS = "Сметада есеп жоқ: 3-бет."
 LIST_PROCEDURE = "sozak-2015/memorial-days"
@@ -90,6 +92,12 @@ SAMPLE_PAGES = (
     SamplePage("sitting-command", "member-1", "/sittings/{sitting}/recuse"),
     SamplePage("applications", "applicant", "/"),
     SamplePage("application", "applicant", "/cases/{voted}"),
+    SamplePage("hearing", "objector", "/cases/{heard}"),
+    SamplePage("hearing-objection", "objector", "/cases/{heard}/object"),
+    SamplePage("hearing-of-official", "executor", "/cases/{heard}"),
+    SamplePage("complaint", "complainant", "/cases/{contested}"),
+    SamplePage("complaint-in-list", "complainant", "/"),
+    SamplePage("complaint-of-official", "clerk", "/cases/{contested}"),
     SamplePage("draft", "applicant", "/drafts/{draft}"),
     SamplePage("draft-filing", "applicant", "/drafts/{draft}/file-application"),
     SamplePage("account", "member-1", "/account"),
@@ -160,6 +168,7 @@ async def prepare_sample_pages(
     """
     competition = await create_sample_competition(installation, "pages", 1, user_text)
     await competition.score_all("chair")
+    disputes = await _create_sample_disputes(installation, numbers, user_text)
     published, list_case = installation.stage.published, await create_paid_list_case(installation)
     evaluations = await create_sample_evaluations(installation)
     late, voted = (
@@ -190,6 +199,7 @@ async def prepare_sample_pages(
         **await _create_payment_samples(installation, list_case),
         "agency": (await add_agency(installation.operator, "cases", "people", title=user_text)).name,
         "package": await _turn_away_sample_package(voted, user_text),
+        **disputes,
         "late": late.application,
         "voted": voted.application,
         "sitting": voted.sitting,
@@ -214,6 +224,24 @@ async def _turn_away_sample_package(case: ExampleCaseDriver, user_text: str) -> 
     return str(
         (await (await case.stage.get_client("clerk")).command("/api/intake/v1/incomplete-packages", package))["id"]
     )
+
+
+async def _create_sample_disputes(
+    installation: Installation, numbers: dict[str, str], user_text: str
+) -> dict[str, str]:
+    """Create the cases `heard`, in which `objector` has objected, and `contested`, in which `complainant` has complained."""
+    published, acts = build_grant("pages"), ({"do": "register", "at": "2026-03-05 10:00"},)
+    await prepare_stage(installation, published, "2019-01-08 09:00")  # other samples move the clock to 2019
+    heard, contested = [await prepare_heard_case(installation, published, acts, "check") for _ in range(2)]
+    for case in (heard, contested):
+        await case.announce("not-as-required")
+    await heard.reply("objections", text=user_text)
+    await contested.reply("waiver")
+    await contested.refuse("not-as-required")
+    await contested.driver.perform_action(ScriptedCaseAction.model_validate({"do": "notify", "at": "2026-03-05 11:00"}))
+    await contested.send("applicant", f"{contested.intake}/complaints", text=user_text)
+    numbers |= {"objector": heard.driver.applicant.number, "complainant": contested.driver.applicant.number}
+    return {"heard": heard.driver.application, "contested": contested.driver.application}
 
 
 async def _create_sample_conversation(case: ExampleCaseDriver, user_text: str) -> None:

@@ -27,7 +27,19 @@ FIND_OVERFLOW_JS = """() => {
 """A script that lists the elements that are wider than their box or than the screen. An input may scroll its value."""
 
 
-PAGES_SHOWING_INPUT = {"work", "case", "command", "sitting", "sitting-vote", "application", "agencies", "agency"}
+PAGES_SHOWING_INPUT = {
+    "work",
+    "case",
+    "command",
+    "sitting",
+    "sitting-vote",
+    "application",
+    "agencies",
+    "agency",
+    "hearing",
+    "hearing-of-official",
+    "complaint-of-official",
+}
 NON_PAGE_ROUTE_SUFFIXES = (
     *("/live", "/documents/{digest}", "/paper", "/papers/{paper:int}", "/file", "/password/code", "/login/resume"),
     *(".zip", ".xlsx", "/sheet.{kind}", ".css", ".js"),

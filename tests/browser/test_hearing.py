@@ -33,6 +33,7 @@ async def test_applicant_objects_and_reads_the_answer(installation: Installation
         await page.click(".objection-awaited")
         assert "10 наурыз" in await page.inner_text(".hearing-date")
         await page.click("[data-command=object]")
+        assert REASONS in await page.inner_text("main form")
         await page.fill("[name=text]", OBJECTION)
         scan = {"name": "a.pdf", "mimeType": "application/pdf", "buffer": make_scan_pdf("Residence")}
         await page.set_input_files("[name='scans.files.scan']", scan)  # type: ignore[arg-type]

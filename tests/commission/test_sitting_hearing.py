@@ -160,7 +160,7 @@ async def test_deferring_a_contested_item_lets_the_winner_go_on(sitting: HeldSit
 @pytest.mark.exhaustive
 async def test_vote_from_before_the_policy_is_announced_without_losing_signatures(sitting: HeldSitting) -> None:
     office = sitting.office
-    await sitting.record_votes(ground=None)
+    await sitting.record_votes()
     digest = await office.draft_and_sign_protocol(sitting.id)
     await sitting.switch_policy_on()
     assert (await sitting.approve(digest))["code"] == "not-heard-yet"
@@ -172,8 +172,83 @@ async def test_vote_from_before_the_policy_is_announced_without_losing_signature
     assert "code" not in await sitting.approve(digest)
     case = await office.load_case(sitting.loser)
     assert len(list_announcements(case)) == 1
+
+
+async def test_under_the_policy_a_refusal_needs_its_ground(sitting: HeldSitting) -> None:
+    office, results = sitting.office, f"{sitting.path}/results"
+    await sitting.switch_policy_on()
+    row = {"application": sitting.loser, "votes": "against", "reasons": "No premises."}
+    problem = (await office.post(FARIDA, results, present=MEMBERS, items=[row])).json()
+    assert (problem["code"], problem["errors"][0]["pointer"]) == ("refusal-ground-required", "/items/0/ground")
+
+
+@pytest.mark.exhaustive
+async def test_refusal_without_a_ground_passes_without_the_policy(sitting: HeldSitting) -> None:
+    await sitting.record_votes(ground=None)
+    await sitting.office.sign_and_approve_protocol(sitting.id)
+    case = await sitting.office.load_case(sitting.loser)
     assert (refusal := find_refusal(case))
     assert "5.4" in describe_remedies(case, refusal)["basis"]["en"].replace("5(4)", "5.4")
+
+
+@pytest.mark.exhaustive
+async def test_earlier_vote_without_a_ground_holds_the_protocol_until_one_is_named(sitting: HeldSitting) -> None:
+    office, reasons = sitting.office, f"{sitting.path}/corrections/{sitting.loser}/reasons"
+    await sitting.record_votes(ground=None)
+    digest = await office.draft_and_sign_protocol(sitting.id)
+    await sitting.switch_policy_on()
+    assert (await sitting.approve(digest))["code"] == "refusal-ground-required"
+    [item] = await office.get_json(FARIDA, f"{sitting.path}/refused-items")
+    assert item["waits_for"] == "ground"
+    assert {"announce-vote", "correct-reasons"} & (await sitting.list_commands()).keys() == {"correct-reasons"}
+    correction = {"reasons": "No premises.", "reason": "The ground was left out."}
+    assert await office.post_refused(FARIDA, reasons, **correction) == "refusal-ground-required"
+    await office.post_ok(FARIDA, reasons, ground=GROUND, **correction)
+    assert (await sitting.load_hearing()).intent.ground == GROUND
+
+
+@pytest.mark.exhaustive
+async def test_mistaken_grant_can_be_corrected_while_another_item_is_heard(sitting: HeldSitting) -> None:
+    office = sitting.office
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    assert (await sitting.approve(await office.draft_and_sign_protocol(sitting.id)))["code"] == "not-heard-yet"
+    announcement = (await sitting.load_hearing()).announcement.id
+    sitting.move_clock("26 10:00")
+    await office.post_ok(FARIDA, f"{sitting.path}/items/{sitting.winner}/revote", reason="Entered in the wrong row.")
+    row = {"application": sitting.winner, "votes": "against", "reasons": "No plan.", "ground": GROUND}
+    await office.post_ok(FARIDA, f"{sitting.path}/results", present=MEMBERS, items=[row])
+    assert (await sitting.load_hearing()).announcement.id == announcement
+    sitting.move_clock("27 09:00")
+    problem = await sitting.approve(await office.draft_and_sign_protocol(sitting.id))
+    assert (problem["code"], "31 наурыз, 09:00" in problem["detail"]) == ("not-heard-yet", True)
+    assert "ContractDrawn" not in await office.get_event_names(sitting.winner)
+
+
+@pytest.mark.exhaustive
+async def test_protocol_that_nobody_signs_is_drafted_only_after_the_hearing(office: CommissionDriver) -> None:
+    edition = json.loads(load_test_edition().text)
+    procedure = edition["procedure"]
+    for action in procedure["actions"]:
+        kinds = [step["kind"] for step in action["steps"]]
+        if "draw-protocol" in kinds:
+            action["steps"] = action["steps"][: kinds.index("draw-protocol") + 1]
+            procedure["actions"] = procedure["actions"][: procedure["actions"].index(action) + 1]
+    procedure["ends"] = [
+        {"after": [f"draw-protocol.{outcome}"], "outcome": outcome, "assumed": True}
+        for outcome in ("granted", "refused")
+    ]
+    sitting = await hold_sitting(office, edition)
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    objection = await sitting.object()
+    assert await office.post_refused(FARIDA, f"{sitting.path}/protocol") == "not-heard-yet"
+    assert not (await office.load_case(sitting.winner)).progress.ended
+    await office.post_ok(FARIDA, f"{sitting.path}/items/{sitting.loser}/answers", answers={str(objection): "Expired."})
+    sitting.move_clock("27 09:00")
+    await office.draft_protocol(sitting.id)
+    hearing = await sitting.load_hearing()
+    assert (hearing.state, hearing.objections[0].answer_text) == ("refused", "Expired.")
 
 
 @pytest.mark.exhaustive

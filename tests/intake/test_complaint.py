@@ -7,17 +7,22 @@ from datetime import date
 from uuid import uuid4
 
 import pytest
+from pydantic import ValidationError
 
 from services.intake.complaint import refusals
+from services.intake.complaint.commands import ExtendComplaint, RetractComplaintDecision
 from services.intake.complaint.domain import (
     Complaint,
     ComplaintDecision,
     ComplaintFiling,
     calculate_complaint_deadlines,
 )
+from services.intake.complaint.schemas import build_complaints_response
+from services.intake.successor.commands import CancelRefusal
 from shared.contracts.complaints import ComplaintDecider, ComplaintOutcome
 from shared.contracts.personal import Personal
 from shared.procedure.general_law import find_complaint_rule
+from tests.notification.case_of_today import CaseOfToday, build_complaint
 from tests.support.law_today import build_hardship, local_time
 
 CALENDAR = build_hardship().edition.provider_calendar
@@ -59,7 +64,7 @@ def test_complaint_is_passed_on_in_three_working_days_and_answered_in_five_or_fi
     )
     complaint = file_complaint()
     extend(complaint, "2026-05-06 10:00")
-    assert complaint.answer_by == local_time("2026-05-28 18:30")
+    assert complaint.extended_until == local_time("2026-05-28 18:30")
 
 
 @pytest.mark.parametrize("until", [date(2026, 5, 13), date(2026, 5, 29)])
@@ -68,7 +73,7 @@ def test_extension_adds_at_least_a_day_and_at_most_ten_working_days(until: date)
     with pytest.raises(refusals.ComplaintExtensionOutOfRange):
         extend(complaint, "2026-05-12 10:00", until)
     extend(complaint, "2026-05-12 10:00", date(2026, 5, 20))
-    assert complaint.answer_by == local_time("2026-05-20 18:30")
+    assert complaint.extended_until == local_time("2026-05-20 18:30")
 
 
 def test_time_is_extended_once_and_not_after_it_has_ended() -> None:
@@ -90,3 +95,31 @@ def test_only_a_court_decides_again_and_never_against_a_satisfied_complaint() ->
     decide(complaint, "cancelled", "court")
     with pytest.raises(refusals.ComplaintAlreadyDecided):
         decide(complaint, "dismissed", "court")
+
+
+def test_retracted_decision_leaves_the_complaint_as_it_was_unless_it_was_satisfied() -> None:
+    complaint, now = file_complaint(), local_time("2026-05-20 10:00")
+    decide(complaint, "dismissed", "higher-body")
+    decide(complaint, "dismissed", "court", at="2026-05-19 10:00")
+    with pytest.raises(refusals.ComplaintDecisionNotRetractable):
+        complaint.retract_decision(1, REASON, now)
+    complaint.retract_decision(2, REASON, now)
+    complaint.retract_decision(1, REASON, now)
+    decide(complaint, "cancelled", "higher-body", at="2026-05-08 10:00")
+    with pytest.raises(refusals.ComplaintDecisionNotRetractable):
+        complaint.retract_decision(3, REASON, now)
+
+
+def test_page_and_queue_count_a_deadline_by_the_corrected_calendar() -> None:
+    story = CaseOfToday().bring_to_decision().grant()
+    story.add(build_complaint("2026-05-04 10:00"), "intake")
+    [shown] = build_complaints_response(story.case, "en").items
+    queued = {row["due"] for row in story.build_queue_rows()}
+    assert (shown.pass_on_by, shown.answer_by) == (local_time("2026-05-08 18:30"), local_time("2026-05-13 18:30"))
+    assert shown.pass_on_by in queued
+
+
+@pytest.mark.parametrize("command", [ExtendComplaint, RetractComplaintDecision, CancelRefusal])
+def test_reason_of_invisible_characters_is_refused(command: type[ExtendComplaint]) -> None:
+    with pytest.raises(ValidationError, match="string_too_short"):
+        command(reason="\u200b \u2060\ufeff")

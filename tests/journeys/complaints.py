@@ -39,6 +39,10 @@ class ContestedCase:
     ) -> "ContestedCase":
         driver = await prepare_case(installation, build_hardship(name), acts)
         await driver.play_all_actions()
+        return await cls.of(installation, driver)
+
+    @classmethod
+    async def of(cls, installation: Installation, driver: StepwiseDriver) -> "ContestedCase":
         await installation.wait_until_consistent(driver.application)
         officials = [await driver.stage.get_client(handle) for handle in ("clerk", "executor", "head")]
         return cls(installation, driver, await driver.get_applicant_client(), *officials)

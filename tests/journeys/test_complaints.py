@@ -105,7 +105,11 @@ async def test_court_cancels_a_refusal_after_the_complaint_was_dismissed(install
     await installation.send_refused(
         case.applicant, f"{case.path}/complaints", {"text": "!"}, code="complain-at-counter", status=409
     )
-    assert await case.list_offers(case.clerk) == {"register-complaint", "record-court-decision"}
+    assert await case.list_offers(case.clerk) == {
+        "register-complaint",
+        "record-court-decision",
+        "retract-complaint-decision",
+    }
     await case.clerk.command(f"{complaint}/decisions", {"outcome": "cancelled", "decided_by": "court", **decision})
     assert await case.count_events("DecisionCancelled") == 1
     assert (await case.applicant.file(dismissal["paper"]))[1] == notice

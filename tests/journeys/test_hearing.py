@@ -70,11 +70,12 @@ async def test_refusal_waits_for_the_hearing_and_answers_the_objection(installat
     assert (await case.fetch_state())["hearing"]["objections"][0]["answer"] is None
 
     await notify(case, "2026-03-11 10:00")
+    assert (await case.fetch_state())["messages"][-1]["text"].endswith(f"11.03.2026: {ANSWER}")
     (shown,) = (await case.fetch_state())["hearing"]["objections"]
     assert (shown["text"], shown["answer"], shown["crossed"]) == (OBJECTION, ANSWER, False)
     visitor = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider=state["offices"][0]))
     summary = await visitor.get(f"/api/notification/v1/applications/{state['id']}")
-    assert [(o["text"], o["answer"]) for o in summary["hearing"]["objections"]] == [(None, None)]
+    assert [text for text in (OBJECTION, ANSWER) if text in str(summary)] == []
     refusal = await read_pdf(case, f"{case.decision}/paper")
     assert (refusal.count(OBJECTION), refusal.count(ANSWER)) == (1, 1)
 
@@ -148,9 +149,25 @@ async def test_grant_is_corrected_to_a_refusal_only_after_a_hearing(installation
     await case.send("determine", f"{case.decision}/grant")
     assert {"intend-refusal", "refuse-instead"} & (await case.list_commands("determine")).keys() == {"intend-refusal"}
     await case.announce()
+    notices = f"/api/notification/v1/applications/{case.driver.application}/notices"
+    assert (await case.send("notify", notices, channel="cabinet"))["code"] == "correction-being-heard"
     await case.reply("waiver")
     for _ in range(2):  # the second corrects only the wording, and needs no further hearing
         assert (await case.refuse(route="corrections/refusal", correction="Қате"))["code"] == "accepted"
+    assert (await case.send("notify", notices, channel="cabinet"))["code"] == "accepted"
+
+
+@pytest.mark.exhaustive
+async def test_confirming_the_grant_ends_the_hearing_and_frees_its_notice(installation: Installation) -> None:
+    case = await prepare_heard_case(installation)
+    await case.send("determine", f"{case.decision}/grant")
+    await case.announce()
+    [blocked] = [c["blocked"] for c in (await case.list_commands("notify", "notification")).values() if c["step"]]
+    assert blocked["title"] == "The decision is being reconsidered"
+    confirmed = await case.send("determine", f"{case.decision}/corrections/grant", correction="Дұрыс")
+    assert confirmed["code"] == "accepted"
+    await notify(case, "2026-03-04 15:00")
+    assert (await case.fetch_state())["hearing"]["state"] == "granted"
 
 
 @pytest.mark.exhaustive
@@ -180,6 +197,9 @@ async def test_withdrawal_ends_the_hearing_and_objections_are_limited(installati
 async def test_switching_the_policy_off_lifts_the_guard(installation: Installation) -> None:
     published = build_hardship("hearing-off")
     case = await prepare_heard_case(installation, published)
+    await switch_hearing(installation, published, on=False)
+    assert "answers" not in (await case.list_commands("determine"))["refuse-service"]["form"]["properties"]
+    await switch_hearing(installation, published, on=True)
     await case.announce()
     await case.reply("objections", text=OBJECTION)
     await switch_hearing(installation, published, on=False)

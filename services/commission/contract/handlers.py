@@ -25,6 +25,7 @@ from services.commission.contract.requisites import (
 )
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
+from shared.case.hearing_guard import require_no_correction_heard
 from shared.case.loading import load_case
 from shared.case.representation import (
     can_act_for_applicant,
@@ -167,6 +168,7 @@ async def sign_contract(
         acting.set_actor_role(work, role, provider=provider)
     represents = command.party == APPLICANT_PARTY_CODE and _is_acting_as_representative(work, acting, case)
     await _require_complete_before_first_signature(work, case, contract)
+    await require_no_correction_heard(work, case, case.get_current_step(SIGN_CONTRACT_STEP).code)
     contract.sign_contract_as_party(command.party, acting.account, command.digest, at, represents=represents)
     is_new = bool(contract.pending_events)
     _save_contract(work, contract, case, at)
@@ -182,6 +184,7 @@ async def record_paper_signature(
     contract, case = await _load_contract_and_case(work, acting, application)
     _attribute_events_to_chancellery(work, acting, case)
     await _require_complete_before_first_signature(work, case, contract)
+    await require_no_correction_heard(work, case, case.get_current_step(SIGN_CONTRACT_STEP).code)
     files_by_digest = await check_and_hash_scans(files, "/scan")
     first, *more = files_by_digest
     contract.record_paper_signature(acting.account, first, command.digest, at, tuple(more))

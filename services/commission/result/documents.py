@@ -18,7 +18,7 @@ from shared.case.case import Case
 from shared.case.complaint_period import DECIDING_DOCUMENT_KINDS
 from shared.case.refusal_grounds import find_refusal_ground
 from shared.case.remedies import describe_complaint_in_document, describe_remedies, find_refusal
-from shared.documents.hearing import add_body_answers_to_refusal
+from shared.documents.hearing import add_recorded_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
 from shared.documents.published import LegalActDocumentSettings, load_document_settings
 from shared.documents.rendering import PdfDocument
@@ -153,7 +153,7 @@ def _build_document(
         "signed": signed,
     }
     document = PdfDocument(kind, case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
-    return add_body_answers_to_refusal(document, case) if kind in DECIDING_DOCUMENT_KINDS else document
+    return add_recorded_answers_to_refusal(document, case) if kind in DECIDING_DOCUMENT_KINDS else document
 
 
 def _describe_ground_and_remedies(case: Case, at: datetime) -> dict[str, Any]:

@@ -36,7 +36,7 @@ async def correct_roll_call(
         return str(sitting_id)
     await require_proposal_for_grants(work, sitting, [item.application for item in sitting.active_agenda_items])
     work.save_aggregate(sitting)
-    await follow_up_decisions(work, issuer, sitting, voted_on, work.now)
+    await follow_up_decisions(work, issuer, sitting, voted_on, work.now, takes_grounds=False)
     return str(sitting_id)
 
 

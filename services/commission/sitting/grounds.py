@@ -9,6 +9,7 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.policies import Policy, load_policies
 from shared.case.refusal_grounds import get_refusal_ground_titles
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import find_complaint_rule
@@ -38,8 +39,15 @@ def list_ground_choices(case: Case, language: Language, at: datetime) -> dict[st
 
 
 def is_ground_required(case: Case, day: date) -> bool:
-    """Return whether pages require a ground, as the general law does. The released routes accept a refusal without."""
+    """Return whether the general law requires a ground. Pages always follow it, and routes under the policy `hearing`."""
     return has_body_last_word(case) and find_complaint_rule(day) is not None
+
+
+async def is_ground_missing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
+    """Return whether the item is refused without the ground that the policy `hearing` demands at the time `at`."""
+    if item.ground or not item.is_refused or not is_ground_required(case, case.calendar.to_local_date(at)):
+        return False
+    return (await load_policies(work)).is_on(Policy.HEARING, case.registered.provider)
 
 
 async def add_ground_fields(
@@ -62,7 +70,7 @@ def _add_ground_field(
     item, choices = sitting.items[case.application], list_ground_choices(case, language, now)
     is_correction = offer.name == "correct-vote"  # its outcome depends on what the secretary enters
     if not choices or not (item.vote_count if is_correction else _is_refused(sitting, item)):
-        return replace(offer, preset_fields={**offer.preset_fields, "ground": None})
+        return replace(offer, omitted_fields=("ground",))
     is_required = is_ground_required(case, sitting.to_local_date(now)) and not is_correction
     return replace(
         offer,

@@ -41,7 +41,7 @@ from services.commission.sitting.conflicts import (
 )
 from services.commission.sitting.decisions import follow_up_decisions
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.hearing import require_applicants_heard
+from services.commission.sitting.hearing import is_final_once_drafted, require_applicants_heard
 from services.commission.sitting.proposal import apply_proposal
 from services.commission.sitting.protocol_text import build_protocol_text
 from shared.case.loading import load_case
@@ -173,6 +173,8 @@ async def draft_protocol(
         cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
         for case in cases:  # before the documents are stored, where a dry run ends
             await require_caller_not_party(work, acting.identity, case)
+        if any(map(is_final_once_drafted, cases)):
+            await require_applicants_heard(work, sitting, cases, at)
         excluded = get_protocol_exclusions(await find_conflicts(work, sitting, cases))
         protocol = sitting.prepare_protocol(protocol.number, excluded)
         files = await documents.store_protocol_documents(work, issuer, sitting, protocol, body)

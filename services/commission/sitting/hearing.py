@@ -9,8 +9,13 @@ from datetime import datetime
 from typing import Literal
 
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.grounds import has_body_last_word
-from services.commission.sitting.refusals import ItemsNotAnnounced, ItemsNotHeardYet, ItemsWithUnansweredObjections
+from services.commission.sitting.grounds import has_body_last_word, is_ground_missing
+from services.commission.sitting.refusals import (
+    ItemsNotAnnounced,
+    ItemsNotHeardYet,
+    ItemsWithoutGround,
+    ItemsWithUnansweredObjections,
+)
 from services.commission.sitting.state import AgendaItem
 from shared.case.award import is_protocol_final
 from shared.case.case import Case
@@ -27,8 +32,8 @@ from shared.documents.issuing import DocumentIssuer, DocumentToStore
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 MAX_NUMBERS_IN_ERROR = 10
-HearingObstacle = Literal["announcement", "period", "answer"]
-"""What a refusal waits for: its announcement, the end of the applicant's time, or the answer to an objection."""
+HearingObstacle = Literal["ground", "announcement", "period", "answer"]
+"""What a refusal waits for: its ground, its announcement, the end of the applicant's time, or the answer to an objection."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,14 +50,14 @@ async def announce_refusals(
 ) -> None:
     """Issue the preliminary decision for each vote against that needs a hearing at `at` and was not announced yet.
 
-    The document is the body's, so no single official signs it.
+    The document is the body's, so no single official signs it. A vote is not announced until it names its ground.
     """
     announcements, documents = [], []
     for case in cases:
         item = sitting.items[case.application]
-        if await does_item_need_hearing(work, item, case, at) and find_hearing_of_vote(case) is None:
+        if item.ground and await does_item_need_hearing(work, item, case, at) and find_hearing_of_vote(case) is None:
             step, reasons = case.get_current_step("decide").code, (item.reasons and item.reasons.text) or ""
-            intent = build_refusal_intent(case, step, item.ground or "", reasons, work.now, sitting=sitting.sitting)
+            intent = build_refusal_intent(case, step, item.ground, reasons, work.now, sitting=sitting.sitting)
             document = build_preliminary_decision(case, intent, None, issuer.specimens)
             announcements.append((case, intent))
             documents.append(DocumentToStore(case.person, document, build_preliminary_decision_location(case, step)))
@@ -63,10 +68,14 @@ async def announce_refusals(
 
 async def does_item_need_hearing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
     """Return whether the item is a refusal that is not final yet, and that needs a hearing to become final at `at`."""
-    is_refused = item.vote_count is not None and item.vote_count.outcome == "refused"
-    if not is_refused or item.removal_reason or item.is_sent_back or not has_body_last_word(case):
+    if not (item.is_refused and has_body_last_word(case)):
         return False
     return not is_protocol_final(case) and await load_is_hearing_required(work, case, at)
+
+
+def is_final_once_drafted(case: Case) -> bool:
+    """Return whether nobody signs the case's protocol in the system, so that drafting it makes the refusal."""
+    return not case.get_steps_of_kind("sign-protocol")
 
 
 def find_hearing_of_vote(case: Case) -> Hearing | None:
@@ -87,6 +96,8 @@ def find_hearing_of_vote(case: Case) -> Hearing | None:
 
 async def find_held_refusal(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> HeldRefusal | None:
     """Return why this item cannot become final at `at`, or None if nothing holds it."""
+    if await is_ground_missing(work, item, case, at) and not is_protocol_final(case):
+        return HeldRefusal(case.registered.number, "ground")
     if not await does_item_need_hearing(work, item, case, at):
         return None
     number, hearing = case.registered.number, find_hearing_of_vote(case)
@@ -101,10 +112,12 @@ async def find_held_refusal(work: UnitOfWork, item: AgendaItem, case: Case, at: 
 async def require_applicants_heard(work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], at: datetime) -> None:
     """Check that the protocol may become final at `at`. Call it before the sitting is saved.
 
-    Raises ItemsNotAnnounced, ItemsNotHeardYet or ItemsWithUnansweredObjections.
+    Raises ItemsWithoutGround, ItemsNotAnnounced, ItemsNotHeardYet or ItemsWithUnansweredObjections.
     """
     found = [await find_held_refusal(work, sitting.items[case.application], case, at) for case in cases]
     held = [refusal for refusal in found if refusal]
+    if groundless := [refusal for refusal in held if refusal.obstacle == "ground"]:
+        raise ItemsWithoutGround(numbers=_join_numbers(groundless))
     if unannounced := [refusal for refusal in held if refusal.obstacle == "announcement"]:
         raise ItemsNotAnnounced(numbers=_join_numbers(unannounced))
     if waiting := [refusal for refusal in held if refusal.until]:
@@ -121,6 +134,6 @@ def _join_numbers(refusals: Sequence[HeldRefusal]) -> str:
 
 def list_objection_answers(sitting: Sitting, item: AgendaItem, case: Case) -> tuple[ObjectionAnswer, ...]:
     """Return the objections that the item's refusal saw, with their answers, if the protocol is just becoming final."""
-    hearing = find_hearing(case) if sitting.drafted_protocol.is_final else None
+    hearing = find_hearing(case) if sitting.drafted_protocol.is_final or is_final_once_drafted(case) else None
     objections = hearing.objections if hearing and hearing.is_open else ()
     return tuple(ObjectionAnswer(objection=o.id, text=item.answers.get(o.id)) for o in objections)

@@ -17,7 +17,8 @@ async def offer_item_hearing_commands(
     case = await load_case(work, item.application)
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     hearing, offers = find_hearing_of_vote(case), []
-    if hearing is None and await does_item_need_hearing(work, item, case, work.now):
+    needs_hearing = await does_item_need_hearing(work, item, case, work.now)
+    if needs_hearing and item.ground and hearing is None:
         offers.append(CandidateCommand("announce-vote", hearing_api.announce_vote, path_params, item=item_id))
     if hearing and hearing.objections:
         offers.append(
@@ -31,6 +32,6 @@ async def offer_item_hearing_commands(
                 item=item_id,
             )
         )
-    if (offers or hearing) and not sitting.terms.competition:  # a ranking decides the whole call at once
+    if (needs_hearing or hearing) and not sitting.terms.competition:  # a ranking decides the whole call at once
         offers.append(CandidateCommand("defer-item", hearing_api.defer_item, path_params, item=item_id))
     return offers

@@ -6,6 +6,7 @@ from services.commission.award.budget import free_money_if_grant_fell_away
 from services.commission.sitting.access import load_sitting_as_secretary
 from services.commission.sitting.commands import AnswerObjections, DeferAgendaItem
 from services.commission.sitting.hearing import announce_refusals, does_item_need_hearing
+from services.commission.sitting.refusals import ItemsWithoutGround
 from services.commission.steps import require_no_later_step_done
 from shared.case.hearing_guard import require_open_hearing
 from shared.case.hearing_refusals import HearingNotRequired, UnknownObjection
@@ -25,6 +26,8 @@ async def announce_vote(
     case.require_case_not_ended()
     if not await does_item_need_hearing(work, item, case, work.now):
         raise HearingNotRequired
+    if not item.ground:
+        raise ItemsWithoutGround(numbers=case.registered.number)
     await announce_refusals(work, issuer, sitting, [case], work.now)
     return str(sitting_id)
 

@@ -245,6 +245,7 @@ def _to_application_integration_events(
                 number=number,
                 digest=digest,
                 signers=sitting.terms.signers,
+                answers=list_objection_answers(sitting, item, case),
             )
         case ProtocolSigning.ProtocolReopened(corrected=corrected, reason=reason, at=at):
             step = build_step_undo_data(case, "draw-protocol", at)

@@ -130,6 +130,12 @@ class AgendaItem:
     sum_before_ranking: str | None = None
     answers: dict[UUID, Personal] = field(default_factory=dict)
 
+    @property
+    def is_refused(self) -> bool:
+        """Whether the body has decided against the application, and its case still depends on that."""
+        is_against = self.vote_count is not None and self.vote_count.outcome == "refused"
+        return is_against and not (self.removal_reason or self.is_sent_back)
+
 
 @dataclass(frozen=True, slots=True)
 class ProtocolSignatureOrRefusal:

@@ -28,7 +28,7 @@ def list_complaint_documents(
     for complaint in complaints:
         number = complaint.number if len(complaints) > 1 else ""
         links.append(build_document_link(RECEIPT_KIND, build_receipt_url(case, complaint), language, number))
-        for ordinal in range(1, len(complaint.decisions) + 1):
+        for ordinal in complaint.decisions_by_ordinal:
             links.append(build_document_link(ANSWER_KIND, build_answer_url(case, complaint, ordinal), language, number))
     return links
 

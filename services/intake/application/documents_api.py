@@ -89,7 +89,9 @@ async def list_printable_documents(
     case, now = await read_case(request, application), await get_service_node(request).clock.now()
     await require_read_access(get_service_node(request).store, case, caller, now)
     links = _list_issued_documents(case, language)
-    links += list_preliminary_decision_links(INTAKE_API_PREFIX, case, caller, now, language)
+    links += list_preliminary_decision_links(
+        INTAKE_API_PREFIX, case, caller, now, language, with_replaced=scope == "file"
+    )
     links += list_complaint_documents(case, caller, now, language)
     return complete_case_file(case, links, caller, now, language) if scope == "file" else links
 

@@ -7,20 +7,18 @@ from fastapi import APIRouter, Depends, Request, Response
 
 from services.intake.access import INTAKE_API_PREFIX, ChancelleryCommandRequest
 from services.intake.application.api import ApplicantOrChancelleryCommandRequest
-from services.intake.application.complaint_links import ANSWER_KIND, RECEIPT_KIND
 from services.intake.application.queries_api import read_case
 from services.intake.complaint import commands, documents, handlers
 from services.intake.complaint.schemas import ComplaintsResponse, build_complaints_response
 from shared.case.case import Case
 from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
 from shared.case.representation import can_act_for_applicant
-from shared.documents.issuing import build_document_location
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import CommandRequest, command_request_for_roles, log_data_access
-from shared.web.documents import PDF_ROUTE_OPTIONS, issue_and_serve_pdf
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -35,7 +33,7 @@ async def file_complaint(
     application: UUID, by: ApplicantOrChancelleryCommandRequest, command: commands.FileComplaint
 ) -> CommandAcceptedResponse:
     """Register a complaint, also a late one. The response's `id` is the complaint's."""
-    return await by.execute(handlers.file_complaint, application, command)
+    return await by.execute(handlers.file_complaint, application, command, by.document_issuer)
 
 
 @router.post("/{complaint}/passing-on", summary="Record that the complaint was sent to the higher body")
@@ -57,7 +55,7 @@ async def satisfy_complaint(
     application: UUID, complaint: UUID, by: HeadCommandRequest, command: commands.SatisfyComplaint
 ) -> CommandAcceptedResponse:
     """Cancel the decision and register its successor, or have the stopped benefit resumed, or admit the delay."""
-    return await by.execute(handlers.satisfy_complaint, application, complaint, command)
+    return await by.execute(handlers.satisfy_complaint, application, complaint, command, by.document_issuer)
 
 
 @router.post("/{complaint}/decisions", status_code=201, summary="Record the higher body's or a court's decision")
@@ -65,14 +63,26 @@ async def record_complaint_decision(
     application: UUID, complaint: UUID, by: ChancelleryCommandRequest, command: commands.RecordComplaintDecision
 ) -> CommandAcceptedResponse:
     """The outcome `cancelled` has the same effects as satisfying the complaint."""
-    return await by.execute(handlers.record_complaint_decision, application, complaint, command)
+    return await by.execute(handlers.record_complaint_decision, application, complaint, command, by.document_issuer)
+
+
+@router.post("/{complaint}/decisions/{ordinal}/retraction", summary="Retract a decision that was recorded by mistake")
+async def retract_complaint_decision(
+    application: UUID,
+    complaint: UUID,
+    ordinal: int,
+    by: ChancelleryCommandRequest,
+    command: commands.RetractComplaintDecision,
+) -> CommandAcceptedResponse:
+    """The complaint stands as it did before that decision, with the same deadlines. The right one can then be recorded."""
+    return await by.execute(handlers.retract_complaint_decision, application, complaint, ordinal, command)
 
 
 @router.post("/{complaint}/withdrawal", summary="Take the complaint back")
 async def withdraw_complaint(
     application: UUID, complaint: UUID, by: ApplicantOrChancelleryCommandRequest, command: commands.WithdrawComplaint
 ) -> CommandAcceptedResponse:
-    return await by.execute(handlers.withdraw_complaint, application, complaint, command)
+    return await by.execute(handlers.withdraw_complaint, application, complaint, command, by.document_issuer)
 
 
 @router.get("", summary="List the case's complaints", dependencies=[Depends(ReadYourWrites())])
@@ -87,8 +97,9 @@ async def download_complaint_receipt(
     request: Request, application: UUID, complaint: UUID, caller: ComplaintReader
 ) -> Response:
     case = await _load_case_for_reader(request, application, caller)
-    location = build_document_location(RECEIPT_KIND, application, complaint)
-    return await issue_and_serve_pdf(request, await documents.load_receipt(request, case, complaint), location)
+    work = await get_service_node(request).begin_unit_of_work()
+    receipt = await documents.load_receipt(work, case, complaint, is_demo_installation(request))
+    return await issue_and_serve_pdf(request, receipt.document, receipt.location)
 
 
 @router.get(
@@ -99,8 +110,9 @@ async def download_complaint_answer(
 ) -> Response:
     """`ordinal` counts the decisions on the complaint from 1."""
     case = await _load_case_for_reader(request, application, caller)
-    location = build_document_location(ANSWER_KIND, application, complaint, ordinal)
-    return await issue_and_serve_pdf(request, await documents.load_answer(request, case, complaint, ordinal), location)
+    work = await get_service_node(request).begin_unit_of_work()
+    answer = await documents.load_answer(work, case, complaint, ordinal, is_demo_installation(request))
+    return await issue_and_serve_pdf(request, answer.document, answer.location)
 
 
 async def _load_case_for_reader(request: Request, application: UUID, caller: Caller) -> Case:

@@ -71,6 +71,8 @@ def _iter_clerk_commands(case: Case, complaint: CaseComplaint, language: Languag
         yield CandidateCommand(
             "record-court-decision", api.record_complaint_decision, preset_fields=by_court, **decision
         )
+        latest = target | {"path_params": target["path_params"] | {"ordinal": max(complaint.decisions_by_ordinal)}}
+        yield CandidateCommand("retract-complaint-decision", api.retract_complaint_decision, **latest)
         return
     if complaint.passed_on is None:
         yield CandidateCommand("pass-complaint-on", api.pass_complaint_on, **target)

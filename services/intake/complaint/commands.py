@@ -8,8 +8,8 @@ from services.intake.conversation.commands import MessageInputText
 from shared.contracts.common import Digest
 from shared.contracts.complaints import ComplaintOutcome, ComplaintSubject
 from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT
-from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText, PlausibleDate, ShortInputLine
-from shared.web.printed_text import PrintedText
+from shared.web.commands import BackdatableCommand, Command, PlausibleDate, ShortInputLine
+from shared.web.printed_text import PrintedText, VisibleText
 
 ScanDigests = Annotated[
     tuple[Digest, ...],
@@ -34,7 +34,7 @@ class PassComplaintOn(BackdatableCommand):
 class ExtendComplaint(BackdatableCommand):
     """Record that the time to answer was extended."""
 
-    reason: NonEmptyInputText
+    reason: VisibleText
     until: PlausibleDate | None = Field(
         None, description="The new last day. Defaults to the latest that the law allows"
     )
@@ -53,6 +53,12 @@ class RecordComplaintDecision(BackdatableCommand):
     outcome: ComplaintOutcome
     reasons: PrintedText
     scans: ScanDigests = Field(min_length=1)
+
+
+class RetractComplaintDecision(Command):
+    """Take back a decision that was recorded by mistake. The applicant reads `reason`."""
+
+    reason: VisibleText
 
 
 class WithdrawComplaint(BackdatableCommand):

@@ -1,6 +1,6 @@
 """The documents of a complaint: its receipt, and the notice of each decision on it.
 
-Each is built from one event, so it says the same whenever it is printed.
+The command that issues one stores its PDF, so no later change of a name, an office or a template alters it.
 """
 
 from typing import Any
@@ -10,10 +10,12 @@ from fastapi import Request
 
 from services.intake.account.accounts import find_account_holder_name
 from services.intake.application.complaint_links import ANSWER_KIND, RECEIPT_KIND
-from services.intake.complaint.refusals import UnknownComplaint
+from services.intake.complaint.refusals import ComplaintNoticeRetracted, UnknownComplaint
 from shared.case.case import Case
 from shared.case.complaints import CaseComplaint, describe_complaint_decision, find_complaint
+from shared.case.representation import get_representative, get_representative_name
 from shared.contracts.complaints import ComplaintDecided, ComplaintRegistered
+from shared.documents.issuing import DocumentToStore, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
     build_applicant_template_values,
@@ -26,45 +28,48 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.refusal import NotFound
 from shared.texts.texts import get_display_name_for_code
-from shared.web.command_execution import get_service_node
 from shared.web.documents import is_demo_installation
 from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
 
 
-async def load_receipt(request: Request, case: Case, complaint_id: UUID) -> PdfDocument:
+async def load_receipt(work: UnitOfWork, case: Case, complaint_id: UUID, specimen: bool) -> DocumentToStore:
     complaint = _get_complaint(case, complaint_id)
     registered = complaint.registered
     is_online = registered.handed_in_through == "cabinet"
     values = _build_common_values(case, complaint) | {
         "registered": format_case_datetime(case, registered.happened_at),
+        "representative": _find_filing_representative(work, case, registered),
         "text": registered.text and registered.text.text,
         "files": len(registered.scans),
         "late": registered.late,
         "halts_debt": complaint.about == "stop",
         "pass_on_by": format_case_datetime(case, registered.pass_on_by),
         "answer_by": format_case_datetime(case, registered.answer_by),
-        "signers": [] if is_online else [await _describe_author(request, case, registered, Role.CHANCELLERY)],
+        "signers": [] if is_online else [await _describe_author(work, case, registered, Role.CHANCELLERY)],
     }
     day = case.calendar.to_local_date(registered.happened_at)
-    return PdfDocument(RECEIPT_KIND, case.edition, day, values, is_demo_installation(request))
+    location = build_document_location(RECEIPT_KIND, case.application, complaint_id)
+    return DocumentToStore(case.person, PdfDocument(RECEIPT_KIND, case.edition, day, values, specimen), location)
 
 
-async def load_answer(request: Request, case: Case, complaint_id: UUID, ordinal: int) -> PdfDocument:
-    """Return the notice of the complaint's decision with this ordinal, counted from 1. Raise NotFound."""
+async def load_answer(
+    work: UnitOfWork, case: Case, complaint_id: UUID, ordinal: int, specimen: bool
+) -> DocumentToStore:
+    """Return the notice of the decision with this ordinal. Raise NotFound or ComplaintNoticeRetracted."""
     complaint = _get_complaint(case, complaint_id)
-    if not 1 <= ordinal <= len(complaint.decisions):
-        raise NotFound
-    decision = complaint.decisions[ordinal - 1]
+    if (decision := complaint.decisions_by_ordinal.get(ordinal)) is None:
+        raise ComplaintNoticeRetracted if ordinal in complaint.retracted_ordinals else NotFound
     role = Role.HEAD if decision.decided_by == "provider" else Role.CHANCELLERY
     is_withdrawal = decision.decided_by == "applicant"
     values = _build_common_values(case, complaint) | {
-        **describe_complaint_decision(decision),
+        **describe_complaint_decision(case, decision),
         "day": format_case_date(case, decision.happened_at),
         "reasons": decision.reasons and decision.reasons.text,
-        "signers": [] if is_withdrawal else [await _describe_author(request, case, decision, role)],
+        "signers": [] if is_withdrawal else [await _describe_author(work, case, decision, role)],
     }
     day = case.calendar.to_local_date(decision.happened_at)
-    return PdfDocument(ANSWER_KIND, case.edition, day, values, is_demo_installation(request))
+    location = build_document_location(ANSWER_KIND, case.application, complaint_id, ordinal)
+    return DocumentToStore(case.person, PdfDocument(ANSWER_KIND, case.edition, day, values, specimen), location)
 
 
 def _get_complaint(case: Case, complaint_id: UUID) -> CaseComplaint:
@@ -86,25 +91,39 @@ def _build_common_values(case: Case, complaint: CaseComplaint) -> dict[str, Any]
     }
 
 
+def _find_filing_representative(work: UnitOfWork, case: Case, registered: ComplaintRegistered) -> str | None:
+    """Return the name of the representative who sent the complaint from their own cabinet, if one did."""
+    representative = get_representative(case)
+    if representative is None or registered.handed_in_through != "cabinet":
+        return None
+    is_author = representative.account == _get_author(work, case, registered)
+    return get_representative_name(case, representative) if is_author else None
+
+
+def _get_author(work: UnitOfWork, case: Case, body: ComplaintRegistered | ComplaintDecided) -> UUID | None:
+    """Return who caused the event. One that the running command has just added has no metadata yet."""
+    return next(event.author for event in case.events.values() if event.body is body) or work.actor.account
+
+
 async def _describe_author(
-    request: Request, case: Case, body: ComplaintRegistered | ComplaintDecided, role: Role
+    work: UnitOfWork, case: Case, body: ComplaintRegistered | ComplaintDecided, role: Role
 ) -> dict[str, Any]:
-    author = next(event.author for event in case.events.values() if event.body is body)
-    name = await find_account_holder_name(await get_service_node(request).begin_unit_of_work(), author)
+    name = await find_account_holder_name(work, _get_author(work, case, body))
     return {"name": name, "role": to_bilingual_text(get_participant_title(case.edition, role))}
 
 
 async def _find_receipt_by_code(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str
 ) -> PdfDocument:
-    return await load_receipt(request, await load_case_anonymously(request, work, application), UUID(complaint))
+    case = await load_case_anonymously(request, work, application)
+    return (await load_receipt(work, case, UUID(complaint), is_demo_installation(request))).document
 
 
 async def _find_answer_by_code(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str, ordinal: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
-    return await load_answer(request, case, UUID(complaint), int(ordinal))
+    return (await load_answer(work, case, UUID(complaint), int(ordinal), is_demo_installation(request))).document
 
 
 VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {

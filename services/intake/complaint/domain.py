@@ -3,6 +3,7 @@
 # ruff: noqa: ARG002 (events carry more data than the aggregate needs to keep)
 
 from datetime import date, datetime
+from typing import NamedTuple
 from uuid import UUID
 
 from eventsourcing.domain import event
@@ -36,7 +37,7 @@ class ComplaintFiling(BaseModel):
 
 
 class ComplaintDeadlines(BaseModel):
-    """The deadlines that were counted at registration. A later change of the law or the calendar does not move them."""
+    """The deadlines that were counted at registration, as the receipt states them."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -53,6 +54,14 @@ class ComplaintDecision(BaseModel):
     decided_by: ComplaintDecider
     reasons: Personal | None = None
     scans: tuple[str, ...] = ()
+
+
+class StandingDecision(NamedTuple):
+    """A decision that was not retracted. `ordinal` counts all recorded decisions from 1."""
+
+    ordinal: int
+    decision: ComplaintDecision
+    at: datetime
 
 
 def calculate_complaint_deadlines(received_at: datetime, rule: ComplaintRule, calendar: Calendar) -> ComplaintDeadlines:
@@ -86,7 +95,7 @@ def calculate_extended_deadline(
 class Complaint(Aggregate):
     """A complaint. It takes commands whichever service has custody of the case, and after the case has ended.
 
-    Methods that take a `calendar` need it only to state a time in their errors.
+    Methods take the `calendar` to count an extension, and to state a time in their errors.
     """
 
     class ComplaintFiled(Aggregate.Created):
@@ -110,6 +119,11 @@ class Complaint(Aggregate):
         decision: ComplaintDecision
         at: datetime
 
+    class DecisionRetracted(Aggregate.Event):
+        ordinal: int
+        reason: Personal
+        at: datetime
+
     @staticmethod
     def create_id(application: UUID, complaint: UUID) -> str:
         return f"complaint:{application}:{complaint}"
@@ -120,9 +134,14 @@ class Complaint(Aggregate):
     ) -> None:
         self.application, self.complaint, self.about = application, complaint, filing.about
         self.received_at = self.last_step_at = filing.received_at
-        self.answer_by = deadlines.answer_by
-        self.is_passed_on = self.is_extended = False
-        self.decision: ComplaintDecision | None = None
+        self.extended_until: datetime | None = None
+        self.is_passed_on = False
+        self.recorded_decisions = 0
+        self.standing_decisions: list[StandingDecision] = []
+
+    @property
+    def decision(self) -> ComplaintDecision | None:
+        return self.standing_decisions[-1].decision if self.standing_decisions else None
 
     def pass_on(self, to: Personal | None, at: datetime, calendar: Calendar) -> None:
         self.require_open()
@@ -136,12 +155,13 @@ class Complaint(Aggregate):
     ) -> None:
         """Extend the time to answer, once and before it has ended. A later extension would hide a delay."""
         self.require_open()
-        if self.is_extended:
+        if self.extended_until:
             raise refusals.ComplaintAlreadyExtended
         self._require_time_in_order(at, calendar)
-        if at > self.answer_by:
-            raise refusals.ComplaintExtendedTooLate(due=calendar.to_local_date(self.answer_by))
-        deadline = calculate_extended_deadline(self.answer_by, until, rule, calendar)
+        answer_by = compute_deadline(self.received_at, rule.answer, calendar).at  # the calendar may have been corrected
+        if at > answer_by:
+            raise refusals.ComplaintExtendedTooLate(due=calendar.to_local_date(answer_by))
+        deadline = calculate_extended_deadline(answer_by, until, rule, calendar)
         self._apply_answer_time_extended(reason, deadline.at, encode_deadline_reasons(deadline), at)
 
     def decide(self, decision: ComplaintDecision, at: datetime, calendar: Calendar) -> None:
@@ -151,13 +171,21 @@ class Complaint(Aggregate):
         self._require_time_in_order(at, calendar)
         self._apply_decision_recorded(decision, at)
 
+    def retract_decision(self, ordinal: int, reason: Personal, at: datetime) -> None:
+        """Take back the latest decision, which was recorded by mistake. What a satisfied complaint gave is kept."""
+        latest = self.standing_decisions[-1] if self.standing_decisions else None
+        if latest is None or latest.ordinal != ordinal or latest.decision.outcome == "cancelled":
+            raise refusals.ComplaintDecisionNotRetractable
+        self._apply_decision_retracted(ordinal, reason, at)
+
     def require_open(self) -> None:
         if self.decision:
             raise refusals.ComplaintAlreadyDecided
 
     def _require_time_in_order(self, at: datetime, calendar: Calendar) -> None:
-        if at < self.last_step_at:
-            earliest = self.last_step_at.astimezone(calendar.zone).isoformat(timespec="seconds")
+        last_at = self.standing_decisions[-1].at if self.standing_decisions else self.last_step_at
+        if at < last_at:
+            earliest = last_at.astimezone(calendar.zone).isoformat(timespec="seconds")
             raise refusals.TimeBeforeComplaint(earliest=earliest)
 
     @event(SentToHigherBody)
@@ -168,11 +196,16 @@ class Complaint(Aggregate):
     def _apply_answer_time_extended(
         self, reason: Personal, answer_by: datetime, because: tuple[Because, ...], at: datetime
     ) -> None:
-        self.is_extended, self.answer_by, self.last_step_at = True, answer_by, at
+        self.extended_until, self.last_step_at = answer_by, at
 
     @event(DecisionRecorded)
     def _apply_decision_recorded(self, decision: ComplaintDecision, at: datetime) -> None:
-        self.decision, self.last_step_at = decision, at
+        self.recorded_decisions += 1
+        self.standing_decisions.append(StandingDecision(self.recorded_decisions, decision, at))
+
+    @event(DecisionRetracted)
+    def _apply_decision_retracted(self, ordinal: int, reason: Personal, at: datetime) -> None:
+        self.standing_decisions.pop()
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
@@ -180,4 +213,5 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "complaint.passed-on": Complaint.SentToHigherBody,
     "complaint.extended": Complaint.AnswerTimeExtended,
     "complaint.decided": Complaint.DecisionRecorded,
+    "complaint.decision-retracted": Complaint.DecisionRetracted,
 }

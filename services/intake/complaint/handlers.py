@@ -6,14 +6,14 @@ from uuid import UUID, uuid5
 
 from services.intake.application.handlers import authorize_applicant_request
 from services.intake.application.schemas import get_case_version, get_corrected_registration_fields
-from services.intake.complaint import commands, refusals
+from services.intake.complaint import commands, documents, refusals
 from services.intake.complaint.domain import (
     Complaint,
     ComplaintDecision,
     ComplaintFiling,
     calculate_complaint_deadlines,
 )
-from services.intake.complaint.subjects import choose_grievance
+from services.intake.complaint.subjects import choose_grievance, require_retractable_decision
 from services.intake.successor.handlers import cancel_decision
 from shared.case.annulment import require_not_disowned
 from shared.case.case import Case
@@ -22,6 +22,7 @@ from shared.case.loading import load_case
 from shared.case.refusals import StatedTimeInFuture
 from shared.case.successors import find_cancellation
 from shared.contracts.personal import Personal
+from shared.documents.issuing import DocumentIssuer
 from shared.documents.published import load_document_settings
 from shared.documents.requisites import COMPLAINTS_PARTY_CODE, find_party_official_details
 from shared.identity.roles import Role
@@ -34,7 +35,7 @@ from shared.web.etag import require_expected_version
 
 
 async def file_complaint(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.FileComplaint
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.FileComplaint, issuer: DocumentIssuer
 ) -> str:
     """Register a complaint. Its id follows from its place in the case, so two at the same moment conflict."""
     case = await _load_case(work, acting, application)
@@ -58,6 +59,7 @@ async def file_complaint(
     complaint = uuid5(application, f"complaint-{ordinal}")
     deadlines = calculate_complaint_deadlines(received_at, rule, case.calendar)
     work.save_aggregate(Complaint(application, complaint, filing, deadlines, work.now))
+    await issuer.store_document(work, *await documents.load_receipt(work, case, complaint, issuer.specimens))
     return str(complaint)
 
 
@@ -82,12 +84,17 @@ async def extend_complaint(
 
 
 async def satisfy_complaint(
-    work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, command: commands.SatisfyComplaint
+    work: UnitOfWork,
+    acting: ActorContext,
+    application: UUID,
+    complaint: UUID,
+    command: commands.SatisfyComplaint,
+    issuer: DocumentIssuer,
 ) -> str:
     case, aggregate = await _load_for_official(work, acting, application, complaint, Role.HEAD)
     reasons = _to_personal(case, command.reasons)
     decision = ComplaintDecision(outcome="cancelled", decided_by="provider", reasons=reasons)
-    return await _decide(work, case, aggregate, decision, work.now)
+    return await _decide(work, issuer, case, aggregate, decision, work.now)
 
 
 async def record_complaint_decision(
@@ -96,6 +103,7 @@ async def record_complaint_decision(
     application: UUID,
     complaint: UUID,
     command: commands.RecordComplaintDecision,
+    issuer: DocumentIssuer,
 ) -> str:
     case, aggregate = await _load_for_official(work, acting, application, complaint, Role.CHANCELLERY)
     decision = ComplaintDecision(
@@ -104,22 +112,49 @@ async def record_complaint_decision(
         reasons=_to_personal(case, command.reasons),
         scans=await _require_uploaded(work, case, command.scans),
     )
-    return await _decide(work, case, aggregate, decision, command.resolve_action_time(work))
+    return await _decide(work, issuer, case, aggregate, decision, command.resolve_action_time(work))
+
+
+async def retract_complaint_decision(
+    work: UnitOfWork,
+    acting: ActorContext,
+    application: UUID,
+    complaint: UUID,
+    ordinal: int,
+    command: commands.RetractComplaintDecision,
+) -> str:
+    case, aggregate = await _load_for_official(work, acting, application, complaint, Role.CHANCELLERY)
+    aggregate.retract_decision(ordinal, Personal(person=case.person, text=command.reason), work.now)
+    require_retractable_decision(case, complaint)
+    work.save_aggregate(aggregate)
+    return str(complaint)
 
 
 async def withdraw_complaint(
-    work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, command: commands.WithdrawComplaint
+    work: UnitOfWork,
+    acting: ActorContext,
+    application: UUID,
+    complaint: UUID,
+    command: commands.WithdrawComplaint,
+    issuer: DocumentIssuer,
 ) -> str:
     case = await _load_case(work, acting, application)
     channel, _ = authorize_applicant_request(work, acting.caller, case, command.at)
     aggregate, scans = await _load_complaint(work, case, complaint), await _require_uploaded(work, case, command.scans)
     decision = ComplaintDecision(outcome="unconsidered", decided_by="applicant", scans=scans)
     at = work.now if channel == "cabinet" else command.resolve_action_time(work)
-    return await _decide(work, case, aggregate, decision, at)
+    return await _decide(work, issuer, case, aggregate, decision, at)
 
 
-async def _decide(work: UnitOfWork, case: Case, complaint: Complaint, decision: ComplaintDecision, at: datetime) -> str:
-    """Record the decision. If it cancels the case's decision, register the successor in the same commit.
+async def _decide(
+    work: UnitOfWork,
+    issuer: DocumentIssuer,
+    case: Case,
+    complaint: Complaint,
+    decision: ComplaintDecision,
+    at: datetime,
+) -> str:
+    """Record the decision and store its notice. If it cancels the case's decision, register the successor too.
 
     A cancelled stop is resumed by the commission service, when it receives the event.
     """
@@ -128,6 +163,10 @@ async def _decide(work: UnitOfWork, case: Case, complaint: Complaint, decision: 
     if decision.outcome == "cancelled" and complaint.about == "decision" and not find_cancellation(case):
         reason = decision.reasons.text if decision.reasons else None
         await cancel_decision(work, case, reason=reason, complaint=complaint.complaint, at=at)
+    notice = await documents.load_answer(
+        work, case, complaint.complaint, complaint.recorded_decisions, issuer.specimens
+    )
+    await issuer.store_document(work, *notice)
     return str(complaint.complaint)
 
 

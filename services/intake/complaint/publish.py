@@ -4,7 +4,13 @@ from collections.abc import Iterator
 
 from services.intake.complaint.domain import Complaint
 from shared.contracts.common import PublicFact
-from shared.contracts.complaints import ComplaintDecided, ComplaintExtended, ComplaintPassedOn, ComplaintRegistered
+from shared.contracts.complaints import (
+    ComplaintDecided,
+    ComplaintDecisionRetracted,
+    ComplaintExtended,
+    ComplaintPassedOn,
+    ComplaintRegistered,
+)
 from shared.kernel.commands.aggregate import DomainEvent
 
 
@@ -22,3 +28,5 @@ def complaint_event_to_integration_events(event: DomainEvent, aggregate: Complai
             )
         case Complaint.DecisionRecorded(decision=decision, at=at):
             yield ComplaintDecided(happened_at=at, complaint=complaint, about=aggregate.about, **dict(decision))
+        case Complaint.DecisionRetracted(ordinal=ordinal, reason=reason, at=at):
+            yield ComplaintDecisionRetracted(happened_at=at, complaint=complaint, ordinal=ordinal, reason=reason)

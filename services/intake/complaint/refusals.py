@@ -54,6 +54,16 @@ class ComplaintAlreadyDecided(Refused):
     """The complaint has ended. Only a court's decision can follow, and only if the complaint was not satisfied."""
 
 
+class ComplaintDecisionNotRetractable(Refused):
+    """Only the latest decision can be retracted, and only if a clerk recorded it and it did not satisfy the complaint."""
+
+
+class ComplaintNoticeRetracted(Refused):
+    """The notice states a decision that was recorded by mistake."""
+
+    status = 410
+
+
 class ComplaintAlreadyPassedOn(Refused):
     """The complaint is with the higher body already."""
 

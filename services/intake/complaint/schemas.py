@@ -8,7 +8,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.application.complaint_links import build_answer_url, build_receipt_url
 from services.intake.application.schemas import PersonalText, render_deadline_explanation
-from shared.case.case import Case
+from shared.case.case import Case, encode_deadline_reasons
 from shared.case.complaints import (
     CaseComplaint,
     ComplaintState,
@@ -54,7 +54,7 @@ class ComplaintResponse(BaseModel):
     answer_because: list[str]
     extension_reason: PersonalText
     outcome: ComplaintOutcome | None = Field(description="Of the latest decision")
-    decisions: list[ComplaintDecisionResponse] = Field(description="Oldest first")
+    decisions: list[ComplaintDecisionResponse] = Field(description="Oldest first, without the retracted ones")
     awaits_resumption: bool = Field(description="The stop was cancelled, but the benefit has not been resumed yet")
     receipt: str | None = Field(description="The URL of the receipt; null after an erasure")
 
@@ -69,6 +69,7 @@ def build_complaints_response(case: Case, language: Language) -> ComplaintsRespo
 
 def _build_complaint(case: Case, complaint: CaseComplaint, language: Language) -> ComplaintResponse:
     registered, passed_on, local = complaint.registered, complaint.passed_on, case.format_local_time
+    answer = complaint.answer_deadline
     return ComplaintResponse(
         id=complaint.id,
         number=complaint.number,
@@ -81,18 +82,18 @@ def _build_complaint(case: Case, complaint: CaseComplaint, language: Language) -
         received_at=local(registered.received_at),
         complain_by=case.calendar.to_local_date(registered.complain_by) if registered.complain_by else None,
         late=registered.late,
-        pass_on_by=local(complaint.pass_on_by),
+        pass_on_by=local(complaint.pass_on_deadline.at),
         passed_on_at=local(passed_on.happened_at) if passed_on else None,
         passed_on_to=passed_on.to.text if passed_on and passed_on.to else None,
-        answer_by=local(complaint.answer_by),
-        answer_because=render_deadline_explanation(case, complaint.answer_because, language),
+        answer_by=local(answer.at),
+        answer_because=render_deadline_explanation(case, encode_deadline_reasons(answer), language),
         extension_reason=complaint.extended.reason.text if complaint.extended else None,
         outcome=complaint.outcome,
         decisions=[
             _build_decision(
                 case, decision, None if case.is_erased else build_answer_url(case, complaint, ordinal), language
             )
-            for ordinal, decision in enumerate(complaint.decisions, 1)
+            for ordinal, decision in complaint.decisions_by_ordinal.items()
         ],
         awaits_resumption=is_resumption_awaited(case, complaint),
         receipt=None if case.is_erased else build_receipt_url(case, complaint),
@@ -109,5 +110,5 @@ def _build_decision(
         scans=list(decision.scans) if paper else [],
         at=case.format_local_time(decision.happened_at),
         paper=paper,
-        **{name: text[language] for name, text in describe_complaint_decision(decision).items()},
+        **{name: text[language] for name, text in describe_complaint_decision(case, decision).items()},
     )

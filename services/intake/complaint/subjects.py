@@ -1,7 +1,8 @@
-"""What a new complaint is about, and whether it is taken."""
+"""What a new complaint is about, whether it is taken, and whether an ended one can be opened again."""
 
 from collections.abc import Collection
 from datetime import datetime
+from uuid import UUID
 
 from services.intake.complaint import refusals
 from shared.case.case import Case
@@ -9,6 +10,7 @@ from shared.case.complaints import list_complaints
 from shared.case.grievances import Grievance, list_contestable_acts
 from shared.case.limits import TOTAL_LIMIT_CODE, list_time_limits
 from shared.contracts.complaints import ComplaintSubject
+from shared.identity.roles import Role
 
 MAX_ONLINE_COMPLAINTS_PER_CASE = 10
 """Every service reads all events of a case, so an applicant alone must not be able to add them without end."""
@@ -39,6 +41,18 @@ def choose_grievance(case: Case, about: ComplaintSubject | None, at: datetime, *
     if obstacle := _find_obstacle(case, matching[0], is_online):
         raise obstacle
     return matching[0]
+
+
+def require_retractable_decision(case: Case, complaint_id: UUID) -> None:
+    """Check that a clerk recorded the complaint's latest decision, and that no two complaints on one thing would be open."""
+    complaints = list_complaints(case)
+    complaint = next(complaint for complaint in complaints if complaint.id == complaint_id)
+    latest = next(event for event in case.events.values() if event.body is complaint.decisions[-1])
+    if latest.author_role != Role.CHANCELLERY:
+        raise refusals.ComplaintDecisionNotRetractable
+    other = next((c for c in complaints if c.about == complaint.about and c.is_open), None)
+    if other and len(complaint.decisions) == 1:
+        raise refusals.ComplaintAlreadyOpen(number=other.number)
 
 
 def _find_obstacle(case: Case, grievance: Grievance, is_online: bool) -> Exception | None:

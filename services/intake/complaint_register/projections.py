@@ -19,6 +19,7 @@ from services.intake.register.filters import (
 )
 from services.intake.register.projections import JOIN_TEXTS_SQL, RegisterRows
 from services.intake.search.context import RegisterContext, load_register_context
+from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.complaints import COMPLAINT_EVENT_TYPES, CaseComplaint, list_complaints
 from shared.case.read_access import CasePart
@@ -74,6 +75,7 @@ def build_complaint_rows(subject: str, rows: list[EventRow], context: RegisterCo
 
 def _build_row(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
     registered, received_at, ended_at = case.registered, complaint.registered.received_at, complaint.ended_at
+    due_by_state = {"registered": complaint.pass_on_deadline.at, "passed-on": complaint.answer_deadline.at}
     return {
         "id": complaint.id,
         "subject": case.subject,
@@ -86,7 +88,7 @@ def _build_row(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
         "received_on": case.calendar.to_local_date(received_at),
         "ended_at": ended_at,
         "ended_on": ended_at and case.calendar.to_local_date(ended_at),
-        "due": {"registered": complaint.pass_on_by, "passed-on": complaint.answer_by}.get(complaint.state),
+        "due": due_by_state.get(complaint.state),
         "late_after": _find_first_unkept_deadline(complaint),
         "provider": registered.provider,
         "procedure": registered.procedure,
@@ -105,12 +107,17 @@ def _find_first_unkept_deadline(complaint: CaseComplaint) -> datetime | None:
     """Return the earliest deadline that was missed or still runs. The first answer counts, not a court's later one."""
     answered_at = complaint.decisions[0].happened_at if complaint.decisions else None
     passed_on_at = complaint.passed_on.happened_at if complaint.passed_on else answered_at
-    limits = ((complaint.pass_on_by, passed_on_at), (complaint.answer_by, answered_at))
+    limits = ((complaint.pass_on_deadline.at, passed_on_at), (complaint.answer_deadline.at, answered_at))
     return next((due for due, done_at in limits if done_at is None or done_at > due), None)
 
 
 COMPLAINTS_PROJECTION = Projection(
-    "complaints", CREATE_TABLE_SQL, is_complaint_event, load_register_context, build_complaint_rows
+    "complaints",
+    CREATE_TABLE_SQL,
+    is_complaint_event,
+    load_register_context,
+    build_complaint_rows,
+    inputs_version=get_all_calendar_data_versions,
 )
 
 

@@ -6,7 +6,13 @@ from shared.case.case import Case
 from shared.case.complaints import find_complaint
 from shared.contracts import agency_events as feed
 from shared.contracts.common import PublicFact
-from shared.contracts.complaints import ComplaintDecided, ComplaintExtended, ComplaintPassedOn, ComplaintRegistered
+from shared.contracts.complaints import (
+    ComplaintDecided,
+    ComplaintDecisionRetracted,
+    ComplaintExtended,
+    ComplaintPassedOn,
+    ComplaintRegistered,
+)
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
 
@@ -25,7 +31,7 @@ def describe_dispute_event(case: Case, body: PublicFact) -> DescribedEvent | Non
         case ComplaintRegistered():
             fields = {"complaint": body.number, "about": body.about, "late": body.late, "due": body.answer_by}
             return feed.ComplaintRegisteredData, fields
-        case ComplaintPassedOn() | ComplaintExtended() | ComplaintDecided():
+        case ComplaintPassedOn() | ComplaintExtended() | ComplaintDecided() | ComplaintDecisionRetracted():
             return _describe_progress_of_complaint(case, body)
         case DecisionCancelled() | GrantReplaced():
             data_class = feed.GrantReplacedData if isinstance(body, GrantReplaced) else feed.DecisionCancelledData
@@ -36,7 +42,7 @@ def describe_dispute_event(case: Case, body: PublicFact) -> DescribedEvent | Non
 
 
 def _describe_progress_of_complaint(
-    case: Case, body: ComplaintPassedOn | ComplaintExtended | ComplaintDecided
+    case: Case, body: ComplaintPassedOn | ComplaintExtended | ComplaintDecided | ComplaintDecisionRetracted
 ) -> DescribedEvent:
     complaint = find_complaint(case, body.complaint)
     assert complaint, "intake wrote the complaint's registration before this event"
@@ -45,4 +51,6 @@ def _describe_progress_of_complaint(
             return feed.ComplaintExtendedData, {"complaint": complaint.number, "due": body.answer_by}
         case ComplaintDecided():
             return feed.ComplaintDecidedData, {"complaint": complaint.number, "outcome": body.outcome}
+        case ComplaintDecisionRetracted():
+            return feed.ComplaintDecisionRetractedData, {"complaint": complaint.number}
     return feed.ComplaintForwardedData, {"complaint": complaint.number}

@@ -4,10 +4,11 @@ from typing import Annotated
 
 from pydantic import Field
 
-from shared.web.commands import BackdatableCommand, NonEmptyInputText
+from shared.web.commands import BackdatableCommand
+from shared.web.printed_text import VisibleText
 
 
 class CancelRefusal(BackdatableCommand):
     """Cancel a refusal although nobody has complained. The applicant reads `reason`."""
 
-    reason: Annotated[NonEmptyInputText, Field(max_length=2000, examples=["The income was counted twice."])]
+    reason: Annotated[VisibleText, Field(max_length=2000, examples=["The income was counted twice."])]

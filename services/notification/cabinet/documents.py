@@ -16,7 +16,7 @@ from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.result import ResultIssued
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.hearing import add_body_answers_to_refusal
+from shared.documents.hearing import add_recorded_answers_to_refusal
 from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import build_applicant_template_values, format_case_date
@@ -67,8 +67,9 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
     if notice_message is None:
         raise NotFound
     at = next(event.at for event in case.events.values() if str(event.id) == event_id)
-    # The letter's heading has the number, so the text leaves that sentence out.
-    printed = {**notice_message, "params": {n: v for n, v in notice_message["params"].items() if n != "number"}}
+    # The letter's heading has the number, and a refusal prints each answer below its objection.
+    params = {name: value for name, value in notice_message["params"].items() if name not in ("number", "answers")}
+    printed = {**notice_message, "params": params}
     kk, ru = (LocalisedValueRenderer(language, case.calendar.zone).render(printed) for language in ("kk", "ru"))
     values = {
         "number": case.registered.number,
@@ -81,7 +82,7 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
     }
     document = PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
     is_refusal = _find_told_outcome(case.events[UUID(event_id)]) == "refused"
-    return add_body_answers_to_refusal(document, case) if is_refusal else document
+    return add_recorded_answers_to_refusal(document, case) if is_refusal else document
 
 
 def describe_notice_remedies(case: Case, event_id: UUID) -> dict[str, TextByLanguage] | None:

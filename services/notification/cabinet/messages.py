@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Any
 from uuid import uuid5
 
-from services.notification.cabinet.complaint_messages import select_complaint_message
+from services.notification.cabinet.complaints import select_complaint_message
 from services.notification.cabinet.hearing import select_hearing_message
 from services.notification.cabinet.notice_params import (
     build_complaint_note_params,
@@ -189,7 +189,7 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
         or _build_unpaid_fee_message(case, event)
         or _build_expert_review_message(case, body)
         or select_payment_message(case, body)
-        or select_complaint_message(case, body)
+        or select_complaint_message(case, event)
         or _build_commission_event_message(case, event, body)
     )
 

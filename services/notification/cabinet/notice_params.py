@@ -5,6 +5,7 @@ from typing import Any
 from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
+from shared.case.hearing import find_hearing
 from shared.case.remedies import describe_complaint_in_document
 from shared.contracts.commission import (
     ApplicationDecided,
@@ -18,6 +19,7 @@ from shared.contracts.intake import (
 )
 from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES
+from shared.texts.texts import load_display_names
 
 
 def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]:
@@ -53,7 +55,21 @@ def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]
             }
         if decided.sum and decided.sum != case.requested_amount:
             params |= {"awarded": format_money(decided.sum), "requested": format_money(case.requested_amount)}
+    if notice.step and notice.step.outcome == "refused":
+        params |= _build_objection_answers_params(case)
     return params | {"ground": None, "what": None, "sum": None} if case.is_erased else params
+
+
+def _build_objection_answers_params(case: Case) -> dict[str, Any]:
+    """Return the parameter `answers`, which ends the message about a refusal even if the act has its own text."""
+    hearing, sentence = find_hearing(case), load_display_names("hearing")["our-answer"]
+    answers = [
+        {"day": f"{case.calendar.to_local_date(objection.body.happened_at):%d.%m.%Y}", "answer": objection.answer_text}
+        for objection in (hearing.objections if hearing else ())
+        if objection.answer_text
+    ]
+    text = {language: "\n\n".join(sentence.render(language, answer) for answer in answers) for language in LANGUAGES}
+    return {"answers": text} if answers else {}
 
 
 def build_complaint_note_params(case: Case, stop: GrantStopped) -> dict[str, Any]:

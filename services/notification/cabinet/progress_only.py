@@ -5,7 +5,8 @@ from typing import Any
 from shared.case.read_access import CasePart
 
 MESSAGES_WITH_ACCOUNT = ("payment-made", "account-changed")
-MESSAGES_WITH_COMPLAINT_REASONS = ("complaint-extended", "complaint-decided")
+MESSAGES_WITH_COMPLAINT_REASONS = ("complaint-extended", "complaint-decided", "complaint-decision-retracted")
+EVENTS_THAT_TELL_A_DECISION = ("ApplicantNotified", "ResultIssued")
 
 PROGRESS_FIELDS = frozenset(
     {
@@ -36,11 +37,21 @@ def _withhold_complaint_reasons(state: dict[str, Any]) -> dict[str, Any]:
 
 
 def _withhold_objections(state: dict[str, Any]) -> dict[str, Any]:
-    """Return the state without the applicant's own words and files in a hearing. That they objected stays."""
+    """Return the state without the applicant's own words and files in a hearing. That they objected stays.
+
+    The messages that tell of the refusal quote the answers, so they keep only their titles.
+    """
     if not (hearing := state.get("hearing")):
         return state
     objections = [{**objection, "text": None, "scans": [], "answer": None} for objection in hearing["objections"]]
-    return {**state, "hearing": {**hearing, "objections": objections, "waiver_scans": []}}
+    has_answers = objections and hearing["state"] == "refused"
+    messages = [
+        {**message, "text": message["title"]}
+        if has_answers and message["event"] in EVENTS_THAT_TELL_A_DECISION
+        else message
+        for message in state["messages"]
+    ]
+    return {**state, "messages": messages, "hearing": {**hearing, "objections": objections, "waiver_scans": []}}
 
 
 def _withhold_account(state: dict[str, Any]) -> dict[str, Any]:

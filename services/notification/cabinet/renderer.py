@@ -59,15 +59,13 @@ class LocalisedValueRenderer:
         title, text = (_parse_sentences(texts[part][self.language]) for part in ("title", "text"))
         if "complaint_note" in values:
             text = (*text, *_parse_sentences("{complaint_note}"))
+        sentences = (s for s in text if all(name in values for _, name, _ in s if name))
+        body = " ".join(self._fill_sentence_placeholders(sentence, values) for sentence in sentences)
         return {
             **rest,
             "template": template,
             "title": " ".join(self._fill_sentence_placeholders(sentence, values) for sentence in title),
-            "text": " ".join(
-                self._fill_sentence_placeholders(s, values)
-                for s in text
-                if all(name in values for _, name, _ in s if name)
-            ),
+            "text": f"{body}\n\n{values['answers']}" if "answers" in values else body,
         }
 
     def _fill_sentence_placeholders(self, sentence: ParsedSentence, values: Mapping[str, Any]) -> str:

@@ -9,6 +9,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 from pydantic_core import from_json, to_json
 
+from services.notification.cabinet.complaints import OpenComplaintResponse
 from services.notification.cabinet.hearing import HearingResponse
 from services.notification.cabinet.payment_details import PaymentDestinationResponse, PaymentDetailsResponse
 from services.notification.cabinet.payments import GrantPaymentResponse
@@ -397,6 +398,7 @@ class ApplicationStateResponse(BaseModel):
     withdrawal: PendingWithdrawalResponse | None
     corrections_asked: RequestedCorrectionsResponse | None
     hearing: HearingResponse | None = None
+    open_complaint: OpenComplaintResponse | None = None
     pauses: list[TimeLimitPauseResponse]
     deadlines: list[CaseDeadline] = Field(description="The time limits that are running or were missed, by deadline")
     decision_due: AwareDatetime | None = Field(description="The deadline of the decision, while it is awaited")
@@ -448,6 +450,7 @@ class MyApplicationListItem(BaseModel):
     decision_due: AwareDatetime | None = Field(description="The deadline of the decision, while it is awaited")
     overdue: bool
     succession: SuccessionResponse | None = Field(None, description="Set if the case is or has a successor")
+    open_complaint: OpenComplaintResponse | None = None
     object_until: AwareDatetime | None = Field(
         None, description="The time to object, while the applicant has not replied to an announced refusal"
     )

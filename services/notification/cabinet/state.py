@@ -10,6 +10,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
+from services.notification.cabinet.complaints import describe_open_complaint
 from services.notification.cabinet.hearing import describe_hearing
 from services.notification.cabinet.payment_details import describe_payment_details
 from services.notification.cabinet.payments import describe_grant_payment, list_benefit_payments
@@ -75,6 +76,7 @@ def build_application_state(case: Case) -> JsonObject:
         "withdrawal": build_pending_withdrawal(case),
         "corrections_asked": build_pending_correction_request(case),
         "hearing": describe_hearing(case),
+        "open_complaint": describe_open_complaint(case),
         "pauses": [
             {"start": case.format_local_time(p.start), "end": case.format_local_time(p.end)} for p in progress.pauses
         ],

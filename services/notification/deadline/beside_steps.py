@@ -12,12 +12,12 @@ from uuid import UUID
 
 from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.case.carry_out import find_payment_deadline
-from shared.case.case import Case, decode_deadline_reasons
+from shared.case.case import Case
 from shared.case.complaints import CaseComplaint, is_resumption_awaited, list_complaints
 from shared.case.events import CaseEvent
-from shared.contracts.complaints import ComplaintExtended, ComplaintRegistered
+from shared.contracts.complaints import ComplaintDecisionRetracted, ComplaintExtended, ComplaintRegistered
 from shared.identity.roles import Role
-from shared.procedure.general_law import find_carry_out_rule, find_complaint_rule
+from shared.procedure.general_law import find_carry_out_rule
 from shared.procedure.kinds import DeadlineBesideStepsCode
 
 
@@ -64,21 +64,14 @@ def list_deadlines_beside_steps(case: Case) -> list[DeadlineBesideSteps]:
 
 
 def _iter_complaint_deadlines(case: Case, complaint: CaseComplaint) -> Iterator[DeadlineBesideSteps]:
-    """Yield a complaint's deadlines by today's calendar, like those of open steps. An extension keeps the day it names."""
-    since = complaint.registered.received_at
-    if not complaint.is_open or (rule := find_complaint_rule(case.calendar.to_local_date(since))) is None:
+    if not complaint.is_open:
         return
+    since, rule = complaint.registered.received_at, complaint.rule
     causes = tuple(e for e in case.events.values() if e.body is complaint.registered or e.body is complaint.passed_on)
     build = partial(DeadlineBesideSteps, since=since, paragraph=rule.paragraph, causes=causes, complaint=complaint)
     if complaint.state == "registered":
-        deadline = compute_deadline(since, rule.pass_on, case.calendar)
-        yield build("pass_on_complaint", (Role.CHANCELLERY, Role.HEAD), deadline=deadline)
-    if complaint.extended:
-        because = tuple(decode_deadline_reasons(complaint.answer_because))
-        deadline = CalculatedDeadline(at=complaint.answer_by, because=because, provisional=False)
-    else:
-        deadline = compute_deadline(since, rule.answer, case.calendar)
-    yield build("answer_complaint", (Role.CHANCELLERY,), deadline=deadline)
+        yield build("pass_on_complaint", (Role.CHANCELLERY, Role.HEAD), deadline=complaint.pass_on_deadline)
+    yield build("answer_complaint", (Role.CHANCELLERY,), deadline=complaint.answer_deadline)
 
 
 def _find_resumption_deadline(case: Case, complaint: CaseComplaint) -> DeadlineBesideSteps | None:
@@ -104,7 +97,8 @@ def find_deadline_as_it_stood(
 
 def _sets_deadline(event: CaseEvent) -> bool:
     """Return whether the event starts or moves a deadline. Such an event counts even if it came after that deadline."""
-    return event.step is not None or isinstance(event.body, ComplaintRegistered | ComplaintExtended)
+    kinds = ComplaintRegistered | ComplaintExtended | ComplaintDecisionRetracted
+    return event.step is not None or isinstance(event.body, kinds)
 
 
 def get_step_named_beside_deadline(case: Case) -> str:

@@ -12,6 +12,7 @@ from shared.case import refusals
 from shared.case.case import Case
 from shared.case.complaint_period import find_decision_event
 from shared.case.events import CaseEvent
+from shared.case.hearing_guard import require_no_correction_heard
 from shared.case.loading import load_case
 from shared.case.progress import OpenStep
 from shared.case.remedies import describe_complaint_in_document
@@ -46,6 +47,7 @@ async def notify_applicant(
         return str(existing_id)
     at = command.at.astimezone(UTC) if command.at else work.now
     opened = case.require_open_step(step.code, caller, at, work.now)
+    await require_no_correction_heard(work, case, step.code)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
     new_id = await record_notice_to_applicant(work, case, opened, command.channel, at)
     document_id = new_id if press.pen.requires_certificate_signature(command.signature) else _get_event_id(case, new_id)

@@ -8,6 +8,7 @@ import asyncio
 import mimetypes
 import re
 from collections.abc import AsyncIterator, Sequence
+from functools import partial
 from io import SEEK_SET, BytesIO
 from typing import Any, NamedTuple
 from zipfile import ZipFile
@@ -26,6 +27,7 @@ from services.portal.visit import (
 MAX_FILE_NAME_CHARACTERS = 70
 """Few enough for the 255 bytes that file systems allow, at up to three bytes each."""
 UNSAFE_IN_FILE_NAMES_PATTERN = re.compile(r"[^\w,.№ -]+")
+DECISION_KINDS = ("refusal", "decision", "extract")
 STATUSES_OF_MISSING_DOCUMENTS = (403, 404, 409, 410, 422)
 """A document with one of these answers is marked as missing in the index. Any other error breaks the download off."""
 
@@ -65,36 +67,49 @@ async def download_case_file(visit: PortalRequestContext) -> Response:
     application = visit.request.path_params["application"]
     case = await visit.api.get(f"{INTAKE_API_PATH}/applications/{application}")
     documents = await _list_documents(visit, str(application))
+    state = await _fetch_from_first(visit, f"applications/{application}", "cabinet", "notification")
+    cancelled = ((state or {}).get("succession") or {}).get("cancelled")
     name = re.sub(r"[^A-Za-z0-9]+", "-", case["number"])
     headers = FILE_RESPONSE_HEADERS | {"Content-Disposition": f'attachment; filename="{name}.zip"'}
-    return StreamingResponse(stream_archive(visit, case, documents), media_type="application/zip", headers=headers)
+    return StreamingResponse(
+        stream_archive(visit, case, documents, cancelled), media_type="application/zip", headers=headers
+    )
 
 
 async def _list_documents(visit: PortalRequestContext, application: str) -> list[dict[str, Any]]:
     """Return the documents of all services, the scans last. A service that is down raises, so none is left out."""
-
-    async def list_from(*apis: str) -> Any:
-        for api in apis:
-            listing = visit.api.get(f"/api/{api}/v1/applications/{application}/papers", scope="file")
-            if (documents := await none_if_forbidden_or_not_found(listing)) is not None:
-                return documents
-        return []
-
+    list_from = partial(_fetch_from_first, visit, f"applications/{application}/papers", scope="file")
     lists = await asyncio.gather(
         list_from("intake"), list_from("expertise"), list_from("commission"), list_from("cabinet", "notification")
     )
-    return sorted((document for listed in lists for document in listed), key=lambda d: d["kind"].endswith("scan"))
+    return sorted((document for listed in lists for document in listed or ()), key=lambda d: d["kind"].endswith("scan"))
+
+
+async def _fetch_from_first(visit: PortalRequestContext, path: str, *apis: str, **query: str) -> Any:
+    """Return the answer of the first of these APIs that lets the user read the path, or None if none does."""
+    for api in apis:
+        if (found := await none_if_forbidden_or_not_found(visit.api.get(f"/api/{api}/v1/{path}", **query))) is not None:
+            return found
+    return None
 
 
 async def stream_archive(
-    visit: PortalRequestContext, case: dict[str, Any], documents: Sequence[dict[str, Any]]
+    visit: PortalRequestContext,
+    case: dict[str, Any],
+    documents: Sequence[dict[str, Any]],
+    cancelled: dict[str, Any] | None = None,
 ) -> AsyncIterator[bytes]:
-    """Yield the archive in pieces. Nothing is compressed, because PDFs and photographs already are."""
+    """Yield the archive in pieces. Nothing is compressed, because PDFs and photographs already are.
+
+    `cancelled` describes the cancellation of the case's decision. The PDFs never change, so their names and the index tell.
+    """
     buffer, entries = _DrainableBuffer(), []
     digits = max(2, len(str(len(documents))))
     with ZipFile(buffer, "w") as archive:
         for number, document in enumerate(documents, 1):
             title, file = document["title"][:1].upper() + document["title"][1:], None
+            if cancelled and document["kind"] in DECISION_KINDS:
+                title = visit.translate("case-file-cancelled").format(title)
             try:
                 response = await visit.api.send_request("GET", document["href"], timeout=DOWNLOAD_TIMEOUT_SECONDS)
             except ApiError as problem:
@@ -106,7 +121,9 @@ async def stream_archive(
                 archive.writestr(file, response.content)
                 yield buffer.drain()
             entries.append(IndexEntry(title, file))
-        index = TEMPLATES.get_template("case_file/index.html").render(visit=visit, case=case, entries=entries)
+        index = TEMPLATES.get_template("case_file/index.html").render(
+            visit=visit, case=case, entries=entries, cancelled=cancelled
+        )
         archive.writestr(f"{0:0{digits}} {visit.translate('case-file-index')}.html", index)
     yield buffer.drain()
 

@@ -13,3 +13,8 @@ case-file-missing:
   kk: мұрағатқа кірмеді, мекемеден сұраңыз
   ru: в архив не вошёл, запросите в учреждении
   en: is not in the archive; ask the office for it
+case-file-cancelled: {kk: "{0}, күші жойылған", ru: "{0}, решение отменено", en: "{0}, cancelled"}
+case-file-decision-cancelled:
+  kk: "Осы істегі шешімнің күші {0} күні жойылды. Өтінім № {1} істе қайта қаралады, оның мұрағаты бөлек."
+  ru: "Решение по этому делу отменено {0}. Заявка перенесена в дело № {1}, у которого свой архив."
+  en: "The decision in this case was cancelled on {0}. The application went on as case {1}, which has its own archive."

@@ -11,6 +11,7 @@ COMPLAINT_COMMANDS = frozenset(
     {
         *("complain", "satisfy-complaint", "pass-complaint-on", "extend-complaint", "withdraw-complaint"),
         *("record-complaint-decision", "record-court-decision", "record-complaint-withdrawal"),
+        "retract-complaint-decision",
     }
 )
 """The case page shows these beside the complaint, and leaves them out of its general list of commands."""

@@ -4,6 +4,11 @@ complaint-late: {kk: "мерзімі өткен соң берілген", ru: "�
 complaint-was-due: {kk: "шағымданудың соңғы күні: {0}", ru: "последний день для жалобы: {0}", en: "the last day to complain was {0}"}
 complaint-overdue: {kk: "мерзімі өтті", ru: "срок истёк", en: "overdue"}
 complaint-received: {kk: "Шағымыңыз тіркелді", ru: "Ваша жалоба принята", en: "We have your complaint"}
+complaint-listed:
+  kk: "Шағымыңыз қаралып жатыр. Жауап берудің соңғы күні: {0}"
+  ru: "Вашу жалобу рассматривают. Последний день для ответа: {0}"
+  en: "Your complaint is being considered. The answer is due by {0}"
+complaint-listed-late: {kk: "Шағымыңызға жауап кешігіп жатыр", ru: "Ответ на вашу жалобу задерживается", en: "The answer to your complaint is overdue"}
 complaint-to-answer:
   kk: Шағымды қанағаттандыру немесе жоғары тұрған органға жіберу керек
   ru: Жалобу нужно удовлетворить или направить в вышестоящий орган

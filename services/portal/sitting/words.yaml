@@ -131,9 +131,9 @@ sign-on-paper-how:
   en: The members sign the protocol in their accounts or on paper. If on paper, enter the scan with the signatures.
 refused-are-heard: {kk: "Бас тарту алдындағы тыңдау", ru: "Заслушивание перед отказом", en: "The hearing before a refusal"}
 protocol-waits-for-hearing:
-  kk: Отырыста қабылданған бас тарту – әзірге алдын ала шешім. Осы өтініш берушілер тыңдалмайынша, хаттама күшіне енбейді. Оны қазірден ресімдеуге болады.
-  ru: Отказ на заседании – пока лишь предварительное решение. Протокол не вступит в силу, пока эти заявители не заслушаны. Оформить его можно уже сейчас.
-  en: A refusal at the sitting is only a preliminary decision. The protocol cannot become final until these applicants have been heard. It can be drawn up now.
+  kk: Отырыста қабылданған бас тарту – әзірге алдын ала шешім. Осы өтініш берушілер тыңдалмайынша, хаттама күшіне енбейді.
+  ru: Отказ на заседании – пока лишь предварительное решение. Протокол не вступит в силу, пока эти заявители не заслушаны.
+  en: A refusal at the sitting is only a preliminary decision. The protocol cannot become final until these applicants have been heard.
 winners-wait-too:
   kk: "Қолдау тапқан өтінімдер ({0}) де сол хаттамада, сондықтан олар да күтеді."
   ru: "Поддержанные заявки ({0}) стоят в том же протоколе и тоже ждут."
@@ -146,6 +146,8 @@ everybody-is-heard:
   kk: Барлығы тыңдалды. Хаттаманың күшіне енуіне кедергі жоқ.
   ru: Все заслушаны. Протокол может вступить в силу.
   en: Everybody has been heard. The protocol can become final.
+item-waits-for-ground: {kk: "Бас тарту негізі жоқ", ru: "Нет основания отказа", en: "No ground is named"}
+name-the-ground: {kk: "Негізін көрсету", ru: "Указать основание", en: "Name the ground"}
 item-waits-for-announcement: {kk: "Алдын ала шешім жіберілмеген", ru: "Предварительное решение не направлено", en: "Not announced yet"}
 item-waits-for-period: {kk: "Мерзімі әлі өтпеді", ru: "Срок ещё идёт", en: "The time is still running"}
 item-waits-for-answer: {kk: "Жауап керек", ru: "Нужен ответ", en: "An answer is needed"}

@@ -6,12 +6,12 @@
 #letterhead()
 #addressed()
 #titled([Шағымды қарау нәтижесі туралы хабарлама], [Уведомление о результате рассмотрения жалобы])
+#block(stroke: 0.8pt, inset: 3mm, width: 100%, align(center, text(size: 13pt, strong(pair(said.title)))))
 #values(width: 50mm,
   (both([Мемлекеттік қызмет], [Государственная услуга]), pair(said.service)),
   (claim-label, [№ #said.application]),
   (both([Шағым мәні], [Предмет жалобы]), pair(said.about)),
-  (both([Шағым қабылданды], [Жалоба принята]), pair(said.received)),
-  (both([Нәтижесі], [Результат]), pair(said.title)),
+  (both([Шағым келіп түсті], [Жалоба поступила]), pair(said.received)),
   (both([Кім шешті], [Кто решил]), pair(said.decider)),
 )
 

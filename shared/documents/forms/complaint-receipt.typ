@@ -6,7 +6,8 @@
 #letterhead()
 #titled([Шағымның қабылданғаны туралы қолхат № #said.number], [Расписка о приёме жалобы])
 #values(width: 50mm,
-  (both([Шағым беруші], [Жалобу подал(а)]), [#said.applicant.name, #said.applicant.number.kk]),
+  (both([Шағым беруші], [Заявитель]), [#said.applicant.name, #said.applicant.number.kk]),
+  ..if said.at("representative", default: none) != none { ((both([Шағымды берген өкілі], [Жалобу подал представитель]), said.representative),) },
   (both([Мемлекеттік қызмет], [Государственная услуга]), pair(said.service)),
   (claim-label, [№ #said.application]),
   (both([Шағым мәні], [Предмет жалобы]), pair(said.about)),

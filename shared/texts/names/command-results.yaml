@@ -31,6 +31,7 @@ extend-complaint: {kk: "Жауап беру мерзімі ұзартылды", 
 satisfy-complaint: {kk: "Шағым қанағаттандырылды", ru: "Жалоба удовлетворена", en: "The complaint is satisfied"}
 record-complaint-decision: {kk: "Шағым бойынша шешім жазылды", ru: "Решение по жалобе записано", en: "The decision on the complaint is recorded"}
 record-court-decision: {kk: "Сот шешімі жазылды", ru: "Решение суда записано", en: "The court's decision is recorded"}
+retract-complaint-decision: {kk: "Қате жазба жойылды", ru: "Ошибочная запись отменена", en: "The mistaken record is retracted"}
 withdraw-complaint: {kk: "Шағым қайтарып алынды", ru: "Жалоба отозвана", en: "The complaint is taken back"}
 record-complaint-withdrawal: {kk: "Шағымның қайтарып алынғаны жазылды", ru: "Отзыв жалобы записан", en: "The complaint is recorded as taken back"}
 suspend-case: {kk: "Іс тоқтатыла тұрды", ru: "Дело приостановлено", en: "The case is suspended"}
@@ -152,7 +153,7 @@ ask-question: {kk: "Сұрау жіберілді", ru: "Запрос напра
 add-note: {kk: "Жазба сақталды", ru: "Заметка сохранена", en: "The note is saved"}
 remove-scan: {kk: "Файл істен алып тасталды", ru: "Файл убран из дела", en: "The file is removed from the case"}
 annul-registration: {kk: "Тіркеудің күші жойылды", ru: "Регистрация аннулирована", en: "The registration is annulled"}
-cancel-refusal: {kk: "Бас тартудың күші жойылды, өтініш қайта тіркелді", ru: "Отказ отменён, заявление зарегистрировано заново", en: "The refusal is cancelled, and the application is registered again"}
+cancel-refusal: {kk: "Бас тартудың күші жойылды, өтінім қайта тіркелді", ru: "Отказ отменён, заявка зарегистрирована заново", en: "The refusal is cancelled, and the application is registered again"}
 register-again: {kk: "Өтінім дұрыс ЖСН-мен тіркелді", ru: "Заявка зарегистрирована с верным ИИН", en: "The application is registered with the right IIN"}
 score: {kk: "Балдарыңыз жазылды", ru: "Ваши баллы записаны", en: "Your points are recorded"}
 close-ranking: {kk: "Конкурс қорытындысы шығарылды", ru: "Итоги конкурса подведены", en: "The ranking is closed"}

@@ -1,5 +1,6 @@
 # The words for a complaint: what it is about, how it ended, who decided, what follows, and its files.
-about-decision: {kk: Өтінім бойынша шешім, ru: Решение по заявке, en: The decision on the application}
+# Documents print them, and their word for an application depends on the service. So those texts speak of the case.
+about-decision: {kk: Іс бойынша шешім, ru: Решение по делу, en: The decision in the case}
 about-stop: {kk: Көмектің тоқтатылуы, ru: Прекращение помощи, en: The stop of the benefit}
 about-silence: {kk: Жауаптың мерзімінде берілмеуі, ru: Отсутствие ответа в срок, en: No answer within the time limit}
 cancelled: {kk: Шағым қанағаттандырылды, ru: Жалоба удовлетворена, en: The complaint was satisfied}
@@ -11,16 +12,17 @@ by-higher-body: {kk: Жоғары тұрған орган, ru: Вышестоя�
 by-court: {kk: Сот, ru: Суд, en: A court}
 by-applicant: {kk: Өтініш беруші, ru: Заявитель, en: The applicant}
 after-cancelled-decision:
-  kk: Шешімнің күші жойылды, өтінім жаңадан қаралады. Құжаттарды қайта тапсырудың қажеті жоқ.
-  ru: Решение отменено, заявку рассмотрят заново. Подавать документы ещё раз не нужно.
+  kk: Шешімнің күші жойылды, іс жаңадан қаралады. Құжаттарды қайта тапсырудың қажеті жоқ.
+  ru: Решение отменено, дело рассмотрят заново. Подавать документы ещё раз не нужно.
   en: The decision is cancelled, and the application is considered anew. You do not have to hand in the documents again.
+successor: {kk: "Жаңа істің нөмірі – {number}.", ru: "Номер нового дела – {number}.", en: "The new case has the number {number}."}
 after-cancelled-stop:
   kk: Тоқтатудың күші жойылды. Көмек қайта жалғасады, осы тоқтату бойынша ештеңе қайтарудың қажеті жоқ.
   ru: Прекращение отменено. Помощь возобновляется, возвращать из-за этого прекращения ничего не нужно.
   en: The stop is cancelled. The benefit is resumed, and you do not have to repay anything because of this stop.
 after-cancelled-silence:
-  kk: Жауаптың кешіккені танылды. Шешім әлі шықпаса, мекеме оны шығаруға міндетті. Қайта өтініш берудің қажеті жоқ.
-  ru: Задержка ответа признана. Если решения ещё нет, учреждение обязано его принять. Подавать заявку заново не нужно.
+  kk: Жауаптың кешіккені танылды. Шешім әлі шықпаса, мекеме оны шығаруға міндетті. Қайта жүгінудің қажеті жоқ.
+  ru: Задержка ответа признана. Если решения ещё нет, учреждение обязано его принять. Обращаться заново не нужно.
   en: The delay is admitted. If there is no decision yet, the office must make one. You do not have to apply again.
 after-dismissed-higher-body:
   kk: Келіспесеңіз, әкімшілік сотқа жүгіне аласыз. Оның мерзімі шектеулі, сондықтан кешіктірмеңіз. Іс материалдарының көшірмесін кеңседен ала аласыз.

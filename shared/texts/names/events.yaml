@@ -20,6 +20,7 @@ DocumentReplaced: {kk: Құжат ауыстырылды, ru: Документ �
 DocumentRemoved: {kk: Қате тіркелген файл алынып тасталды, ru: Убран ошибочно приложенный файл, en: A wrongly attached file was removed}
 ComplaintRegistered: {kk: Шағым тіркелді, ru: Зарегистрирована жалоба, en: A complaint was registered}
 ComplaintPassedOn: {kk: Шағым жоғары тұрған органға жіберілді, ru: Жалоба направлена в вышестоящий орган, en: The complaint was passed to the higher body}
+ComplaintDecisionRetracted: {kk: Шағым бойынша қате жазба жойылды, ru: Ошибочная запись по жалобе отменена, en: A mistaken decision on the complaint was retracted}
 ComplaintExtended: {kk: Шағымды қарау мерзімі ұзартылды, ru: Срок рассмотрения жалобы продлён, en: The time to answer the complaint was extended}
 ComplaintDecided: {kk: Шағымды қарау аяқталды, ru: Рассмотрение жалобы завершено, en: The complaint has ended}
 QuestionAsked: {kk: Басқа органға сұрау жіберілді, ru: Направлен запрос в другой орган, en: A question was sent to another agency}

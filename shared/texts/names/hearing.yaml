@@ -1,6 +1,11 @@
-# Labels in the forms of a hearing that are filled with a case's values.
+# Labels and sentences of a hearing that are filled with a case's values.
 answer-to: {kk: "Қарсылыққа жауап ({received})", ru: "Ответ на возражение ({received})", en: "Answer to the objection ({received})"}
 has-scans: {kk: "Тіркелген файлдар: {count}. Олар іс бетінде.", ru: "Приложено файлов: {count}. Они на странице дела.", en: "Attached files: {count}. They are on the case's page."}
 files: {kk: "Фотосуреттер немесе скандар", ru: "Фотографии или сканы", en: "Photos or scans"}
 signed-paper: {kk: "Өтініш беруші қол қойған қағаз", ru: "Бумага с подписью заявителя", en: "The paper that the applicant signed"}
 file: {kk: "Тыңдау материалы, {number}-файл", ru: "Материал заслушивания, файл {number}", en: "File {number} of the hearing"}
+replaced: {kk: "{day}, ауыстырылған", ru: "{day}, заменено", en: "{day}, replaced"}
+our-answer:
+  kk: "Қарсылығыңызға ({day}) жауабымыз: {answer}"
+  ru: "Ответ на Ваше возражение от {day}: {answer}"
+  en: "Our answer to your objection of {day}: {answer}"

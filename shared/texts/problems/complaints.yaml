@@ -53,9 +53,21 @@ complain-at-counter:
 complaint-already-decided:
   title: {kk: "Шағымды қарау аяқталған", ru: "Рассмотрение жалобы уже завершено", en: "The complaint has already ended"}
   fix:
-    kk: "Нәтижесі істің бетінде. Шағым қанағаттандырылмаған болса, енді тек сот шешімін жазуға болады."
-    ru: "Результат есть на странице дела. Если жалобу не удовлетворили, записать можно только решение суда."
-    en: "The case's page shows the outcome. If it was not satisfied, only a court's decision can still be recorded."
+    kk: "Нәтижесі істің бетінде. Шағым қанағаттандырылмаған болса, сот шешімін жазуға немесе қате жазбаны жоюға болады."
+    ru: "Результат есть на странице дела. Если жалобу не удовлетворили, можно записать решение суда или отменить ошибочную запись."
+    en: "The case's page shows the outcome. If it was not satisfied, a court's decision can be recorded, or a mistaken record retracted."
+complaint-decision-not-retractable:
+  title: {kk: "Бұл жазбаны жоюға болмайды", ru: "Эту запись отменить нельзя", en: "This record cannot be retracted"}
+  fix:
+    kk: "Тек кеңсе жазған соңғы шешім жойылады. Қанағаттандырылған шағым сол күйінде қалады."
+    ru: "Отменить можно только последнее решение, которое записала канцелярия. Удовлетворённая жалоба остаётся удовлетворённой."
+    en: "Only the latest decision that the chancellery recorded can be. A satisfied complaint stays satisfied."
+complaint-notice-retracted:
+  title: {kk: "Бұл хабарлама қате берілген, оның күші жоқ", ru: "Это уведомление выдано по ошибке и недействительно", en: "This notice was issued by mistake, and is not valid"}
+  fix:
+    kk: "Шағымның қазіргі жайын істің бетінен немесе кеңседен біліңіз."
+    ru: "Что с жалобой сейчас, можно узнать на странице дела или в канцелярии."
+    en: "The case's page or the counter tells you how the complaint stands."
 complaint-already-passed-on:
   title: {kk: "Шағым жоғары тұрған органға жіберіліп қойған", ru: "Жалоба уже направлена в вышестоящий орган", en: "The complaint has already been passed on"}
   fix: {kk: "Оның шешімі келгенде жазыңыз.", ru: "Запишите его решение, когда оно придёт.", en: "Record the higher body's decision when it comes."}

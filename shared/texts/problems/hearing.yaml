@@ -105,3 +105,13 @@ too-many-objections:
     kk: Жіберілген қарсылықтардың бәріне жауап беріледі. Қосарыңыз болса, іс бетінде хабарлама жазыңыз.
     ru: На все отправленные возражения ответят. Если хотите что-то добавить, напишите сообщение на странице дела.
     en: Every objection that was sent will be answered. To add something, write a message on the case's page.
+correction-being-heard:
+  title: {kk: Шешім қайта қаралып жатыр, ru: Решение пересматривается, en: The decision is being reconsidered}
+  detail:
+    kk: Шешімді бас тартуға түзету ниеті хабарланған, тыңдау әлі аяқталған жоқ.
+    ru: Объявлено, что решение намерены исправить на отказ, и заслушивание ещё не закончено.
+    en: A correction of the decision to a refusal was announced, and the hearing has not ended.
+  fix:
+    kk: Шешім қабылдаған лауазымды адам оны түзеткенше күтіңіз. Ол бас тартады немесе қызмет көрсетуді растайды.
+    ru: Дождитесь, пока должностное лицо исправит решение. Оно откажет или подтвердит оказание услуги.
+    en: Wait until the official who decided has corrected the decision, to a refusal or to a grant again.

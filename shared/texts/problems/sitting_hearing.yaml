@@ -29,3 +29,19 @@ items-with-unanswered-objections:
     kk: Хатшы отырыс бетінде жауапты жазады. Қарсылық негізді болса, мәселе қайта қаралады.
     ru: Секретарь записывает ответ на странице заседания. Если возражение убедительно, вопрос рассматривают заново.
     en: The secretary records the answer on the sitting's page. If an objection convinces, the item is decided again.
+refusal-ground-required:
+  title: &no-ground {kk: Бас тарту негізі көрсетілмеген, ru: Не указано основание отказа, en: The refusal names no ground}
+  fix:
+    kk: Комиссия қай негіз бойынша бас тартатынын таңдаңыз.
+    ru: Выберите основание, по которому комиссия отказывает.
+    en: Choose the legal ground on which the body refuses.
+items-without-ground:
+  title: *no-ground
+  detail:
+    kk: "Мына өтінімдер бойынша бас тарту негізі жоқ: {numbers}."
+    ru: "Нет основания отказа по заявкам {numbers}."
+    en: "The refusal has no legal ground in {numbers}."
+  fix:
+    kk: Хатшы отырыс бетінде шешімнің себептерін түзетіп, негізін таңдайды.
+    ru: Секретарь исправляет причины решения на странице заседания и выбирает основание.
+    en: The secretary corrects the decision's reasons on the sitting's page, and chooses the ground there.

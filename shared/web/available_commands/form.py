@@ -29,7 +29,8 @@ def build_command_form(offer: CandidateCommand, language: Language) -> JsonSchem
     which fields are shown.
     """
     schema = get_request_body_schema(offer.endpoint)
-    all_properties = {**schema["properties"], **offer.schema}
+    route_properties = {name: s for name, s in schema["properties"].items() if name not in offer.omitted_fields}
+    all_properties = {**route_properties, **offer.schema}
     for name in all_properties.keys() & {BACKDATING_FIELD, *load_command_texts().commands[offer.name].rare}:
         all_properties[name] = {**all_properties[name], "rare": True}
     described = [name for name, field_schema in offer.schema.items() if field_schema.get("required") != []]

@@ -62,7 +62,7 @@ async def _adapt_refusal(
 
     The dry run hides a refusal that was not announced, and shows one that has to wait with its date.
     """
-    plain = replace(refusal, preset_fields={**refusal.preset_fields, "answers": {}})
+    plain = replace(refusal, omitted_fields=("answers",))
     if not case.get_steps_of_kind(announcing.step_kind):
         return [plain]
     step = case.get_current_step(announcing.step_kind)

@@ -19,6 +19,7 @@ class CandidateCommand:
     - `name`: identifies the command for translations and frontends.
     - `path_params`: the parameters of the route's path.
     - `preset_fields`: values of the fields that have only one valid value. The user is not asked for them.
+    - `omitted_fields`: optional fields of the route that do not apply here. The form leaves them out.
     - `choices`: each field's options, as {value: label} or as the URL of a list.
     - `step_kind`: the kind of procedure step that the command performs.
     - `example`: values for the dry run, for fields where generated values might be refused.
@@ -57,6 +58,7 @@ class CandidateCommand:
     caution: Refused | None = None
     field_texts: Mapping[str, str] = field(default_factory=dict)
     example_refusals: tuple[type[Refused], ...] = ()
+    omitted_fields: tuple[str, ...] = ()
 
 
 def forbid_backdating_for_applicant(caller: Caller) -> dict[str, None]:
