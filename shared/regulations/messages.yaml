@@ -34,8 +34,8 @@ lapsed-grant-cancelled:
   values: [successor, reasons]
   title: {kk: Шешім қайта қабылданады, ru: Решение примут заново, en: The decision will be made again}
   text:
-    kk: "Өтінішіңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Бұрынғы шарт жасалмағандықтан, ол бойынша берілетіні басқаға өтіп кетуі мүмкін. Қайта өтініш берудің қажеті жоқ. Себебі: {reasons}"
-    ru: "Мы рассмотрим Ваше заявление заново в деле № {successor} и сообщим новое решение. Прежний договор не был заключён, поэтому предназначенное Вам могло перейти к другим. Подавать заявление заново не нужно. Причина: {reasons}"
+    kk: "Өтініміңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Бұрынғы шарт жасалмағандықтан, ол бойынша берілетіні басқаға өтіп кетуі мүмкін. Қайта өтінім берудің қажеті жоқ. Себебі: {reasons}"
+    ru: "Мы рассмотрим Вашу заявку заново в деле № {successor} и сообщим новое решение. Прежний договор не был заключён, поэтому предназначенное Вам могло перейти к другим. Подавать заявку заново не нужно. Причина: {reasons}"
     en: "We will consider your application again in the case {successor}, and tell you the new decision. The earlier contract was not concluded, so what it offered may have gone to others. You need not apply again. Reason: {reasons}"
 grant-cancelled:
   values: [successor, reasons]
@@ -146,10 +146,10 @@ unscheduled-taken-off:
     ru: Заявка будет включена в повестку дня другого заседания.
     en: The application will be put on the agenda of another sitting.
 heard-again:
-  title: {kk: Өтініш қайта қаралады, ru: Заявление рассмотрят повторно, en: The application will be heard again}
+  title: {kk: Өтінім қайта қаралады, ru: Заявку рассмотрят повторно, en: The application will be heard again}
   text:
-    kk: Өтініш келесі отырыстардың бірінде қайта қаралады. Шешім қабылдау мерзімі өзгермейді.
-    ru: Заявление ещё раз рассмотрят на одном из следующих заседаний. Срок принятия решения не меняется.
+    kk: Өтінім келесі отырыстардың бірінде қайта қаралады. Шешім қабылдау мерзімі өзгермейді.
+    ru: Заявку ещё раз рассмотрят на одном из следующих заседаний. Срок принятия решения не меняется.
     en: The application will be heard again at a later sitting. The deadline for the decision does not change.
 refusal-intended:
   values: [number, "until:instant", ground, reasons]
@@ -172,7 +172,7 @@ objection-received:
     ru: Оно направлено сотруднику, который принимает решение. О решении мы Вам сообщим.
     en: It was sent to the official who decides. We will tell you the decision.
 hearing-waived:
-  title: {kk: Сіз күтпей шешуді сұрадыңыз, ru: Вы попросили решить без ожидания, en: You asked for a decision without waiting}
+  title: {kk: Сіз қарсылығыңыз жоқ екенін хабарладыңыз, ru: "Вы сообщили, что не возражаете", en: You said that you have no objections}
   text:
     kk: Шешім қарсылық білдіру мерзімі бітпей-ақ қабылдануы мүмкін. Оған шағым беру құқығыңыз сақталады.
     ru: Решение могут принять, не дожидаясь конца срока для возражения. Право обжаловать его у Вас остаётся.

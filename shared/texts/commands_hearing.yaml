@@ -66,7 +66,7 @@ commands:
       ru: Заявитель письменно попросил решить, не дожидаясь срока. После этого отказать можно сразу.
       en: The applicant has asked in writing for a decision without waiting. The refusal is then possible at once.
     fields:
-      scans: {title: {kk: "Өтініш берушінің арызы", ru: "Заявление об отказе от заслушивания", en: "The applicant's request"}}
+      scans: {title: {kk: "Тыңдаудан бас тарту туралы өтініш", ru: "Заявление об отказе от заслушивания", en: "The applicant's request"}}
 fields:
   answers:
     title: {kk: "Қарсылықтарға жауаптар", ru: "Ответы на возражения", en: "Answers to the objections"}

@@ -7,7 +7,7 @@ from playwright.async_api import Page
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import FictionalApplicant, make_fictional_iban
-from reglament.demo.example_case import ScriptedCaseAction, parse_local_time
+from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.online_filing import fill_draft_application
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
@@ -238,7 +238,6 @@ async def _create_sample_disputes(
     await heard.reply("objections", text=user_text)
     await contested.reply("waiver")
     await contested.refuse("not-as-required")
-    await contested.driver.perform_action(ScriptedCaseAction.model_validate({"do": "notify", "at": "2026-03-05 11:00"}))
     await contested.send("applicant", f"{contested.intake}/complaints", text=user_text)
     numbers |= {"objector": heard.driver.applicant.number, "complainant": contested.driver.applicant.number}
     return {"heard": heard.driver.application, "contested": contested.driver.application}

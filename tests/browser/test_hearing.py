@@ -16,6 +16,7 @@ OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "
 async def test_applicant_objects_and_reads_the_answer(installation: Installation, visitors: Visitors) -> None:
     case = await prepare_heard_case(installation)
     path, head = f"/cases/{case.driver.application}", case.driver.find_username_for_step_kind("determine")
+    await visitors.close()  # the head has a new role, which a session of an earlier test lacks
     visitors.numbers["objector"] = case.driver.applicant.number
     await case.set_clock("2026-03-05 15:00")
     async with visitors.page(head, PHONE) as page:

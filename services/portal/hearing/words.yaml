@@ -10,7 +10,7 @@ hearing-listed-late:
   ru: Вам могут отказать. Пока решение не принято, можно возразить.
   en: We intend to refuse. You may object until the decision is made.
 hearing-objection-received: {kk: "Қарсылығыңызды қарап жатырмыз", ru: "Мы рассматриваем Ваше возражение", en: "We are considering your objection"}
-hearing-you-waived: {kk: "Сіз күтпей шешуді сұрадыңыз", ru: "Вы попросили решить без ожидания", en: "You asked for a decision without waiting"}
+hearing-you-waived: {kk: "Сіз қарсылығыңыз жоқ екенін хабарладыңыз", ru: "Вы сообщили, что не возражаете", en: "You said that you have no objections"}
 hearing-decision-any-time:
   kk: Шешім кез келген уақытта қабылдануы мүмкін. Ол туралы Сізге хабарлаймыз.
   ru: Решение могут принять в любое время. Мы Вам о нём сообщим.

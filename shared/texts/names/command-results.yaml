@@ -91,7 +91,7 @@ intend-refusal: {kk: "Алдын ала шешім жасалды", ru: "Пре�
 intend-refusal-again: {kk: "Жаңа алдын ала шешім жасалды", ru: "Составлено новое предварительное решение", en: "The refusal is announced anew"}
 record-delivery: {kk: "Табыс етілген күн жазылды", ru: "День вручения записан", en: "The day of delivery is recorded"}
 object: {kk: "Қарсылығыңыз тіркелді", ru: "Ваше возражение получено", en: "Your objection is received"}
-waive-hearing: {kk: "Өтінішіңіз қабылданды", ru: "Ваша просьба получена", en: "Your request is received"}
+waive-hearing: {kk: "Қарсылығыңыз жоқ екені жазылды", ru: "Записано, что Вы не возражаете", en: "It is recorded that you have no objections"}
 record-objection: {kk: "Қарсылық тіркелді", ru: "Возражение зарегистрировано", en: "The objection is recorded"}
 record-waiver: {kk: "Тыңдаудан бас тарту тіркелді", ru: "Отказ от заслушивания зарегистрирован", en: "The waiver is recorded"}
 refuse-instead: {kk: "Шешім бас тартуға өзгертілді", ru: "Решение исправлено на отказ", en: "The decision is corrected to a refusal"}

@@ -21,10 +21,10 @@ protocol-not-final:
     ru: Попросите секретаря провести повторное голосование на этом же заседании.
     en: Ask the secretary to hold the vote again at the same sitting.
 no-conclusion-to-send-back:
-  title: {kk: Бұл өтінішті комиссия қараған жоқ, ru: Это заявление комиссия не рассматривала, en: No commission has heard this application}
+  title: {kk: Бұл өтінімді комиссия қараған жоқ, ru: Эту заявку комиссия не рассматривала, en: No commission has heard this application}
   fix:
-    kk: Өтініш бойынша шешімді өзіңіз қабылдаңыз.
-    ru: Примите решение по заявлению сами.
+    kk: Өтінім бойынша шешімді өзіңіз қабылдаңыз.
+    ru: Примите решение по заявке сами.
     en: Decide on the application yourself.
 paper-signatures-not-accepted:
   title: {kk: Хаттамаға тек ЭЦҚ-мен қол қойылады, ru: Протокол подписывают только ЭЦП, en: The protocol needs electronic signatures}

@@ -22,11 +22,13 @@ async def test_citizen_complains_in_kazakh_and_the_head_satisfies_it(
 ) -> None:
     case = await ContestedCase.play(installation, REFUSED_ACTS)
     await case.move_clock("2026-05-04 10:00")
+    await visitors.close()  # the head has a new role, which a session of an earlier test lacks
     visitors.numbers["citizen"], url = case.driver.applicant.number, f"/cases/{case.driver.application}"
     async with visitors.page("citizen", PHONE) as phone, visitors.page("head", DESK) as desk:
         await phone.goto(url)
         await expect(phone.locator("main")).to_contain_text(re.compile("соңғы күні: 2026.+12 маусым"))
         await phone.get_by_role("link", name="Шағым беру").click()
+        await expect(phone.locator("main form")).to_contain_text("Ауданда тұрақты тұрмайды")
         await phone.get_by_label("Немен келіспейсіз?").fill(TEXT)
         await phone.set_input_files("[name='scans.scan.scan']", to_file(CERTIFICATE))
         await press(phone, "Шағым беру")
