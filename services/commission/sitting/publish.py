@@ -248,10 +248,8 @@ def _to_application_integration_events(
                 answers=list_objection_answers(sitting, item, case),
             )
         case ProtocolSigning.ProtocolReopened(corrected=corrected, reason=reason, at=at):
-            step = build_step_undo_data(case, "draw-protocol", at)
-            yield ProtocolReopened(
-                happened_at=at, step=step, sitting=sitting.sitting, corrected=corrected, reason=reason
-            )
+            step, sitting_id = build_step_undo_data(case, "draw-protocol", at), sitting.sitting
+            yield ProtocolReopened(happened_at=at, step=step, sitting=sitting_id, corrected=corrected, reason=reason)
         case ProtocolSigning.ProtocolSigned() | ProtocolSigning.MemberDidNotSignProtocol():
             yield _build_protocol_signed_event(event, sitting, case)
         case ProtocolSigning.ProtocolApproved(by=approver, at=at, scans=scans) if item.reasons:
