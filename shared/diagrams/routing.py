@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
 from heapq import heappop, heappush
-from itertools import pairwise
+from itertools import pairwise, product
 
 from shared.diagrams.grid import Cell
 from shared.diagrams.model import Edge
@@ -136,9 +136,11 @@ def route_edges(cell_by_node: tuple[tuple[str, Cell], ...], edges: tuple[Edge, .
         source, target = cells[edge.source], cells[edge.target]
         return abs(target.row - source.row), abs(target.column - source.column)
 
-    for tracks in range(1, MAX_TRACKS + 1):
+    shortest_first = sorted(edges, key=measure_distance)
+    answers_first = sorted(shortest_first, key=lambda edge: not edge.answer)  # Each needs a side of its question.
+    for tracks, order in product(range(1, MAX_TRACKS + 1), (shortest_first, answers_first)):
         router = Router(cells, edges, tracks)
-        for edge in sorted(edges, key=measure_distance):
+        for edge in order:
             router.add_route(edge)
         if not router.has_conflict:
             break
