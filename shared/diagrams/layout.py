@@ -131,7 +131,7 @@ def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, width: int = W
     ys, height = stack_blocks(_list_blocks(level, router, corners), header)
     nodes = {placed.node.code: _move_down(placed, ys[router.locate_node(placed.node.code)]) for placed in level}
     edges = [
-        _place_edge(diagram, edge, [(columns.locate_line(x), ys[x, y]) for x, y in corners[edge]], nodes)
+        _place_edge(diagram, edge, [(columns.locate_line(x), ys[x, y]) for x, y in corners[edge]], nodes, lanes)
         for edge in diagram.edges
     ]
     lanes = [
@@ -251,7 +251,9 @@ def _move_down(placed: PlacedNode, y: float) -> PlacedNode:
     return replace(placed, bounds=replace(placed.bounds, y=placed.bounds.y + y), lines=move_lines(placed.lines, 0, y))
 
 
-def _place_edge(diagram: Diagram, edge: Edge, points: list[Point], nodes: dict[str, PlacedNode]) -> PlacedEdge:
+def _place_edge(
+    diagram: Diagram, edge: Edge, points: list[Point], nodes: dict[str, PlacedNode], lanes: Sequence[PlacedLane]
+) -> PlacedEdge:
     """Cut the route at the borders of its nodes, and put the answer next to where it leaves the question."""
     start = _find_border_point(nodes[edge.source].bounds, points[0], points[1])
     end = _find_border_point(nodes[edge.target].bounds, points[-1], points[-2])
@@ -261,8 +263,11 @@ def _place_edge(diagram: Diagram, edge: Edge, points: list[Point], nodes: dict[s
         (x, y), width = start, measure_text(text, STRONG)
         if points[1][0] == x:
             label = TextLine(text, STRONG, x + 6, y + 2, width)
+        elif points[1][0] < x:
+            label = TextLine(text, STRONG, x - 3 - width, y - 20, width)
         else:
-            label = TextLine(text, STRONG, x + 3 if points[1][0] > x else x - 3 - width, y - 20, width)
+            border = next((lane.bounds.x for lane in lanes if x < lane.bounds.x < x + width), x)
+            label = TextLine(text, STRONG, border + 2, y - 20, width)
     return PlacedEdge(edge, (start, *points[1:-1], end), label)
 
 

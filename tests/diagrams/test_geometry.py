@@ -26,6 +26,8 @@ def test_bundled_diagrams_are_clean(language: Language, is_marked: bool, width: 
         picture = describe_layout(layout)
         assert (name, find_faults(picture), count_crossings(picture)) == (name, [], 0)
         assert layout.width == NARROW_WIDTH_PX if width == NARROW_WIDTH_PX else layout.width < 1100
+        labels = [placed.label for placed in layout.edges if placed.label]
+        assert not any(t.x < lane.bounds.x < t.x + t.width for t in labels for lane in layout.lanes), name
         for placed in layout.nodes:
             before = next((edge.source for edge in diagram.edges if edge.target == placed.node.code), None)
             actor = placed.node.lane or next(node.lane for node in diagram.nodes if node.code == before)
