@@ -37,7 +37,7 @@ async def appoint_to_deciding_body(
         if display_name and display_name != UNKNOWN_NAME_PLACEHOLDER
         else None
     )
-    await require_not_seated_by_name(work, body, command.account, display_name, command.since)
+    await require_not_seated_by_name(work, body, command.account, display_name or "", command.since)
     body.appoint_to_seat(command.account, command.seat, command.since, name)
     for sitting in body.list_sittings_on_or_after(command.since):
         await _invite_to_sitting(work, body, sitting, command.account)
