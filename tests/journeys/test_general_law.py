@@ -82,7 +82,7 @@ async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(i
     href = await list_documents(applicant, case)
     for kind, last_day in (("refusal", "11.06.2026"), ("notice", "12.06.2026")):
         text = await read_pdf(installation, applicant, href[kind])
-        for expected in ("не отвечают установленным", "статья 19-1, пункт 2, подпункт 2", HIGHER_BODY["ru"], last_day):
+        for expected in ("не отвечают требованиям", "статья 19-1, пункт 2, подпункт 2", HIGHER_BODY["ru"], last_day):
             assert expected in text, kind
     work = await installation.system.nodes["notification"].begin_unit_of_work()
     notice = UUID(href["notice"].split("/")[-2])
