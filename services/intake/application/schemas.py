@@ -27,6 +27,7 @@ from shared.case.limits import list_time_limits
 from shared.case.outcome_deadlines import StepOutcomeDeadline, build_outcome_deadlines
 from shared.case.progress import OpenStep
 from shared.case.representation import get_representative, get_representative_name
+from shared.case.step_states import CasePath, describe_case_path
 from shared.case.timeline import (
     CaseDeadline,
     Stop,
@@ -123,6 +124,7 @@ class ApplicationResponse(BaseModel):
     state: CaseRunningOrFinalStatusCode = Field(examples=["running"])
     custodian: str
     way: list[Stop]
+    path: CasePath
     deadlines: list[CaseDeadline]
     open: list[StepShown]
     corrections: list[RegistrationCorrectionResponse]
@@ -163,7 +165,7 @@ def build_application_response(
     case: Case, language: Language, remedies: RemediesResponse | None
 ) -> ApplicationResponse:
     registered, progress = case.registered, case.progress
-    fields = get_corrected_registration_fields(case)
+    documents, deadlines = list_filed_application_documents(case), list_case_deadlines(case, list_time_limits(case))
     return ApplicationResponse(
         id=case.application,
         number=registered.number,
@@ -172,24 +174,19 @@ def build_application_response(
         edition=registered.edition,
         provider=registered.provider,
         channel=registered.channel,
-        applicant=_build_applicant_response(case, fields),
+        applicant=_build_applicant_response(case, get_corrected_registration_fields(case)),
         address=get_applicant_address(case),
         representative=_build_representative(case),
         project=get_corrected_form_answers(case),
-        documents=[
-            ApplicationDocumentResponse.model_validate(localize_names(document, language))
-            for document in list_filed_application_documents(case)
-        ],
+        documents=[ApplicationDocumentResponse.model_validate(localize_names(d, language)) for d in documents],
         received_at=registered.moments["receipt"],
         registered_at=registered.happened_at,
         total_due=_to_local_time(case, get_current_total_deadline(case)[0]),
         state=progress.ended.outcome if progress.ended else "running",
         custodian=progress.custodian,
         way=[Stop.model_validate(localize_names(stop, language)) for stop in build_action_timeline(case)],
-        deadlines=[
-            CaseDeadline.model_validate(localize_names(deadline, language))
-            for deadline in list_case_deadlines(case, list_time_limits(case))
-        ],
+        path=CasePath.model_validate(describe_case_path(case)),
+        deadlines=[CaseDeadline.model_validate(localize_names(deadline, language)) for deadline in deadlines],
         open=[_build_open_step_response(case, open_step, language) for open_step in progress.open_steps],
         corrections=[_build_correction_response(c) for c in list_registration_corrections(case)],
         reports=build_report_responses(case, language),

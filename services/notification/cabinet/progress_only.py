@@ -12,7 +12,7 @@ PROGRESS_FIELDS = frozenset(
     {
         *("id", "version", "number", "provider", "procedure", "edition", "zone", "channel", "status", "withdrawal"),
         *("pauses", "total_due", "total_because", "total_why", "sitting", "way", "open", "actions", "timeline"),
-        *("offices", "reopened", "escalations", "deadlines", "decision_due", "contradictions"),
+        *("offices", "reopened", "escalations", "deadlines", "decision_due", "contradictions", "path"),
     }
 )
 """The fields that say nothing about a person. A new field of the state is withheld until it is added here."""

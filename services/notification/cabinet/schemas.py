@@ -25,6 +25,7 @@ from shared.case.officials import Official
 from shared.case.outcome_deadlines import StepOutcomeDeadline
 from shared.case.payment_details import PaymentHoldReason
 from shared.case.reports import ReportAttachmentResponse
+from shared.case.step_states import CasePath
 from shared.case.timeline import CaseDeadline, FiledApplicationDocument, Stop
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
@@ -408,6 +409,7 @@ class ApplicationStateResponse(BaseModel):
     succession: SuccessionResponse | None = Field(None, description="Set if the case is or has a successor")
     sitting: ScheduledSittingResponse | None
     way: list[Stop]
+    path: CasePath
     documents: list[FiledApplicationDocument]
     reports: list[CaseReportListItem]
     awarded: str | None = Field(None, description="The sum in tenge that a commission granted, once it is announced")

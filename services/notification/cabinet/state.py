@@ -47,6 +47,7 @@ from shared.case.payment_status import calculate_debt, calculate_paid_sums, calc
 from shared.case.progress import OpenStep
 from shared.case.reports import ReportHistory, collect_reports, list_report_attachments
 from shared.case.representation import get_representative, get_representative_name
+from shared.case.step_states import describe_case_path
 from shared.case.timeline import build_action_timeline, list_case_deadlines, list_filed_application_documents
 from shared.case.total_deadline import get_current_total_deadline
 from shared.case.withdrawal import list_unanswered_withdrawals
@@ -84,6 +85,7 @@ def build_application_state(case: Case) -> JsonObject:
         "succession": describe_succession(case),
         "sitting": build_scheduled_sitting_json(case),
         "way": build_action_timeline(case, build_display_name_placeholder),
+        "path": describe_case_path(case),
         "documents": list_filed_application_documents(case, build_display_name_placeholder),
         "reports": build_case_reports_json(case),
         "awarded": get_announced_sum(case),
