@@ -15,6 +15,7 @@ from services.portal.conversation.sections import (
     group_mistake_commands,
     prepare_forms_in_place,
 )
+from services.portal.diagrams.progress import render_case_figure
 from services.portal.hearing.commands import HEARING_COMMANDS
 from services.portal.person.sections import fetch_person
 from services.portal.visit import PortalRequestContext
@@ -42,7 +43,6 @@ async def case_page(visit: PortalRequestContext) -> Response:
     step_commands, other_commands = [c for c in commands if c["step"]], [c for c in commands if not c["step"]]
     complaints = await fetch_complaints(visit, person["application"], other_commands)
     other_commands = [c for c in other_commands if c["name"] not in COMPLAINT_COMMANDS]
-    contract = await _fetch_signed_contract(visit, state)
     return visit.render_page(
         "case.html",
         state=state,
@@ -56,11 +56,12 @@ async def case_page(visit: PortalRequestContext) -> Response:
         forms=await prepare_forms_in_place(visit, other_commands),
         mistakes=group_mistake_commands(other_commands),
         opinions=opinions,
-        contract=contract,
+        contract=await _fetch_signed_contract(visit, state),
         verdict=verdict,
         papers=papers,
         channels=channels,
         person=person,
+        figure=await render_case_figure(visit, state),
     )
 
 

@@ -18,9 +18,9 @@ from services.portal.formatting import PageFormatter
 from services.portal.incomplete.pages import PACKAGES_PATH
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.audit import audit_page
-from services.portal.operator.outages import none_if_service_down
 from services.portal.operator.policies import fetch_recently_switched_off_policies
 from services.portal.operator.system import system_status_page
+from services.portal.outages import none_if_service_down
 from services.portal.overview.pages import overview_page
 from services.portal.register.pages import REGISTER_PATH
 from services.portal.visit import PortalRequestContext

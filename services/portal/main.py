@@ -32,6 +32,7 @@ from services.portal.competition import routes as competition
 from services.portal.cookie_cipher import CookieCipher
 from services.portal.cookies import HostCookiesMiddleware
 from services.portal.demonstration import pages as demonstration
+from services.portal.diagrams import pages as diagrams
 from services.portal.evaluation import pages as evaluation
 from services.portal.form_limits import FormLimit, get_form_limit, refuse_oversized_form
 from services.portal.form_signing import ForgedForm, FormSigner
@@ -90,6 +91,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *live.ROUTES,
     *letters.ROUTES,
     *demonstration.ROUTES,
+    *diagrams.ROUTES,
     ("/", home_page, ()),
     ("/work", work_queue_page, ()),
     ("/login", log_in, GET_AND_POST),
@@ -156,6 +158,7 @@ def create_portal_app(
     )
     portal.state.http, portal.state.seal, portal.state.encrypted = http, FormSigner(secret), encrypted
     portal.state.trace_viewer, portal.state.cookie_cipher = trace_viewer, CookieCipher(secret)
+    portal.state.diagrams = {}
     portal.add_middleware(SourceAddressMiddleware, key=secret)
     return portal
 

@@ -29,6 +29,10 @@ TRANSLATIONS: dict[str, dict[str, str]] = {
     for file in sorted(PORTAL_DIR.rglob("words.yaml"))
     for name, translations in load_bundled_yaml(file).items()
 }
+WORDS_BY_LANGUAGE = {
+    language: {name: translations[language] for name, translations in TRANSLATIONS.items()}
+    for language in LANGUAGE_NAMES
+}
 APPLICANT_ROLES = ("applicant", "representative")
 """The roles of people who apply for services. All other roles are officials."""
 EVALUATION_ROLES = ("evaluator", "evaluated-body", "reporter")
@@ -213,9 +217,11 @@ class PortalRequestContext:
         """Return the values of the submitted form, by field name."""
         return {name: str(value) for name, value in (await self.request.form()).items()}
 
+    def build_formatter(self) -> formatting.PageFormatter:
+        return formatting.PageFormatter(self.language, self.api.now, WORDS_BY_LANGUAGE[self.language])
+
     def render_page(self, template: str, status: int = 200, **values: Any) -> HTMLResponse:
-        words = {name: translations[self.language] for name, translations in TRANSLATIONS.items()}
-        formatter = formatting.PageFormatter(self.language, self.api.now, words)
+        formatter = self.build_formatter()
         path = self.request.url.path
         texts = {
             "t": formatter.translate,
@@ -254,12 +260,14 @@ class PortalRequestContext:
     def translate(self, name: str) -> str:
         return TRANSLATIONS[name][self.language]
 
-    async def proxy_file_download(self, path: str, method: str = "GET", **options: Any) -> Response:
-        """Return a file from the API unchanged. It may be displayed in a frame of the portal's own pages."""
+    async def proxy_file_download(
+        self, path: str, method: str = "GET", *, is_saved: bool = False, **options: Any
+    ) -> Response:
+        """Return a file from the API unchanged. Unless `is_saved`, it may be displayed in a frame of the portal's pages."""
         response = await self.api.send_request(method, path, stream=True, timeout=DOWNLOAD_TIMEOUT_SECONDS, **options)
         content_type = response.headers["content-type"]
-        is_spreadsheet = "spreadsheet" in content_type  # Browsers cannot display it, so it is saved under its name.
-        download_headers = {"Content-Disposition": response.headers["content-disposition"]} if is_spreadsheet else {}
+        is_saved |= "spreadsheet" in content_type  # Browsers cannot display it, so it is saved under its name.
+        download_headers = {"Content-Disposition": response.headers["content-disposition"]} if is_saved else {}
         return RelayedDownload(response, FILE_RESPONSE_HEADERS | download_headers)
 
     def redirect(self, path: str, **query: str) -> Response:

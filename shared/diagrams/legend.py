@@ -11,7 +11,16 @@ from shared.diagrams.model import BOX_KINDS, Diagram, NodeKind, translate
 from shared.diagrams.svg import create_svg, serialise_svg
 
 SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX = 44, 30
-LEGEND_STATES: tuple[MarkState, ...] = ("done", "current", "overdue", "not-taken", "bottleneck", "added", "changed")
+LEGEND_STATES: tuple[MarkState, ...] = (
+    "done",
+    "current",
+    "overdue",
+    "stopped",
+    "not-taken",
+    "bottleneck",
+    "added",
+    "changed",
+)
 
 
 @dataclass(frozen=True, slots=True)

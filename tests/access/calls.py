@@ -27,7 +27,7 @@ SCENE_PARAMETERS |= {"provider", "body", "executor", "act", "digest", "step", "n
 SCENE_PARAMETERS |= {"office"}
 """An operation whose path has one of these runs only in the scenes that have it."""
 DEFAULT_PARAMETERS = {"role": "executor", "of": "intake", "number": "1", "period": "2022", "name": "four-eyes"}
-DEFAULT_PARAMETERS |= {"ordinal": "1"}
+DEFAULT_PARAMETERS |= {"ordinal": "1", "diagram": "directory"}
 EXAMPLE_BY_FIELD: dict[str, Any] = {
     "iban": IBAN,
     "telephone": "+77005550100",

@@ -154,6 +154,8 @@ intake:
   GET /procedures: public
   GET /procedures/{act}/{procedure}: public
   GET /procedures/{act}/{procedure}/guide: public
+  GET /procedures/{act}/{procedure}/diagrams: public
+  GET /procedures/{act}/{procedure}/diagrams/{diagram}: public
   GET /procedures/{act}/{procedure}/commands: logged-in
   POST /procedures/{act}/{procedure}/calls: operator
   POST /procedures/{act}/{procedure}/takeover: operator

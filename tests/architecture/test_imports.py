@@ -53,13 +53,14 @@ def test_services_import_nothing_of_the_command_line_or_the_deployment() -> None
 
 
 @pytest.mark.parametrize("frontend", FRONTENDS)
-def test_frontend_imports_only_text_date_and_digest_helpers_from_shared(frontend: str) -> None:
+def test_frontend_imports_only_text_date_digest_and_drawing_helpers_from_shared(frontend: str) -> None:
     """Everything else that a frontend shows must come from the public API."""
     forbidden = ("shared", "services", "asyncpg", "aiokafka", "faststream", "eventsourcing")
     allowed = (
         f"services.{frontend}",
         "shared.texts",
         "shared.calendar.reason",
+        *(f"shared.diagrams.{name}" for name in ("model", "marks", "svg", "legend", "outline")),  # They only draw.
         "shared.identity.digests",
         "shared.identity.server_token",
         "shared.identity.source_address",

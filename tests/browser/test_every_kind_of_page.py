@@ -1,5 +1,6 @@
 """Checks that apply to every kind of page, in every language, on a phone and on a desktop."""
 
+import re
 from collections import defaultdict
 from uuid import uuid4
 
@@ -20,11 +21,15 @@ AXE_OPTIONS = {
 FIND_OVERFLOW_JS = """() => {
   document.querySelectorAll('details').forEach(d => { d.open = true });
   const wide = [...document.querySelectorAll('body *')].filter(e => e.checkVisibility() && (
-    e.tagName !== 'INPUT' && e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).display !== 'inline' && e.clientWidth
+    !e.matches('input, svg text')
+    && e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).display !== 'inline' && e.clientWidth
     || e.getBoundingClientRect().right > innerWidth + 1));
   return wide.map(e => `${e.tagName} ${e.className}: ${e.textContent.trim().slice(0, 60)}`);
 }"""
-"""A script that lists the elements that are wider than their box or than the screen. An input may scroll its value."""
+"""A script that lists the elements that are wider than their box or than the screen. An input may scroll its value.
+
+A diagram's text has no box of its own; `test_diagram_geometry.py` measures it against its shape.
+"""
 
 
 PAGES_SHOWING_INPUT = {
@@ -42,7 +47,7 @@ PAGES_SHOWING_INPUT = {
 }
 NON_PAGE_ROUTE_SUFFIXES = (
     *("/live", "/documents/{digest}", "/paper", "/papers/{paper:int}", "/file", "/password/code", "/login/resume"),
-    *(".zip", ".xlsx", "/sheet.{kind}", ".css", ".js"),
+    *(".zip", ".xlsx", "/sheet.{kind}", ".{format}", ".css", ".js"),
 )
 
 
@@ -89,7 +94,8 @@ async def assert_page_is_small_and_loads_only_style_and_script(page: Page, sampl
     assert response
     assert response.ok or sample_page.name in ("not-found", "no-such-case")
     assert page.url.endswith(sample_page.address)
-    assert len(await response.body()) < 50_000
+    assert int(response.headers["content-length"]) < 50_000
+    assert len(re.sub(rb"<svg.*?</svg>", b"", await response.body())) < 50_000  # Diagrams are long, but compress well.
     assert [kind for kind in resource_types if kind not in ("eventsource", "fetch")] == [
         "document",
         "stylesheet",

@@ -182,7 +182,6 @@ async def test_official_signs_a_refusal_with_their_certificate(installation: Ins
 async def test_portal_step_of_an_unconnected_system_explains_its_replacement(visitors: Visitors) -> None:
     async with visitors.page("", PHONE) as page:
         await page.goto("/services/karaganda-2019/infrastructure")
-        await page.get_by_text("Портал арқылы беру тәртібі").click()
         await page.get_by_text("Шлюз қосылмаған, портал ақы алмайды").wait_for()
 
 

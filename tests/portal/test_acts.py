@@ -1,5 +1,6 @@
 """Tests of the operator's pages for acts, against a stub API."""
 
+import httpx
 import pytest
 from starlette.responses import JSONResponse
 
@@ -57,11 +58,25 @@ async def test_errors_in_an_act_are_shown_with_file_and_line(archive):
 
 
 async def test_check_button_validates_an_act_without_publishing_it(archive):
-    check_result = {"act": "abai-2027", "procedures": ["ideas"], "undecided": []}
+    check_result = {"act": "abai-2027", "procedures": ["ideas"], "undecided": [], "previews": []}
     visitor, requests = operator_browser(checks=check_result, acts=[ACT])
     response = await visitor.post("/acts", data={"key": "k", "check": "yes"}, files=archive, headers=RUSSIAN)
     assert "Ошибок нет, можно публиковать: abai-2027" in response.text
     assert [path for method, path, _ in requests if method == "POST"] == ["/api/intake/v1/acts/checks"]
+    assert 'name="checked" value="UEs="' in response.text
+
+
+async def test_checked_archive_is_published_without_choosing_the_file_again():
+    def answer(request):
+        if request.method == "GET":
+            return httpx.Response(404)
+        assert b'filename="act.zip"\r\nContent-Type: application/zip\r\n\r\nPK\r\n' in request.content
+        return httpx.Response(201, json={"act": "abai-2027"})
+
+    api = httpx.AsyncClient(transport=httpx.MockTransport(answer), base_url="http://interface")
+    visitor = portal_browser(api, session=fake_token(role="operator"))
+    response = await visitor.post("/acts", data={"key": "k", "checked": "UEs="})
+    assert response.headers["location"].startswith("/acts/abai-2027?done=")
 
 
 async def test_published_act_page_lists_its_open_decisions(archive):

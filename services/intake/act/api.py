@@ -1,5 +1,6 @@
 """REST routes to validate, publish and download legal acts as ZIP archives, and to announce calls for applications."""
 
+import asyncio
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Form, Query, Request, Response, UploadFile
@@ -14,8 +15,9 @@ from services.intake.act.schemas import (
     LegalActPublishedResponse,
     LegalActResponse,
     LegalActValidationResponse,
-    build_act_validation_response,
+    describe_valid_act,
 )
+from services.intake.diagram.changes import build_edition_preview
 from shared.case.policies import Policy
 from shared.identity.roles import Role
 from shared.refusal import NotFound
@@ -47,12 +49,21 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["acts"])
         Depends(allow_without_idempotency_key),
     ],
 )
-async def validate_act_archive(file: UploadFile, language: RequestLanguage) -> LegalActValidationResponse:
+async def validate_act_archive(
+    request: Request, file: UploadFile, language: RequestLanguage
+) -> LegalActValidationResponse:
     """Validate a ZIP archive of the files that define a legal act.
 
-    Errors are reported with file and line. Nothing is stored.
+    Errors are reported with file and line. The diagrams of each procedure are returned with the changes since its last
+    published edition. Nothing is stored.
     """
-    return build_act_validation_response(await parse_act_archive(await file.read()), language)
+    act = await parse_act_archive(await file.read())
+    editions = await handlers.prepare_editions(await get_service_node(request).begin_unit_of_work(), act)
+    previews = [
+        await asyncio.to_thread(build_edition_preview, new.edition, previous[-1] if previous else None, language)
+        for new, previous in editions
+    ]
+    return LegalActValidationResponse(**describe_valid_act(act, language).model_dump(), previews=previews)
 
 
 @router.post(
@@ -79,9 +90,7 @@ async def publish_act_archive(
     archive = await file.read()
     act = await parse_act_archive(archive)
     accepted = await by.execute(handlers.publish_legal_act, act, archive, policies or ())
-    return LegalActPublishedResponse(
-        **accepted.model_dump(), **build_act_validation_response(act, language).model_dump()
-    )
+    return LegalActPublishedResponse(**accepted.model_dump(), **describe_valid_act(act, language).model_dump())
 
 
 @router.get("/acts", name="list_acts", summary="List all acts with their open questions")

@@ -135,13 +135,7 @@ async def publish_legal_act(
     offices = [derive_provider_encryption_key_id(provider) for provider in providers]
     await work.vault.create_keys(offices)
     await work.load_person_keys(offices)
-    for edition in (located.published.edition for located in act.editions):
-        previous = await load_regulation_editions(work.store, edition.code)
-        published = to_published_edition(
-            merge_announced_calls_for_applications(
-                edition, [p.edition for p in previous], aggregate.calls.get(edition.code, ())
-            )
-        )
+    for published, previous in await prepare_editions(work, act):
         if not previous or previous[-1].digest != published.digest:
             check_call_codes_in_file(published.edition, [p.edition for p in previous], work.now)
             await publish_edition_as_latest(work, published)
@@ -151,6 +145,23 @@ async def publish_legal_act(
     )
     work.save_aggregate(aggregate)
     return act.code
+
+
+async def prepare_editions(
+    work: UnitOfWork, act: ParsedLegalAct
+) -> list[tuple[PublishedEdition, Sequence[PublishedEdition]]]:
+    """Return each procedure of the act as it would be published, with its published editions, oldest first.
+
+    Calls for applications that were announced through the API are kept.
+    """
+    aggregate = await work.find_aggregate(LegalActAggregate, LegalActAggregate.create_id(act.code))
+    editions: list[tuple[PublishedEdition, Sequence[PublishedEdition]]] = []
+    for edition in (located.published.edition for located in act.editions):
+        previous = await load_regulation_editions(work.store, edition.code)
+        announced = aggregate.calls.get(edition.code, ()) if aggregate else ()
+        merged = merge_announced_calls_for_applications(edition, [p.edition for p in previous], announced)
+        editions.append((to_published_edition(merged), previous))
+    return editions
 
 
 async def publish_edition_from_folder(work: UnitOfWork, published: PublishedEdition) -> str:

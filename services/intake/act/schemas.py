@@ -8,6 +8,7 @@ from pydantic import BaseModel, Field
 from services.intake.act.figures import find_missing_reference_amount_date
 from services.intake.act.parsing import ParsedLegalAct
 from services.intake.act.remark import LegalActFileProblem
+from services.intake.diagram.schemas import EditionPreview
 from services.intake.edition.schemas import ProcedureListItem
 from shared.contracts.schema_names import published_as
 from shared.procedure.act import LegalAct
@@ -19,17 +20,23 @@ from shared.web.field_errors import list_field_errors_of_refusal
 from shared.web.problem import RequestFieldError
 
 
-@published_as("ActChecked")
-class LegalActValidationResponse(BaseModel):
-    """The response when a legal act's files pass validation: the act's code, its procedures and any lint warnings."""
+class ValidLegalAct(BaseModel):
+    """A legal act whose files pass validation: its code, its procedures and any lint warnings."""
 
     act: str = Field(examples=["example-2031"])
     procedures: list[str] = Field(examples=[["support"]])
     undecided: list[RequestFieldError] = Field(description="Findings of `reglament lint`; they do not block publishing")
 
 
+@published_as("ActChecked")
+class LegalActValidationResponse(ValidLegalAct):
+    """The response when a legal act's files pass validation, with what publishing them would change."""
+
+    previews: list[EditionPreview] = Field(description="One for each procedure")
+
+
 @published_as("ActAccepted")
-class LegalActPublishedResponse(CommandAcceptedResponse, LegalActValidationResponse):
+class LegalActPublishedResponse(CommandAcceptedResponse, ValidLegalAct):
     """The response to publishing a legal act successfully."""
 
 
@@ -61,9 +68,9 @@ class LegalActResponse(BaseModel):
     published: bool = Field(True, description="False for an example that can only be copied")
 
 
-def build_act_validation_response(act: ParsedLegalAct, language: Language) -> LegalActValidationResponse:
+def describe_valid_act(act: ParsedLegalAct, language: Language) -> ValidLegalAct:
     procedures = [located.published.edition.procedure.code for located in act.editions]
-    return LegalActValidationResponse(
+    return ValidLegalAct(
         act=act.code, procedures=procedures, undecided=_file_problems_to_field_errors(act.undecided, language)
     )
 

@@ -9,6 +9,7 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH
+from services.portal.diagrams.pages import render_service_figures
 from services.portal.formatting import PageFormatter
 from services.portal.visit import PortalRequestContext
 
@@ -63,6 +64,7 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
         results=next((line for line in statistics["items"] if line["procedure"] == service["code"]), None),
         commands=commands,
         begin=begin,
+        figures=await render_service_figures(visit, service),
     )
 
 

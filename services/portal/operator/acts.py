@@ -3,33 +3,38 @@ an act for a region.
 """
 
 import asyncio
+import base64
 from typing import Any
 
-from starlette.datastructures import UploadFile
+from starlette.datastructures import FormData, UploadFile
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.diagrams.changes import render_previews
 from services.portal.operator.policies import POLICIES_API_PATH
 from services.portal.visit import PortalRequestContext
 
 LEGAL_ACTS_API_PATH = f"{INTAKE_API_PATH}/acts"
+MAX_CHECKED_ARCHIVE_BYTES = 8_000_000
+"""The largest archive that the API takes, in Base64."""
 
 
 async def legal_acts_page(visit: PortalRequestContext) -> Response:
     """List the legal acts, and handle the form that publishes an act from an uploaded archive file.
 
-    The `check` button only validates the archive.
+    The `check` button only validates the archive, and shows its diagrams.
     """
     if visit.request.method != "POST":
         return await _render_legal_acts_page(visit)
-    async with visit.request.form() as form:
-        upload, key, only_check = form.get("file"), str(form.get("key", "")), "check" in form
+    async with visit.request.form(max_part_size=MAX_CHECKED_ARCHIVE_BYTES) as form:
+        key, only_check = str(form.get("key", "")), "check" in form
         policies = {"policies": [str(name) for name in form.getlist("policies")]}
-        file = {"file": (upload.filename, await upload.read())} if isinstance(upload, UploadFile) else None
+        archive = await _read_archive(form)
+    file = None if archive is None else {"file": ("act.zip", archive, "application/zip")}
     try:
         if only_check:
             checked = await visit.api.send_request("POST", f"{LEGAL_ACTS_API_PATH}/checks", files=file)
-            return await _render_legal_acts_page(visit, checked=checked.json(), chosen=policies["policies"])
+            return await _render_checked_act(visit, checked.json(), archive or b"", policies["policies"])
         result = await visit.api.send_command("POST", LEGAL_ACTS_API_PATH, key, files=file, data=policies)
     except ApiError as problem:
         if problem.status == 401:
@@ -38,6 +43,29 @@ async def legal_acts_page(visit: PortalRequestContext) -> Response:
             visit, problem.status, problem=visit.describe_error(problem), chosen=policies["policies"]
         )
     return visit.redirect_with_message(visit.translate("act-published"), f"/acts/{result['act']}")
+
+
+async def _read_archive(form: FormData) -> bytes | None:
+    """Return the uploaded archive, or the one that the page of a checked act has sent back."""
+    if isinstance(upload := form.get("file"), UploadFile):
+        return await upload.read()
+    try:
+        return base64.b64decode(str(form["checked"]), validate=True)
+    except (KeyError, ValueError):
+        return None
+
+
+async def _render_checked_act(
+    visit: PortalRequestContext, checked: dict[str, Any], archive: bytes, policies: list[str]
+) -> Response:
+    """Show what an act would change. The form carries the archive, so that exactly the checked files are published."""
+    return visit.render_page(
+        "operator/checked_act.html",
+        checked=checked,
+        previews=await render_previews(visit, checked["previews"]),
+        archive=base64.b64encode(archive).decode(),
+        policies=policies,
+    )
 
 
 async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200, **values: Any) -> Response:

@@ -11,7 +11,7 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.forms import encode_form_value
 from services.portal.logs.security_log import fetch_account_labels
 from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH
-from services.portal.operator.outages import none_if_service_down
+from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"

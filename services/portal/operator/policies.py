@@ -6,7 +6,7 @@ from urllib.parse import quote
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
-from services.portal.operator.outages import none_if_service_down
+from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 POLICIES_API_PATH = f"{INTAKE_API_PATH}/policies"

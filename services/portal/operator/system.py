@@ -14,9 +14,9 @@ from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, encode_pat
 from services.portal.award.pages import BUDGETS_PATH
 from services.portal.formatting import PageFormatter
 from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH, find_understaffed_commissions
-from services.portal.operator.outages import none_if_service_down
 from services.portal.operator.people import find_roles_with_no_user
 from services.portal.operator.policies import POLICIES_API_PATH
+from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 ServiceStatus = dict[str, Any]

@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, ApiError
 from services.portal.operator.causes import EventJson, EventsByParentEventId, extract_trace_id, group_events_by_cause
-from services.portal.operator.outages import none_if_service_down
+from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 TRACE_ID_PATTERN = re.compile(

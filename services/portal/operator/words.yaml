@@ -141,7 +141,7 @@ publish-act-how:
 act-archive: {kk: "Регламенттің мұрағаты", ru: "Архив регламента", en: "Archive of the regulation"}
 act-files: {kk: "Файлдарын жүктеп алу (ZIP)", ru: "Скачать его файлы (ZIP)", en: "Download its files (ZIP)"}
 publish: {kk: "Жариялау", ru: "Опубликовать", en: "Publish"}
-only-check: {kk: "Тек тексеру", ru: "Только проверить", en: "Only check"}
+check-and-preview: {kk: "Тексеріп, сызбаларын қарау", ru: "Проверить и посмотреть схемы", en: "Check and see the diagrams"}
 can-run: {kk: "Қате жоқ, жариялауға болады: {0}", ru: "Ошибок нет, можно публиковать: {0}", en: "No mistakes, it can be published: {0}"}
 undecided: {kk: "Шешілмегені: {0}", ru: "Осталось решить: {0}", en: "Still to be decided: {0}"}
 where: {kk: "Қай жерлерде", ru: "В каких местах", en: "Where"}

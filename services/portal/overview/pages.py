@@ -15,10 +15,11 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
 from services.portal.award.pages import BUDGETS_PATH
+from services.portal.diagrams.load import fetch_service_load
 from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.money.pages import PAYMENTS_PATH
-from services.portal.operator.outages import none_if_service_down
 from services.portal.operator.policies import fetch_recently_switched_off_policies
+from services.portal.outages import none_if_service_down
 from services.portal.overview.chart import OUTCOMES, build_chart
 from services.portal.overview.periods import Period, list_preset_periods, parse_period
 from services.portal.visit import PageRoute, PortalRequestContext
@@ -61,6 +62,7 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         chart=build_chart(report, period, today, visit.language) if report["by_week"] else None,
         budgets=[*filter(None, budgets), *grant_budgets],
         switched_off=switched_off,
+        load=await fetch_service_load(visit, scope, (running, received, ended)),
         link_rows=partial(_link_register_rows, scope),
     )
 

@@ -4,7 +4,7 @@ import asyncio
 from typing import Any
 
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
-from services.portal.operator.outages import none_if_service_down
+from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 

@@ -72,6 +72,7 @@ ask-office: {kk: "Қабылдау орны: {office}?", ru: "Место при�
 state-done: {kk: Орындалды, ru: Выполнено, en: Done}
 state-current: {kk: Орындалуда, ru: Выполняется, en: In progress}
 state-overdue: {kk: Мерзімі өтті, ru: Срок истёк, en: Overdue}
+state-stopped: {kk: Тоқтатылды, ru: Прекращено, en: Stopped}
 state-not-taken: {kk: Қажет болмады, ru: Не потребовалось, en: Not taken}
 state-added: {kk: Қосылды, ru: Добавлено, en: Added}
 state-changed: {kk: Өзгертілді, ru: Изменено, en: Changed}

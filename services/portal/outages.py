@@ -1,4 +1,4 @@
-"""Lets the operator's pages work while a service is down, by showing the data of the other services."""
+"""Lets a page work while a service is down, by showing the data of the other services."""
 
 from collections.abc import Awaitable
 from typing import TypeVar

@@ -1,0 +1,40 @@
+"""Marks on the diagrams of an uploaded act what it changes, for the operator who is about to publish it."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from services.portal.diagrams.figure import DIAGRAMS_ADAPTER, render_figure
+from services.portal.formatting import PageFormatter
+from services.portal.visit import PortalRequestContext
+from shared.diagrams.marks import Mark
+from shared.diagrams.model import Diagram
+
+
+async def render_previews(visit: PortalRequestContext, previews: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """Add to the preview of each procedure its `figures`, as pairs of a diagram and its HTML."""
+    say, rendered = visit.build_formatter(), []
+    for preview in previews:
+        figures = [
+            (
+                diagram,
+                await render_figure(diagram, mark_changes(say, diagram, preview["changes"]), with_contradictions=True),
+            )
+            for diagram in DIAGRAMS_ADAPTER.validate_python(preview["diagrams"])
+        ]
+        rendered.append({**preview, "figures": figures})
+    return rendered
+
+
+def mark_changes(say: PageFormatter, diagram: Diagram, changes: Sequence[Mapping[str, Any]]) -> dict[str, Mark]:
+    """A box is new only if all its steps are. Otherwise it names its new steps among its changes."""
+    marks = {}
+    for box in diagram.nodes:
+        own = [change for change in changes if change["diagram"] == diagram.kind and change["step"] in box.steps]
+        added = [change for change in own if change["change"] == "added"]
+        if own and len(added) == len(box.steps):
+            marks[box.code] = Mark("added")
+        elif own:
+            notes = [say.translate("diagram-step-added", change["title"]) for change in added]
+            notes += [note for change in own for note in change["notes"]]
+            marks[box.code] = Mark("changed", tuple(dict.fromkeys(notes)))
+    return marks

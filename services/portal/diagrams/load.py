@@ -1,0 +1,75 @@
+"""Marks on a service's diagram how many cases wait at each action and how long it takes, for the head's overview."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from services.portal.api_client import INTAKE_API_PATH
+from services.portal.diagrams.figure import fetch_diagrams, render_figure
+from services.portal.formatting import PageFormatter
+from services.portal.visit import PortalRequestContext
+from shared.diagrams.marks import Mark
+from shared.diagrams.model import Diagram
+
+MIN_BOTTLENECK_CASES = 2
+
+
+async def fetch_service_load(
+    visit: PortalRequestContext, scope: Mapping[str, str], reports: Sequence[Mapping[str, Any]]
+) -> dict[str, Any] | None:
+    """Return the report and figure of the service that the user has chosen, or else of the first in `reports`.
+
+    Return None if no report has a case.
+    """
+    services = {line["key"]: line["title"] for report in reports for line in report["by_procedure"]}
+    if not services:
+        return None
+    chosen = visit.request.query_params.get("procedure", "")
+    procedure = chosen if chosen in services else next(iter(services))
+    report = await visit.api.get(f"{INTAKE_API_PATH}/register/report/actions/{procedure}", **scope)
+    say, bottleneck = visit.build_formatter(), find_bottleneck(report["actions"])
+    for line in report["actions"]:
+        line["median"] = format_working_time(say, line["median_minutes"], report["working_day_minutes"])
+        line["is_bottleneck"] = line is bottleneck
+    figure = None
+    if diagrams := await fetch_diagrams(visit, procedure, report["edition"]):
+        figure = await render_figure(
+            diagrams[0], _mark_load(say, diagrams[0], report["actions"]), with_contradictions=False
+        )
+    return {**report, "services": services, "figure": figure}
+
+
+def find_bottleneck(actions: Sequence[Mapping[str, Any]]) -> Mapping[str, Any] | None:
+    """Return the action at which most cases wait, and of equals the slowest. A single case is no queue."""
+    queues = [line for line in actions if line["waiting"] >= MIN_BOTTLENECK_CASES]
+    return max(queues, key=lambda line: (line["waiting"], line["median_minutes"] or 0), default=None)
+
+
+def format_working_time(say: PageFormatter, minutes: float | None, working_day_minutes: int) -> str:
+    """Format a time in the largest unit that it reaches: working days, hours or minutes. It is empty for None."""
+    if minutes is None:
+        return ""
+    if minutes < 60:
+        return say.translate("diagram-minutes", round(minutes))
+    unit, unit_minutes = (
+        ("diagram-hours", 60) if minutes < working_day_minutes else ("diagram-days", working_day_minutes)
+    )
+    return say.translate(unit, say.format_number(round(minutes / unit_minutes, 1)))
+
+
+def _mark_load(say: PageFormatter, diagram: Diagram, actions: Sequence[Mapping[str, Any]]) -> dict[str, Mark]:
+    """Put the numbers of each action into its first box, which has the action's title."""
+    first_boxes = {node.action: node.code for node in reversed(diagram.nodes)}
+    return {
+        first_boxes[line["action"]]: Mark(
+            "bottleneck" if line["is_bottleneck"] else None, tuple(_list_notes(say, line))
+        )
+        for line in actions
+    }
+
+
+def _list_notes(say: PageFormatter, line: Mapping[str, Any]) -> Iterator[str]:
+    yield say.translate("diagram-waiting", line["waiting"]) if line["waiting"] else say.translate("diagram-no-queue")
+    if line["overdue"]:
+        yield say.translate("diagram-overdue", line["overdue"])
+    if line["median"]:
+        yield say.translate("diagram-median", line["median"])

@@ -1,0 +1,33 @@
+"""The diagrams on a service's public page, and their downloads."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from markupsafe import Markup
+from starlette.responses import Response
+
+from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.diagrams.figure import fetch_diagrams, render_figure
+from services.portal.visit import PageRoute, PortalRequestContext
+from shared.diagrams.model import Diagram
+
+
+async def render_service_figures(
+    visit: PortalRequestContext, service: Mapping[str, Any]
+) -> list[tuple[Diagram, Markup]]:
+    diagrams = await fetch_diagrams(visit, service["code"], service["edition"])
+    return [(diagram, await render_figure(diagram, {}, with_contradictions=True)) for diagram in diagrams]
+
+
+async def download_diagram(visit: PortalRequestContext) -> Response:
+    params = visit.request.path_params
+    path = f"{INTAKE_API_PATH}/procedures/{params['act']}/{params['procedure']}/diagrams/{params['diagram']}"
+    try:
+        return await visit.proxy_file_download(path, params={"format": params["format"]}, is_saved=True)
+    except ApiError as problem:
+        if problem.status != 422:
+            raise
+        raise ApiError(404, {}) from None  # The address names an unknown diagram or format.
+
+
+ROUTES: tuple[PageRoute, ...] = (("/services/{act}/{procedure}/diagrams/{diagram}.{format}", download_diagram, ()),)

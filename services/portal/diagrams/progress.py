@@ -1,0 +1,110 @@
+"""Marks a case's progress on the diagram of its own edition. It uses only the state that the page already has."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from markupsafe import Markup
+
+from services.portal.diagrams.figure import fetch_diagrams, render_figure
+from services.portal.formatting import PageFormatter
+from services.portal.visit import PortalRequestContext
+from shared.diagrams.marks import Mark
+from shared.diagrams.model import END_KINDS, Diagram, Node
+from shared.texts.texts import format_value_in_language
+
+
+async def render_case_figure(visit: PortalRequestContext, state: Mapping[str, Any]) -> Markup | None:
+    """Return the figure, or None if the diagram or the case's path is not available."""
+    if not state.get("path"):
+        return None
+    procedure = state["procedure"] if isinstance(state["procedure"], str) else state["procedure"]["code"]
+    if not (diagrams := await fetch_diagrams(visit, procedure, state["edition"])):
+        return None
+    marks = CaseMarker(state, diagrams[0], visit.build_formatter()).mark_nodes()
+    return await render_figure(diagrams[0], marks, with_contradictions=False)
+
+
+@dataclass(frozen=True)
+class CaseMarker:
+    """`state` comes from the cabinet or the notification API, or from intake, whose response has fewer fields."""
+
+    state: Mapping[str, Any]
+    diagram: Diagram
+    say: PageFormatter
+
+    def mark_nodes(self) -> dict[str, Mark]:
+        marks = {node.code: self._mark_box(node) for node in self.diagram.nodes if node.steps}
+        marks |= {node.code: self._mark_end(node) for node in self.diagram.nodes if node.kind in END_KINDS}
+        return {code: mark for code, mark in marks.items() if mark}
+
+    def _list_steps(self, box: Node, *states: str) -> list[Mapping[str, Any]]:
+        return [step for step in self.state["path"]["steps"] if step["step"] in box.steps and step["state"] in states]
+
+    def _list_deadlines(self, box: Node, *, running: bool) -> list[Mapping[str, Any]]:
+        return [d for d in self.state["deadlines"] if d["action"] == box.action and d["running"] == running]
+
+    def _format_last_day(self, steps: Sequence[Mapping[str, Any]]) -> str:
+        return self.say.format_numeric_date(max((step["at"] for step in steps), key=datetime.fromisoformat))
+
+    def _mark_box(self, box: Node) -> Mark | None:
+        """A box is done only when all its steps are. Its action's first box names the deadlines that were missed."""
+        is_first = box is next(node for node in self.diagram.nodes if node.action == box.action)
+        missed = [
+            self._describe_deadline("diagram-due-missed", d)
+            for d in self._list_deadlines(box, running=False)
+            if is_first
+        ]
+        if self._list_steps(box, "open"):
+            return self._mark_open_box(box, missed)
+        if stopped := self._list_steps(box, "stopped"):
+            code = self.state["status"]["code"] if "status" in self.state else self.state["state"]
+            status = format_value_in_language(code, self.say.language, "statuses")
+            return Mark("stopped", (f"{status}, {self._format_last_day(stopped)}", *missed))
+        done = self._list_steps(box, "done")
+        if len(self._list_steps(box, "done", "not-taken")) == len(box.steps):
+            return Mark("done", (self._format_last_day(done), *missed)) if done else Mark("not-taken", tuple(missed))
+        overdue = self._find_overdue_deadline(box)
+        if overdue and is_first and not done:  # Its time limit runs although an earlier action is not finished.
+            return Mark(
+                "overdue",
+                (self._describe_deadline("diagram-due-was", overdue), self.say.translate("diagram-not-begun")),
+            )
+        return None
+
+    def _mark_open_box(self, box: Node, missed: Sequence[str]) -> Mark:
+        notes = list(missed)
+        if set(box.steps) & set(self.state.get("reopened", ())):
+            notes.append(self.say.translate("diagram-again"))
+        if pause := next(filter(self._is_current_pause, self.state.get("pauses", ())), None):
+            notes.append(self.say.translate("diagram-paused", self.say.format_numeric_date(pause["end"])))
+        if overdue := self._find_overdue_deadline(box):
+            return Mark("overdue", (self._describe_deadline("diagram-due-was", overdue), *notes))
+        due = [*self._list_deadlines(box, running=True), *(s for s in self.state["open"] if s["step"] in box.steps)]
+        upcoming = [d for d in due if d["due"] and self.say.get_deadline_urgency(d["due"]) != "late"]
+        return Mark("current", (*(self._describe_deadline("diagram-due-until", d) for d in upcoming[:1]), *notes))
+
+    def _find_overdue_deadline(self, box: Node) -> Mapping[str, Any] | None:
+        """`deadlines` has the offices' time limits. Only an open step tells of the applicant's own."""
+        passed = [
+            d for d in self._list_deadlines(box, running=True) if self.say.get_deadline_urgency(d["due"]) == "late"
+        ]
+        passed += [step for step in self.state["open"] if step["step"] in box.steps and step.get("overdue")]
+        return passed[0] if passed else None
+
+    def _is_current_pause(self, pause: Mapping[str, str]) -> bool:
+        start, end = datetime.fromisoformat(pause["start"]), datetime.fromisoformat(pause["end"])
+        return self.say.now is not None and start <= datetime.fromisoformat(self.say.now) < end
+
+    def _describe_deadline(self, text_key: str, deadline: Mapping[str, Any]) -> str:
+        return self.say.translate(text_key, self.say.format_numeric_date(deadline["due"]))
+
+    def _mark_end(self, node: Node) -> Mark | None:
+        ending = self.state["path"]["ending"]
+        if ending is None or node.code != f"end_{ending['number']}":
+            return None
+        notes = [self.say.format_numeric_date(ending["at"])]
+        if cancelled := (self.state.get("succession") or {}).get("cancelled"):
+            notes.append(self.say.translate("diagram-cancelled", self.say.format_numeric_date(cancelled["at"])))
+        return Mark("done", tuple(notes))
