@@ -170,7 +170,7 @@ APPLICATION_STATE_PROJECTION = Projection(
     load_projection_context,
     project_application,
     person_column="person",
-    fold_version=20,
+    fold_version=21,
     inputs_version=get_projection_inputs_version,
 )
 
