@@ -121,6 +121,23 @@ class TestActPublishing:
         )
         assert (result.returncode, result.stdout.splitlines()[:1]) == (0, ["Published: tobyl-2021"]), result.stderr
 
+    @pytest.mark.exhaustive
+    def test_draw_finds_a_procedure_that_only_the_installation_has(self, installation: SystemProcess) -> None:
+        def run(*arguments: str | Path) -> subprocess.CompletedProcess[str]:
+            environment = {**os.environ, "REGLAMENT_HOME": str(installation.home)}
+            return subprocess.run([CLI_PATH, *arguments], env=environment, capture_output=True, text=True)
+
+        run("act", "publish", TOBYL_ACT_DIR)
+        options = ("--format", "bpmn", "--lang", "kk")
+        drawn = run("draw", "tobyl-2021/startups", *options)
+        assert (drawn.returncode, drawn.stdout) == (0, run("draw", TOBYL_ACT_DIR / "startups.yaml", *options).stdout)
+        for arguments, message in (
+            (("tobyl-2021/startups", "--kind", "interaction"), "has no portal steps"),
+            (("tobyl-2021/nothing",), "no procedure tobyl-2021/nothing"),
+        ):
+            refused = run("draw", *arguments)
+            assert (refused.returncode, message in refused.stderr) == (2, True), refused.stderr
+
 
 class TestRoleRevocation:
     @pytest.mark.exhaustive
