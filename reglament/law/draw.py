@@ -1,5 +1,6 @@
 """Draw a procedure's diagram as SVG, BPMN or PDF."""
 
+import asyncio
 import re
 import sys
 from pathlib import Path
@@ -46,7 +47,8 @@ def _render_file(code: str, kind: DiagramKind, extension: str, language: Languag
     try:
         edition = find_procedure_edition(code)
     except InvalidArgument as unknown:
-        if PROCEDURE_CODE_PATTERN.fullmatch(code) and (content := _download_file(code, kind, extension, language)):
+        is_code = PROCEDURE_CODE_PATTERN.fullmatch(code)
+        if is_code and (content := asyncio.run(_download_file(code, kind, extension, language))):
             return content
         raise InvalidArgument(f"{unknown}\n{OWN_PROCEDURE_HINT}") from None
     if kind not in list_diagram_kinds(edition):
@@ -57,26 +59,25 @@ def _render_file(code: str, kind: DiagramKind, extension: str, language: Languag
     return (render_bpmn if extension == "bpmn" else render_svg_sheet)(diagram).encode()
 
 
-def _download_file(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes | None:
-    """Return None if no installation is running, or if it does not have the procedure."""
-    from reglament.client.client import Answered, Client
-    from reglament.client.connection import NotServing, known
-    from reglament.operate.rest import call_api
+async def _download_file(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes | None:
+    """Return None if no installation is running, or if it does not have the procedure. Raises InvalidArgument."""
+    import httpx  # These imports are slow, and most runs do not need them.
 
-    async def download(client: Client) -> bytes | None:
-        path = f"/api/intake/v1/procedures/{code}/diagrams"
-        try:
-            diagrams = (await client.get(path))["diagrams"]
-        except Answered as error:
-            if error.status == 404:
-                return None
-            raise
-        if all(diagram["kind"] != kind for diagram in diagrams):
-            raise InvalidArgument(NO_PORTAL_STEPS_MESSAGE.format(code=code))
-        return (await client.file(f"{path}/{kind}?format={extension}&lang={language}"))[1]
+    from reglament.client.client import Answered
+    from reglament.client.connection import NotServing, connected, known
+    from reglament.storage.home_folder import InstallationHomeUnusable
 
     try:
         known()
-    except NotServing:
+    except (NotServing, InstallationHomeUnusable, OSError):
         return None
-    return call_api(download)
+    path = f"/api/intake/v1/procedures/{code}/diagrams"
+    try:
+        async with connected() as client:
+            if all(diagram["kind"] != kind for diagram in (await client.get(path))["diagrams"]):
+                raise InvalidArgument(NO_PORTAL_STEPS_MESSAGE.format(code=code))
+            return (await client.file(f"{path}/{kind}?format={extension}&lang={language}"))[1]
+    except (Answered, NotServing, httpx.HTTPError) as error:
+        if isinstance(error, Answered) and error.status == 404:
+            return None
+        raise InvalidArgument(f"{code} is in no folder of acts, and the installation cannot draw it: {error}") from None
