@@ -46,6 +46,7 @@ missing-documents:
   number: null
   application: 5f0c7c1e-2d4a-4b57-9a60-0000000000f1
   service: *service
+  procedure: {kk: Жаңа бизнес-идеяға грант, ru: Грант на новую бизнес-идею}
   name: Алия Серікқызы
   id_number: "900101400013"
   brought: *hour
@@ -54,6 +55,7 @@ missing-documents:
       hint: {kk: Шығындар сметасымен бірге, ru: Вместе со сметой расходов}
   note: Анықтаманың мерзімі өтіп кеткен.
   closes: *hour
+  outside_call: false
   signers: [{name: Асель Төлеген, role: {kk: кеңсе, ru: канцелярия}}]
 complaint-receipt:
   number: KRG/2019/000003-C1

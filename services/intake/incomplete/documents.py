@@ -2,7 +2,7 @@
 
 from services.intake.account.accounts import find_account_holder_name
 from services.intake.incomplete.queries import LoadedRecord
-from services.intake.incomplete.schemas import find_call_closing_time
+from services.intake.incomplete.schemas import find_call_closing_time, is_outside_call
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import format_local_datetime, to_bilingual_text
@@ -29,12 +29,14 @@ async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedRecord, sp
         "number": None,
         "application": str(record.id),
         "service": to_bilingual_text(names.service),
+        "procedure": to_bilingual_text(names.short),
         "name": record.name.text or UNKNOWN_NAME_PLACEHOLDER,
         "id_number": record.number.text,
         "brought": format_local_datetime(at),
         "missing": [{"title": to_bilingual_text(w.title), "hint": w.hint and to_bilingual_text(w.hint)} for w in words],
         "note": record.note.text if record.note else None,
         "closes": closes and format_local_datetime(closes),
+        "outside_call": is_outside_call(loaded),
         "signers": [clerk] if record.clerk else [],
     }
     return PdfDocument(DOCUMENT_KIND, edition, at.date(), values, specimen)

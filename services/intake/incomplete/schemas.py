@@ -33,12 +33,17 @@ class IncompletePackageResponse(BaseModel):
     missing: list[MissingDocumentResponse]
     note: str | None
     call_closes: AwareDatetime | None = Field(description="When the call for applications that was open then closes")
+    outside_call: bool = Field(description="The procedure accepts applications only during calls, and none was open")
 
 
 def find_call_closing_time(loaded: LoadedRecord) -> datetime | None:
     calls, zone = loaded.edition.procedure.calls, loaded.edition.act.zone
     call = calls.find_open_application_period(loaded.record.at, zone) if calls else None
     return local_time_to_instant(call.closes, zone).astimezone(loaded.edition.provider_calendar.zone) if call else None
+
+
+def is_outside_call(loaded: LoadedRecord) -> bool:
+    return loaded.edition.procedure.calls is not None and find_call_closing_time(loaded) is None
 
 
 def build_incomplete_package_response(loaded: LoadedRecord, language: Language) -> IncompletePackageResponse:
@@ -63,4 +68,5 @@ def build_incomplete_package_response(loaded: LoadedRecord, language: Language) 
         ],
         note=record.note.text if record.note else None,
         call_closes=find_call_closing_time(loaded),
+        outside_call=is_outside_call(loaded),
     )

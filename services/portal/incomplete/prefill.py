@@ -11,7 +11,7 @@ def prefill_turn_away_form(register: Mapping[str, Any], submitted: SubmittedForm
 
     def is_given(code: str) -> bool:
         sheets, kept, scans = (submitted.get(f"documents.{code}.{part}", []) for part in ("sheets", "kept", "scan"))
-        return any(sheets) or bool(kept or list_chosen_files(scans))
+        return any(count.strip("0 ") for count in sheets) or bool(kept or list_chosen_files(scans))
 
     options = register["form"]["properties"]["documents"]["items"]["oneOf"]
     return {
