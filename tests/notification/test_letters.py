@@ -217,3 +217,9 @@ class TestAgenda:
     def test_letters_of_earlier_releases_gain_no_agenda(self) -> None:
         changed = scheduled_event(utc(11, 28, 4), ASEL).model_copy(update={"agenda": (BAKERY,)})
         assert [letter.agenda for letter in letters_for(scheduled_event(CONVENED_AT, ASEL), changed)] == [None, None]
+
+    @pytest.mark.parametrize(("agenda", "count"), [((BAKERY, SAWMILL), 0), ((BAKERY,), 1)])
+    def test_after_an_upgrade_only_a_real_change_is_told(self, agenda: tuple[UUID, ...], count: int) -> None:
+        joined = agenda_event(utc(11, 28, 4), *agenda, members=(ASEL, DANA))
+        templates = [letter.template for letter in letters_for(scheduled_event(CONVENED_AT, ASEL), joined)]
+        assert templates.count("convocation-agenda") == count

@@ -3,7 +3,7 @@
 Letters and their ids depend only on the sitting's events, so no member gets the same letter twice.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from itertools import takewhile, zip_longest
@@ -84,8 +84,9 @@ def derive_letters_about_sitting(
         for reminder in _build_reminder_letter(previous, reminder_lead)
     ]
     letters = list(_add_agenda_to_reminders(all_letters, scheduled))
+    agendas = {event.version: event.body.agenda for event in contiguous if isinstance(event.body, SittingScheduled)}
     for event, following in zip_longest(contiguous, contiguous[1:]):
-        letters += _build_agenda_change_letters(event, following, letters)
+        letters += _build_agenda_change_letters(event, following, letters, agendas)
     return letters
 
 
@@ -105,11 +106,15 @@ def _add_agenda_to_reminders(
 
 
 def _build_agenda_change_letters(
-    event: SittingEvent, following: SittingEvent | None, letters: Sequence[LetterToCommissionMember]
+    event: SittingEvent,
+    following: SittingEvent | None,
+    letters: Sequence[LetterToCommissionMember],
+    agenda_by_version: Mapping[int, tuple[UUID, ...]],
 ) -> list[LetterToCommissionMember]:
     """Return a letter for each member whose latest letter has another agenda than this event.
 
     The letter waits until the agenda has settled, unless the sitting starts before that. None is sent once it has begun.
+    A letter of an earlier release lists no agenda, so the agenda of its event is compared.
     """
     body = event.body
     if not (isinstance(body, SittingScheduled) and body.announces_agenda and body.happened_at < body.starts_at):
@@ -130,7 +135,8 @@ def _build_agenda_change_letters(
             agenda=body.agenda,
         )
         for member, letter in latest.items()
-        if member in body.members and letter.agenda != body.agenda
+        if member in body.members
+        and body.agenda != (agenda_by_version.get(letter.sequence) if letter.agenda is None else letter.agenda)
     ]
 
 
