@@ -8,6 +8,7 @@ import pytest
 
 from reglament.client.client import Client
 from services.notification.mail.notices import compose_email_to_applicant
+from services.notification.result_mail.rules import get_result_mail_state, list_events
 from services.notification.settings import MailSettings
 from shared.contracts.result_mail import ResultCopyOrdered
 from shared.documents import result_copies
@@ -16,13 +17,16 @@ from tests.journeys.available_commands import build_headers
 from tests.journeys.filing import (
     CABINET,
     COMMISSION,
+    INTAKE,
     NOTIFICATION,
     create_approved_sitting,
     create_registered_application,
     take_granted_application,
 )
-from tests.journeys.installation import Installation
+from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, prepare_case
+from tests.journeys.successors import begin_hardship
+from tests.journeys.test_successor import REFUSAL
 from tests.support.waiting import eventually
 
 SETTINGS = MailSettings(host="127.0.0.1", sender="cabinet@reglament.example")
@@ -134,6 +138,47 @@ class TestOtherResults:
         assert (await filing.applicant.get(f"{CABINET}/applications/{filing.id}/channels"))[
             "result_by_email"
         ] == "not-asked"
+
+    async def test_refusal_that_is_cancelled_before_the_email_leaves_is_not_sent(
+        self, installation: Installation
+    ) -> None:
+        chain = await begin_hardship(installation, "mailed-result", "taught-at-home")
+        await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
+        refused = chain.application
+        await installation.wait_until_consistent(refused)
+        await installation.send_ok(await chain.driver.get_applicant_client(), build_path(refused), {})
+        assert list_attachments(await compose_result_email(installation, refused))
+        await chain.cancel_refusal("2026-05-13 11:00")
+        await installation.wait_until_consistent(refused)
+        case = await installation.load_case("notification", refused)
+        [order] = list_events(case, ResultCopyOrdered)
+        work = await installation.system.nodes["notification"].begin_unit_of_work()
+        assert await compose_email_to_applicant(work, SETTINGS, refused, order.id) is None
+        assert get_result_mail_state(case, work.now) == "not-asked"
+
+    async def test_order_that_is_too_old_to_be_sent_has_failed(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.refuse()
+        await installation.wait_until_consistent(filing.id)
+        await installation.send_ok(filing.applicant, build_path(filing.id), {})
+        await compose_result_email(installation, filing.id)
+        case = await installation.load_case("notification", filing.id)
+        days = ("2019-12-03 14:00", "2019-12-03 16:00")
+        assert [get_result_mail_state(case, parse_karaganda_time(day)) for day in days] == ["sending", "failed"]
+
+    async def test_clerk_sees_only_the_address_of_the_application_in_full(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+
+        async def get_shown_address() -> str:
+            await installation.wait_until_consistent(filing.id)
+            [command] = await installation.get("clerk", f"{NOTIFICATION}/applications/{filing.id}/commands")
+            return str(command["says"][0]["value"])
+
+        assert await get_shown_address() == "aliya@example.kz"
+        contact = {"email": "serik@post.example", "language": "kk"}
+        await installation.send_ok(filing.applicant, f"{INTAKE}/accounts/{filing.account}/contact", contact)
+        await installation.wait_until_consistent(filing.account)
+        assert await get_shown_address() == "s•••@post.example"
 
     async def test_withdrawn_case_has_no_result(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)

@@ -7,6 +7,8 @@ from dataclasses import dataclass, field
 from email import message_from_bytes, policy
 from email.message import EmailMessage
 
+MAX_EMAIL_BYTES = 10_000_000
+
 
 @dataclass
 class FakeSmtpServer:
@@ -26,7 +28,7 @@ class FakeSmtpServer:
 
     @asynccontextmanager
     async def open(self) -> AsyncIterator["FakeSmtpServer"]:
-        async with await asyncio.start_server(self._serve, "127.0.0.1", 0) as server:
+        async with await asyncio.start_server(self._serve, "127.0.0.1", 0, limit=MAX_EMAIL_BYTES) as server:
             self.port = server.sockets[0].getsockname()[1]
             yield self
 

@@ -37,5 +37,5 @@ async def _find_notice_channels(request: Request, case: Case) -> NoticeChannelsR
     return NoticeChannelsResponse(
         cabinet=await can_reach_through_cabinet(work, case),
         email="mail" in node.loops and bool((await load_applicant_contact(work, case)).email),
-        result_by_email=get_result_mail_state(case),
+        result_by_email=get_result_mail_state(case, work.now),
     )

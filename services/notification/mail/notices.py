@@ -15,9 +15,9 @@ from services.notification.mail.pending import PendingMail
 from services.notification.mail.projections import FIRST_PAGE_KEY, fetch_unsent_messages
 from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import compose_email
+from services.notification.result_mail.rules import is_result_void
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
-from shared.case.annulment import is_disowned
 from shared.case.case import Case
 from shared.case.events import get_event_time_sort_key
 from shared.case.hearing import find_hearing
@@ -94,7 +94,7 @@ async def _compose_result_email(
 ) -> EmailMessage | None:
     """Compose the e-mail with the result's files. Raise EventDependencyMissing until their issuer has sent them."""
     address, language = await load_applicant_contact(work, case)
-    if not address or case.is_erased or is_disowned(case) or (files := await load_copied_files(work, order)) is None:
+    if not address or is_result_void(case) or (files := await load_copied_files(work, order)) is None:
         return None
     texts, number = load_display_names("result-mail"), case.registered.number
     params = {"number": number, "megabytes": MAX_MAILED_RESULT_MEGABYTES}

@@ -57,5 +57,5 @@ async def list_application_commands(
     command_offer = CandidateCommand(
         "notify", send_notice_to_applicant, {"application": application}, choices=choices, step_kind="notify"
     )
-    mailing = [build_result_mail_command(case)] if "mail" in get_service_node(request).loops else []
+    mailing = [await build_result_mail_command(work, case)] if "mail" in get_service_node(request).loops else []
     return await filter_available_commands(request, [command_offer, *mailing], case)

@@ -1,15 +1,34 @@
 """The commands that ask for the result by e-mail and take that request back."""
 
+from services.notification.mail.contact import load_applicant_contact
 from services.notification.result_mail.api import choose_result_by_email
+from services.notification.result_mail.refusals import ApplicantHasNoEmail
 from services.notification.result_mail.rules import get_result_mail_state
 from shared.case.case import Case
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.available_commands.offer import CandidateCommand
 
 
-def build_result_mail_command(case: Case) -> CandidateCommand:
+async def build_result_mail_command(work: UnitOfWork, case: Case) -> CandidateCommand:
+    """Return the command that fits the request's state. Without an address it is offered too, and says how to add one."""
     path_params = {"application": case.application}
-    if get_result_mail_state(case) == "asked":
+    if get_result_mail_state(case, work.now) == "asked":
         return CandidateCommand(
             "stop-mailing-result", choose_result_by_email, path_params, {"wanted": False}, example={"wanted": False}
         )
-    return CandidateCommand("mail-result", choose_result_by_email, path_params, {"wanted": True})
+    address = (await load_applicant_contact(work, case)).email
+    return CandidateCommand(
+        "mail-result",
+        choose_result_by_email,
+        path_params,
+        {"wanted": True},
+        summary_values={"recipient": _mask_account_address(case, address)} if address else {},
+        example_refusals=(ApplicantHasNoEmail,),
+    )
+
+
+def _mask_account_address(case: Case, address: str) -> str:
+    """Return the application's own address in full, so that a typo is noticed. Clerks do not know that of an account."""
+    if address == (case.corrected_fields.get("applicant.email") or case.registered.applicant.email.text):
+        return address
+    return f"{address[0]}•••@{address.rpartition('@')[2]}"

@@ -32,7 +32,7 @@ async def choose_result_by_email(
     """Record the request, or that it is taken back. A request that is already under way changes nothing."""
     case = await load_case(work, application)
     _authorize_applicant_or_clerk(work, acting.caller, case)
-    state = get_result_mail_state(case)
+    state = get_result_mail_state(case, work.now)
     is_change = state not in ("asked", "sending") if command.wanted else state == "asked"
     if is_change:
         if command.wanted:

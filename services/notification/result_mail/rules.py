@@ -1,10 +1,13 @@
-"""Pure rules for the result by e-mail: which service has the result, and how far a request has come."""
+"""Rules for the result by e-mail: which service has the result, and how far a request has come."""
 
+from datetime import datetime
 from typing import Literal
 
+from services.notification.mail.rules import load_mail_retry_settings
+from shared.case.annulment import is_disowned
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.successors import find_cancellation
+from shared.case.successors import find_awaited_cancellation, find_cancellation
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import ApplicationRefused
@@ -33,7 +36,7 @@ def find_result_issuer(case: Case) -> ResultIssuer | None:
     A body's decision that has no document of its own is given by the notice.
     """
     ended = case.progress.ended
-    if ended is None or ended.outcome in ENDS_WITHOUT_RESULT or case.is_erased or find_cancellation(case):
+    if ended is None or ended.outcome in ENDS_WITHOUT_RESULT or is_result_void(case):
         return None
     bodies = [event.body for event in case.progress.effective_events]
     if any(isinstance(body, ApplicationRefused) for body in (*bodies, ended.ending_event.body)):
@@ -52,13 +55,26 @@ def find_open_request(case: Case) -> CaseEvent | None:
     return None if order and order.choice == request.id else request
 
 
-def get_result_mail_state(case: Case) -> ResultMailState:
-    """Return the state of the latest request. One in a case that ended without a result counts as not made."""
+def is_result_void(case: Case) -> bool:
+    """Return whether an ordered copy must stay unsent: the decision was cancelled, or the case is not this person's."""
+    return case.is_erased or is_disowned(case) or bool(find_cancellation(case) or find_awaited_cancellation(case))
+
+
+def get_result_mail_state(case: Case, now: datetime) -> ResultMailState:
+    """Return the state of the latest request. One for which no result stands counts as not made.
+
+    An order that has grown too old to be e-mailed has failed, so the applicant can ask again.
+    """
     if find_open_request(case) and (case.progress.ended is None or find_result_issuer(case)):
         return "asked"
     if not (orders := list_events(case, ResultCopyOrdered)):
         return "not-asked"
-    for body in (event.body for event in case.events.values()):
-        if isinstance(body, NoticeDelivered | NoticeNotDelivered) and body.message == orders[-1].id:
-            return "sent" if isinstance(body, NoticeDelivered) else "failed"
-    return "sending"
+    order = orders[-1]
+    if any(e.body.message == order.id for e in case.events.values() if isinstance(e.body, NoticeDelivered)):
+        return "sent"
+    if is_result_void(case):
+        return "not-asked"
+    is_given_up = any(
+        e.body.message == order.id for e in case.events.values() if isinstance(e.body, NoticeNotDelivered)
+    )
+    return "failed" if is_given_up or now - order.at > load_mail_retry_settings().max_message_age else "sending"
