@@ -1,7 +1,5 @@
 """A package that is turned away as incomplete leaves a record and gives the applicant a written list."""
 
-import json
-
 import pytest
 
 from tests.documents.pdf_text import extract_pdf_text
@@ -35,7 +33,8 @@ async def test_record_at_the_counter_is_encrypted_found_printed_and_erased(insta
     assert stored.subject is None
     assert not any(words in stored.data for words in ("Ержан", number, "business-plan", "Сметасы"))
 
-    await installation.operator.command(f"{INTAKE}/persons/{json.loads(stored.data)['record']['person']}/erasure", {})
+    [account] = (await installation.operator.command(f"{INTAKE}/accounts/searches", {"who": number}))["items"]
+    await installation.operator.command(f"{INTAKE}/persons/{account['account']}/erasure", {})
     erased = await installation.get("clerk", f"{PACKAGES}/{package}")
     assert [erased[name] for name in ("number", "name", "missing", "note")] == [None, None, [], None]
     assert await search(installation, number) == []

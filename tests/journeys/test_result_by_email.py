@@ -176,7 +176,7 @@ class TestOtherResults:
 
         assert await get_shown_address() == "aliya@example.kz"
         contact = {"email": "serik@post.example", "language": "kk"}
-        await installation.send_ok(filing.applicant, f"{INTAKE}/accounts/{filing.account}/contact", contact)
+        await installation.send_ok(filing.applicant, f"{INTAKE}/accounts/me/contact", contact)
         await installation.wait_until_consistent(filing.account)
         assert await get_shown_address() == "s•••@post.example"
 
