@@ -28,7 +28,7 @@ UNLISTED_COMMANDS = {
     r"intake/v1/offices/.*": "an office's details have their own page",
     r"intake/v1/executors/.*": "the head records absences, which are not part of a case",
     r"intake/v1/((applications/{application}|drafts/{draft})/)?documents": "forms name this URL for uploading scans",
-    r"intake/v1/(applications|register)/searches": "it is a POST only to keep the search text out of URLs",
+    r"intake/v1/(applications|register|incomplete-packages)/searches": "it is a POST only to keep the search text out of URLs",
     r"intake/v1/acts(/checks)?": "an act is uploaded as an archive, on its own page",
     r"intake/v1/procedures/.*/(amendments|values/checks)": "a procedure's values are checked and amended on their own page",
     r"intake/v1/providers/{provider}/policies/{name}": "policies are switched on their own page",
@@ -40,7 +40,7 @@ UNLISTED_COMMANDS = {
 }
 """Path patterns of commands that are never listed as available, each with the reason."""
 PREFILLED_FIELDS = {"procedure", "digest", "party", "papers", "role", "password", "must_be_new", "seat", "request"}
-PREFILLED_FIELDS |= {"announcement"}
+PREFILLED_FIELDS |= {"announcement", "wanted"}
 """Fields that the user never fills in, because the available command supplies them."""
 FIELDS_WITH_OWN_PAGE = {"values", "also_values"}
 """Fields that a command's form leaves to a page that has its own texts."""

@@ -8,7 +8,7 @@ import pytest
 
 from reglament.client.client import Client
 from services.notification.mail.notices import compose_email_to_applicant
-from services.notification.result_mail.rules import get_result_mail_state, list_events
+from services.notification.mail.result_rules import get_result_mail_state, list_events
 from services.notification.settings import MailSettings
 from shared.contracts.result_mail import ResultCopyOrdered
 from shared.documents import result_copies

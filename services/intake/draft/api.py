@@ -12,6 +12,7 @@ from services.intake.account.login import get_installation_secret
 from services.intake.application.queries_api import build_scan_response
 from services.intake.application.scan_files import list_digests
 from services.intake.draft import commands, filing, handlers
+from services.intake.draft.missing_documents import turn_away_draft
 from services.intake.draft.refusals import DraftIncomplete
 from services.intake.draft.schemas import (
     DraftApplicationListItem,
@@ -19,7 +20,7 @@ from services.intake.draft.schemas import (
     build_draft_response,
     build_draft_summary,
 )
-from services.intake.incomplete.handlers import turn_away_draft
+from services.intake.incomplete.commands import ListMissingDocuments
 from shared.documents.scans import SCAN_FILE_DESCRIPTION, require_readable_scan
 from shared.eds.refusals import CertificateRevocationStatusUnknown
 from shared.identity.roles import Role
@@ -175,6 +176,17 @@ async def sign_and_file_application(
             with suppress(Refused):
                 await get_service_node(request).execute_command(record, by.event_actor)
         raise
+
+
+@router.post("/{draft}/incomplete-package", status_code=201, summary="Get the written list of what a draft lacks")
+async def list_missing_documents(
+    request: Request,
+    draft: UUID,
+    by: Annotated[CommandRequest, command_request_for_roles(Role.APPLICANT)],
+    _: ListMissingDocuments,
+) -> CommandAcceptedResponse:
+    """The provider sees the record, but not the draft. The draft stays open."""
+    return await by.execute(turn_away_draft, get_installation_secret(request), draft)
 
 
 @router.post("/{draft}/end", name="discard", summary="Discard a draft")

@@ -7,11 +7,11 @@ from fastapi import APIRouter, Request
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.application.fee import show_fee_in_forms
 from services.intake.application.sum_ceiling import show_ceiling_in_forms
-from services.intake.draft.api import ApplicantCaller
+from services.intake.draft.api import ApplicantCaller, list_missing_documents
 from services.intake.draft.available_commands import list_available_commands
 from services.intake.draft.handlers import load_visible_draft
-from services.intake.incomplete.available_commands import list_missing_documents_commands
 from shared.web.available_commands import filter_available_commands
+from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
@@ -27,7 +27,8 @@ async def list_draft_commands(
     current_draft = await load_visible_draft(work, caller, draft)
     edition = current_draft.edition
     offers = await show_fee_in_forms(work, edition, list_available_commands(current_draft, caller, language))
-    offers = [*offers, *list_missing_documents_commands(current_draft)]
+    if current_draft.content.list_missing_documents(edition.procedure):
+        offers = [*offers, CandidateCommand("list-missing-documents", list_missing_documents, {"draft": draft})]
     return await filter_available_commands(
         request,
         await show_ceiling_in_forms(work, edition, work.now, offers, language),

@@ -10,7 +10,7 @@ from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.incomplete import handlers
 from services.intake.incomplete.access import can_read_as_official, is_own_record
-from services.intake.incomplete.commands import ListMissingDocuments, SearchIncompletePackages, TurnAwayPackage
+from services.intake.incomplete.commands import SearchIncompletePackages, TurnAwayPackage
 from services.intake.incomplete.documents import DOCUMENT_KIND, load_missing_documents_list
 from services.intake.incomplete.queries import LoadedRecord, list_records, load_record
 from services.intake.incomplete.schemas import IncompletePackageResponse, build_incomplete_package_response
@@ -27,9 +27,7 @@ from shared.texts.languages import Language
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import (
-    CommandRequest,
     begin_unit_of_work_for_reading,
-    command_request_for_roles,
     log_data_access,
 )
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
@@ -49,19 +47,6 @@ async def turn_away_package(
 ) -> CommandAcceptedResponse:
     """No application is registered, and no time limit starts."""
     return await by.execute(handlers.turn_away_at_counter, get_installation_secret(request), command)
-
-
-@router.post(
-    "/drafts/{draft}/incomplete-package", status_code=201, summary="Get the written list of what a draft lacks"
-)
-async def list_missing_documents(
-    request: Request,
-    draft: UUID,
-    by: Annotated[CommandRequest, command_request_for_roles(Role.APPLICANT)],
-    _: ListMissingDocuments,
-) -> CommandAcceptedResponse:
-    """The provider sees the record, but not the draft. The draft stays open."""
-    return await by.execute(handlers.turn_away_draft, get_installation_secret(request), draft)
 
 
 @router.get("/incomplete-packages", summary="List the packages that the caller's offices turned away, newest first")

@@ -1,10 +1,9 @@
-"""The commands that turn an incomplete package away: the clerk's, and the applicant's on a draft."""
+"""The clerk's command that turns an incomplete package away."""
 
 from collections.abc import Iterator
 
 from services.intake.application.available_commands import select_applicant_field_texts
 from services.intake.application.submission import PAPER_CHANNEL
-from services.intake.draft.handlers import LoadedDraftApplication
 from services.intake.incomplete import api
 from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
@@ -23,8 +22,3 @@ def list_turn_away_commands(edition: RegulationEdition, language: Language) -> I
             choices={"missing": titles},
             field_texts=select_applicant_field_texts(edition.procedure),
         )
-
-
-def list_missing_documents_commands(draft: LoadedDraftApplication) -> Iterator[CandidateCommand]:
-    if draft.content.list_missing_documents(draft.edition.procedure):
-        yield CandidateCommand("list-missing-documents", api.list_missing_documents, {"draft": draft.id})

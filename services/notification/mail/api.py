@@ -7,8 +7,8 @@ from fastapi import APIRouter, Request
 from services.notification.cabinet.access import ApplicantCaller, SummaryReaderCaller
 from services.notification.cabinet.api import load_case_for_official, load_own_case
 from services.notification.mail.contact import load_applicant_contact
+from services.notification.mail.result_rules import get_result_mail_state
 from services.notification.mail.schemas import NoticeChannelsResponse
-from services.notification.result_mail.rules import get_result_mail_state
 from shared.case.case import Case
 from shared.case.notice_channels import can_reach_through_cabinet
 from shared.web.command_execution import get_service_node

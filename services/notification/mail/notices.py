@@ -13,9 +13,9 @@ from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.projections import FIRST_PAGE_KEY, fetch_unsent_messages
+from services.notification.mail.result_rules import is_result_void
 from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import compose_email
-from services.notification.result_mail.rules import is_result_void
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.case.case import Case

@@ -2,7 +2,7 @@
 
 from pydantic import BaseModel, Field
 
-from services.notification.result_mail.rules import ResultMailState
+from services.notification.mail.result_rules import ResultMailState
 
 
 class NoticeChannelsResponse(BaseModel):

@@ -1,9 +1,9 @@
 """The commands that ask for the result by e-mail and take that request back."""
 
 from services.notification.mail.contact import load_applicant_contact
+from services.notification.mail.result_rules import get_result_mail_state
 from services.notification.result_mail.api import choose_result_by_email
 from services.notification.result_mail.refusals import ApplicantHasNoEmail
-from services.notification.result_mail.rules import get_result_mail_state
 from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.available_commands.offer import CandidateCommand

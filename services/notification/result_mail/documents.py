@@ -1,7 +1,7 @@
 """Loads the notice that is a case's result, for a copy by e-mail."""
 
 from services.notification.cabinet.documents import build_notice_document, find_notice_document_location
-from services.notification.result_mail.rules import find_decision_notice
+from services.notification.mail.result_rules import find_decision_notice
 from shared.case.case import Case
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork

@@ -4,14 +4,14 @@ from dataclasses import replace
 from uuid import UUID, uuid4
 
 from services.notification.mail.contact import load_applicant_contact
-from services.notification.result_mail import refusals
-from services.notification.result_mail.commands import ChooseResultByEmail
-from services.notification.result_mail.rules import (
+from services.notification.mail.result_rules import (
     find_open_request,
     find_result_issuer,
     get_result_mail_state,
     list_events,
 )
+from services.notification.result_mail import refusals
+from services.notification.result_mail.commands import ChooseResultByEmail
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.representation import can_act_for_applicant, iter_reading_offices, require_can_act_for_applicant

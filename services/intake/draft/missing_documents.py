@@ -1,0 +1,48 @@
+"""Records which documents a draft lacks, as a package that was turned away online."""
+
+from uuid import UUID
+
+from services.intake.application import submission
+from services.intake.draft.handlers import LoadedDraftApplication, load_editable_draft
+from services.intake.edition.editions import load_edition_in_force
+from services.intake.incomplete.domain import IncompletePackage, IncompletePackageRecord, build_stream_id
+from services.intake.incomplete.refusals import NoDocumentMissing
+from shared.contracts.personal import Personal
+from shared.identity.digests import compute_keyed_digest
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+
+async def turn_away_draft(work: UnitOfWork, acting: ActorContext, secret: bytes, draft: UUID) -> str:
+    """Record which documents a draft lacks. The same list on the same day is one record. Raise NoDocumentMissing."""
+    current = await load_editable_draft(work, acting, draft)
+    await load_edition_in_force(work.store, current.edition.code, work.now)
+    absent = current.content.list_missing_documents(current.edition.procedure)
+    if not (missing := [document.code for document in current.edition.procedure.documents if document.code in absent]):
+        raise NoDocumentMissing
+    day = current.edition.provider_calendar.to_local_date(work.now)
+    # The digest is keyed, because the id would otherwise give away the encrypted list.
+    package = UUID(compute_keyed_digest(secret, "incomplete", f"{draft}/{day}/{','.join(missing)}")[:32])
+    if await work.find_aggregate(IncompletePackage, build_stream_id(package)) is None:
+        work.save_aggregate(IncompletePackage(_build_online_record(work, package, current, missing)))
+    return str(package)
+
+
+def _build_online_record(
+    work: UnitOfWork, package: UUID, draft: LoadedDraftApplication, missing: list[str]
+) -> IncompletePackageRecord:
+    account, provider = draft.account, draft.edition.procedure.provider.code
+    name = (draft.content.applicant or {}).get("name") or (account.name and account.name.text) or ""
+    return IncompletePackageRecord(
+        id=package,
+        at=work.now,
+        edition=draft.published.digest,
+        provider=provider,
+        office=provider,
+        channel=submission.PORTAL_CHANNEL,
+        person=account.account,
+        number=account.number,
+        name=Personal(person=account.account, text=name),
+        missing=tuple(missing),
+        draft=draft.id,
+    )
