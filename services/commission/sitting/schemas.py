@@ -348,9 +348,8 @@ def _build_agenda_item_response(
     state = item.removal_reason or (item.vote_count.outcome if item.vote_count else "voting" if item.note else "ahead")
     return AgendaItemResponse(
         application=item.application,
-        number=summary.get("number"),
+        **{name: summary.get(name) for name in ("number", "amount")},
         title=summary.get("about"),
-        amount=summary.get("amount"),
         sum=item.sum or summary.get("amount"),
         state=state,
         state_name=get_display_name_for_code("item-states", state, language),

@@ -85,6 +85,10 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
         words = _replace_official_service_names(words)
     if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
         _write_yaml_with_review_marks(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
+    _copy_templates(source, target, codes)
+
+
+def _copy_templates(source: Path, target: Path, codes: list[str]) -> None:
     for folder in (LEGAL_ACT_TEMPLATES_DIR, *(LEGAL_ACT_TEMPLATES_DIR / code for code in codes)):
         for template in (source / folder).glob("*.typ"):
             (target / folder).mkdir(parents=True, exist_ok=True)

@@ -151,11 +151,8 @@ async def prepare_registration(
     procedure, number = published.edition.procedure, command.applicant.number
     step = next(step for _, step in procedure.steps.values() if step.kind == "register")
     provider, channel = procedure.provider.code, submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
-    office = (
-        find_clerk_registering_office(caller, published.edition, step.role, command.counter, command.unit)
-        if caller
-        else provider
-    )
+    place = command.counter, command.unit
+    office = find_clerk_registering_office(caller, published.edition, step.role, *place) if caller else provider
     system_actor = replace(SYSTEM_ACTOR, provider=provider, via=work.actor.via)
     work.actor = build_event_actor(caller, step.role, provider=office) if caller else system_actor
     submission.validate_submission(command, published.edition, channel)
@@ -165,9 +162,8 @@ async def prepare_registration(
     person = await accounts.resolve_person_id(work, secret, number)
     scans = [digest for d in command.documents for digest in d.digests]
     stored_scans = await documents.find_stored_documents(work.store.pool, person, scans)
-    represented_by = (
-        await resolve_representative_account(work, secret, command.representative) if command.representative else None
-    )
+    representative = command.representative
+    represented_by = await resolve_representative_account(work, secret, representative) if representative else None
     draft = submission.build_registration(command, published, person, at, stored_scans, represented_by, channel)
     draft = draft.model_copy(update={"received_by": None if office == provider else office})
     draft = add_household_to_registration(draft, secret, command, procedure)
