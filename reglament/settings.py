@@ -26,9 +26,10 @@ class Settings(BaseModel):
 
     listen: str = Field("0.0.0.0:8000", pattern=r"^[^:]+:[0-9]{1,5}$", description="host:port")
     postgres_host: str = "postgres"
-    postgres_port: int = 5432
+    postgres_port: int = Field(5432, ge=1, le=65535)
     postgres_prefix: str = Field("", pattern=r"^([a-z][a-z0-9_]{0,15})?$", description="database and user prefix")
     postgres_admin: str = Field("postgres", min_length=1, description="the administrator's name")
+    postgres_admin_password: str = Field("", repr=False, description="replaces the secret postgres-admin")
     kafka_bootstrap: str = "kafka:9092"
     kafka_replication: int = Field(1, ge=1)
     kafka_prefix: str = Field("", pattern=r"^[A-Za-z0-9._-]{0,60}$", description="topic, group and user prefix")
@@ -58,6 +59,11 @@ class Settings(BaseModel):
         return self.postgres_prefix
 
     @property
+    def admin_password(self) -> str:
+        """The PostgreSQL administrator's password, which is empty if none was given."""
+        return self.postgres_admin_password or self.find_secret("postgres-admin") or ""
+
+    @property
     def listen_address(self) -> tuple[str, int]:
         """Host and port on which this process listens."""
         host, _, port = self.listen.partition(":")
@@ -84,7 +90,7 @@ class Settings(BaseModel):
         if user.endswith("_owner"):
             query["role"] = self.database_name_prefix + user
         if administers := user == "postgres" or "role" in query:
-            login, password = self.postgres_admin, self.find_secret("postgres-admin") or ""
+            login, password = self.postgres_admin, self.admin_password
         else:
             login, password = self.database_name_prefix + user, self.require_secret(f"postgres-{user}")
         name = database if administers and database == "postgres" else self.database_name_prefix + database

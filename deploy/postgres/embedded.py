@@ -3,8 +3,6 @@
 The binaries come from a wheel, and the data is stored in the installation's home.
 """
 
-import fcntl
-import os
 import shutil
 import signal
 import subprocess
@@ -18,6 +16,7 @@ from urllib.parse import quote
 from deploy.child import ServerStartFailed, defer_signals, exit_with_parent
 from deploy.postgres.binaries import CLEAN_ENVIRONMENT, find_postgres_binary
 from deploy.postgres.folders import SOCKET_FILE_NAME, choose_socket_folder, make_private_folder
+from deploy.postgres.home_lock import find_home_owner, lock_home
 from deploy.postgres.server_user import choose_os_user_switch_function
 
 SERVER_SETTINGS = {
@@ -42,14 +41,6 @@ START_TIMEOUT_SECONDS = 60
 BYTES_PER_MEGABYTE = 2**20
 REQUIRED_DISK_MEGABYTES = 150
 """The disk space that a new installation needs."""
-
-
-class PostgresAlreadyRunning(RuntimeError):
-    """Another process is already running PostgreSQL in this home directory."""
-
-    def __init__(self, home: Path, owner: int | None) -> None:
-        by = f" (process {owner})" if owner else ""
-        super().__init__(f"{home} is already in use by another Reglament{by}; stop it, or choose another data folder")
 
 
 class EmbeddedPostgres:
@@ -95,12 +86,7 @@ class EmbeddedPostgres:
     @property
     def owner_pid(self) -> int | None:
         """The id of the process that currently runs PostgreSQL in this installation's home directory, or None."""
-        path = self.folder / "lock"
-        if not path.exists():
-            return None
-        with path.open() as lock:
-            owner = 0 if _try_lock(lock) else int(lock.read() or 0)
-        return owner if owner and Path(f"/proc/{owner}").exists() else None
+        return find_home_owner(self.home)
 
     def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         """Return the connection URL for asyncpg and libpq. It is the same in every process that uses this home."""
@@ -114,9 +100,7 @@ class EmbeddedPostgres:
         """
         if sys.platform != "linux":
             raise ServerStartFailed("Reglament runs on Linux; elsewhere start it in a container")
-        make_private_folder(self.folder)
-        with (self.folder / "lock").open("a+") as lock:
-            self._acquire_lock(lock)
+        with lock_home(self.home) as lock:  # The server inherits the lock, and holds it until its last process exits.
             make_private_folder(self.socket)
             self._remove_stale_files()
             if not self.data.exists():
@@ -138,24 +122,6 @@ class EmbeddedPostgres:
     def kill(self) -> None:
         """Kill the server to simulate a crash. The next `start` recovers."""
         self._stop_with_signal(signal.SIGKILL)
-
-    def _acquire_lock(self, lock: IO[str]) -> None:
-        """Lock the home directory.
-
-        The server inherits the lock, so it is released only when the server's last process exits.
-        """
-        started_at = time.monotonic()
-        while not _try_lock(lock):
-            lock.seek(0)
-            owner = int(lock.read() or 0)
-            # If the owner was killed, its server is shutting down, so it is worth waiting.
-            timeout_seconds = 1 if owner and Path(f"/proc/{owner}").exists() else 20
-            if time.monotonic() - started_at > timeout_seconds:
-                raise PostgresAlreadyRunning(self.home, owner)
-            time.sleep(0.02)
-        lock.truncate(0)
-        lock.write(str(os.getpid()))
-        lock.flush()
 
     def _remove_stale_files(self) -> None:
         """Remove the pid and socket files left by an earlier PostgreSQL server.
@@ -249,11 +215,3 @@ class EmbeddedPostgres:
         if stop_signal is not signal.SIGKILL and self.socket.parent != self.folder:
             with suppress(OSError):  # not empty: another server has started
                 self.socket.rmdir()
-
-
-def _try_lock(lock: IO[str]) -> bool:
-    try:
-        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return False
-    return True

@@ -1,6 +1,6 @@
 """Check that a PostgreSQL server meets an installation's requirements, whoever operates it."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -8,11 +8,12 @@ import asyncpg
 
 from deploy.postgres.provision import PostgresCluster, get_database_name
 from deploy.postgres.session import open_session
-from deploy.requirements import ServerRequirement
+from deploy.requirements import RequirementsNotMet, ServerRequirement
 from shared.kernel.postgres.collation import SELECT_COLLATION_FIXES_SQL
 
 MIN_POSTGRES_VERSION = 17
 MIN_CONNECTIONS = 200
+CONNECTION_ERRORS = (OSError, asyncpg.PostgresError, asyncpg.InterfaceError)
 LONG_TRANSACTION_AGE = timedelta(seconds=10)
 MAX_CLOCK_SKEW = timedelta(seconds=5)
 SESSION_SETTING_TEST_VALUE = "61s"
@@ -20,10 +21,11 @@ SESSION_SETTING_TEST_VALUE = "61s"
 SELECT_SERVER_INFO_SQL = """select current_setting('server_version_num')::int / 10000 as version, version() as called,
     current_setting('idle_in_transaction_session_timeout') as timeout, pg_backend_pid() as pid, clock_timestamp() as now,
     current_setting('max_connections')::int as connections, rolname as role,
-    array(select datname::text from pg_database) as databases,
     rolsuper or rolcreaterole and (rolcreatedb or not exists(
       select from unnest($1::text[]) name where name not in (select datname from pg_database))) as may
   from pg_roles where rolname = current_user"""
+SELECT_DATABASES_SQL = """select datname as name, pg_encoding_to_char(encoding) as encoding
+  from pg_database where datname = any($1::text[]) and has_database_privilege(oid, 'connect') order by datname"""
 SELECT_BLOCKING_TRANSACTION_SQL = """\
 select datname as database, application_name as what, xact_start as since from pg_stat_activity
     where backend_xid is not null and xact_start < now() - $1::interval and datname <> all($2::text[])
@@ -41,7 +43,7 @@ async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[
             cluster.build_database_dsn("postgres"),
             server_settings={"idle_in_transaction_session_timeout": SESSION_SETTING_TEST_VALUE},
         )
-    except (OSError, asyncpg.PostgresError, asyncpg.InterfaceError) as error:
+    except CONNECTION_ERRORS as error:
         return [_report_unreachable(error)]
     try:
         started_at = datetime.now(UTC)
@@ -53,18 +55,26 @@ async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[
         blocking_transaction = await admin.fetchrow(
             SELECT_BLOCKING_TRANSACTION_SQL, LONG_TRANSACTION_AGE, our_databases
         )
+        encodings = {row["name"]: row["encoding"] for row in await admin.fetch(SELECT_DATABASES_SQL, our_databases)}
     finally:
         await admin.close()
-    existing = [
-        name for name in names if cluster.database_name_prefix + get_database_name(name) in server_info["databases"]
-    ]
+    existing = [name for name, database in zip(names, our_databases, strict=True) if database in encodings]
     return [
         _check_no_connection_pooler(is_direct),
         *_check_server(server_info),
-        await _check_collation(cluster, existing),
+        _check_encoding(encodings),
+        await _check_collation(cluster, existing if server_info["version"] >= MIN_POSTGRES_VERSION else ()),
         _check_clock_skew(clock_skew),
         _check_for_long_foreign_transactions(blocking_transaction),
     ]
+
+
+async def require_connection(cluster: PostgresCluster) -> None:
+    """Raise RequirementsNotMet, with the cause, if the administrator cannot log in."""
+    try:
+        await (await asyncpg.connect(cluster.build_database_dsn("postgres"))).close()
+    except CONNECTION_ERRORS as error:
+        raise RequirementsNotMet(f"PostgreSQL, connection: {_report_unreachable(error).says}") from None
 
 
 def _build_requirement(name: str, met: bool, message: str, to_start: bool = True) -> ServerRequirement:
@@ -75,9 +85,16 @@ def _report_unreachable(error: Exception) -> ServerRequirement:
     if "startup parameter" in str(error):
         return _check_no_connection_pooler(False)
     reason = str(error) or type(error).__name__
-    return _build_requirement(
-        "connection", False, f"it can't be reached ({reason}); see POSTGRES_HOST, its password and PGSSLMODE"
-    )
+    if isinstance(error, asyncpg.InvalidPasswordError):
+        message = f"the user or the password is wrong ({reason}); see POSTGRES_ADMIN, and POSTGRES_ADMIN_PASSWORD"
+        message += " or the secret postgres-admin"
+    elif isinstance(error, asyncpg.InvalidAuthorizationSpecificationError):
+        message = f"the login is refused ({reason}); see POSTGRES_ADMIN, PGSSLMODE and the server's pg_hba.conf"
+    elif isinstance(error, asyncpg.InsufficientPrivilegeError):
+        message = f"{error.message}; grant POSTGRES_ADMIN the right to connect to the database postgres"
+    else:
+        message = f"it can't be reached ({reason}); see POSTGRES_HOST, POSTGRES_PORT and PGSSLMODE"
+    return _build_requirement("connection", False, message)
 
 
 def _check_no_connection_pooler(is_direct: bool) -> ServerRequirement:
@@ -113,6 +130,17 @@ def _check_server(server_info: Any) -> list[ServerRequirement]:
             to_start=False,
         ),
     ]
+
+
+def _check_encoding(encodings: Mapping[str, str]) -> ServerRequirement:
+    """Check the databases that exist already. The server's default does not matter, because new ones get UTF8."""
+    wrong = [f"{name} has {encoding}" for name, encoding in encodings.items() if encoding != "UTF8"]
+    message = (
+        f"{', '.join(wrong)}, but Kazakh texts need UTF8; drop the database if it is empty, and Reglament creates it"
+        if wrong
+        else "texts are stored in UTF8"
+    )
+    return _build_requirement("encoding", not wrong, message)
 
 
 async def _check_collation(cluster: PostgresCluster, names: Iterable[str]) -> ServerRequirement:

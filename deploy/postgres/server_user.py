@@ -21,7 +21,7 @@ class OsUserHasNoName(ServerStartFailed):
         RuntimeError.__init__(
             self,
             f"user id {os.geteuid()} has no name, and PostgreSQL requires one: start Reglament as a user"
-            " listed in /etc/passwd, or set POSTGRES_HOST to your own PostgreSQL (`reglament process …`)",
+            " listed in /etc/passwd, or set POSTGRES_HOST to your own PostgreSQL",
         )
 
 

@@ -29,6 +29,7 @@ from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_dem
 from reglament.service_apps import build_portal_app, build_service_apps, build_service_node
 from reglament.settings import Settings
 from reglament.storage import stores
+from reglament.storage.passwords import POSTGRES_SERVICE_ROLES
 from services.intake.delivery.kafka import KafkaTransport
 from services.intake.main import begin
 from services.notification.settings import check_mail_settings
@@ -73,8 +74,7 @@ async def provision_databases(settings: Settings) -> None:
     Raises RequirementsNotMet.
     """
     enforce_requirements(await check_postgres_requirements(settings, stores.DATABASES))
-    roles = [*SERVICES, "demonstration"]
-    passwords = {role: settings.require_secret(f"postgres-{role}") for role in roles}
+    passwords = {role: settings.require_secret(f"postgres-{role}") for role in POSTGRES_SERVICE_ROLES}
     await stores.prepare_databases(settings, settings.demo, passwords)
     log("provisioned")
 

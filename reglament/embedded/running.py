@@ -12,13 +12,14 @@ from pathlib import Path
 from typing import Any, cast
 
 import httpx
-from asyncpg import DiskFullError
+from asyncpg import PostgresError
 from rich.console import Console
 from rich.table import Table
 
 from deploy.child import ServerStartFailed
 from deploy.kafka.jars import KafkaUnavailable
-from deploy.postgres.embedded import PostgresAlreadyRunning
+from deploy.postgres.home_lock import PostgresAlreadyRunning
+from deploy.requirements import RequirementsNotMet
 from reglament.client.client import Answered
 from reglament.client.connection import NotServing
 from reglament.client.first_operator import told_if_needed
@@ -53,7 +54,8 @@ EXPECTED_ERRORS = (
     Answered,
     NotServing,
     ConfigurationError,
-    DiskFullError,
+    RequirementsNotMet,
+    PostgresError,
     OSError,
 )
 RUN_MODES = ("embedded", "kafka")

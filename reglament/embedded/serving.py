@@ -7,18 +7,22 @@ import sys
 import time
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import ExitStack
+from pathlib import Path
 from typing import Literal
 
 import uvloop
 
 from deploy.child import ServerStartFailed
 from deploy.kafka.broker import LocalKafkaBroker
-from deploy.postgres.embedded import EmbeddedPostgres, PostgresAlreadyRunning
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.home_lock import PostgresAlreadyRunning, find_home_owner, lock_home
+from deploy.postgres.provision import PostgresCluster
 from reglament.demo.register import add_demo_register
 from reglament.embedded.system import EmbeddedSystem
 from reglament.foreground import bind_port, ignore_stop_signals, stop_on_sigterm
 from reglament.http_server import serve_app
 from reglament.interpreter import tune_interpreter_after_startup
+from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres
 from reglament.storage.home import InstallationHome
 from reglament.storage.log_files import LogRotator
 from shared.kernel.runtime.disk_space import HOME_DISK
@@ -40,19 +44,16 @@ def serve_installation(
     """Start the installation, run `work`, then stop everything. Call it from the main thread.
 
     `is_temporary` means that the data folder is deleted afterwards. Raises PostgresAlreadyRunning, PortUnavailable,
-    KafkaUnavailable or ServerStartFailed.
+    KafkaUnavailable, ServerStartFailed, RequirementsNotMet or InstallationHomeUnusable.
     """
     log_to_file(home.path / "reglament.log")
     HOME_DISK.watch(home.path)
     stop_on_sigterm()
     raise_open_file_limit()
-    postgres = EmbeddedPostgres(home.path)
-    if owner := postgres.owner_pid:
+    if owner := find_home_owner(home.path):
         raise PostgresAlreadyRunning(home.path, owner)
     with bind_port(port) as listener, ExitStack() as servers:
-        servers.enter_context(postgres)
-        if is_temporary:
-            servers.callback(postgres.stop_immediately)
+        postgres = _start_postgres(home.path, is_temporary, servers)
         external_bootstrap = os.environ.get("KAFKA_BOOTSTRAP") if mode == "kafka" else None
         broker = (
             servers.enter_context(LocalKafkaBroker(home.path / "kafka"))
@@ -63,7 +64,20 @@ def serve_installation(
         system = EmbeddedSystem(home, postgres, KafkaCluster(bootstrap) if bootstrap else None)
         servers.enter_context(export_spans(os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT")))
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-            runner.run(_serve_embedded_system(system, listener, work, [postgres, broker] if broker else [postgres]))
+            own_servers = [s for s in (postgres, broker) if isinstance(s, EmbeddedPostgres | LocalKafkaBroker)]
+            runner.run(_serve_embedded_system(system, listener, work, own_servers))
+
+
+def _start_postgres(home: Path, is_temporary: bool, servers: ExitStack) -> PostgresCluster:
+    """Start the bundled server, or prepare the operator's own. A temporary installation always gets the bundled one."""
+    if not is_temporary and (external := find_external_postgres(home)):
+        servers.enter_context(lock_home(home))
+        asyncio.run(prepare_external_postgres(home, external))
+        return external
+    bundled = servers.enter_context(EmbeddedPostgres(home))
+    if is_temporary:
+        servers.callback(bundled.stop_immediately)
+    return bundled
 
 
 async def _serve_embedded_system(

@@ -1,4 +1,4 @@
-"""All services in one process, on an embedded PostgreSQL. Events are copied between stores directly or via Kafka."""
+"""All services in one process, on one PostgreSQL server. Events are copied between stores directly or via Kafka."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -12,7 +12,7 @@ from starlette.types import ASGIApp
 from deploy.kafka.agencies import load_agency_entries
 from deploy.kafka.feeds import create_feed_topics
 from deploy.kafka.jars import KafkaUnavailable
-from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.provision import PostgresCluster
 from reglament.demo.certificate_authority import build_signature_verifier
 from reglament.gateway.cors import add_cors
 from reglament.gateway.router import PrefixRouter
@@ -42,7 +42,7 @@ class EmbeddedSystem:
     """The running single-process system. If `cluster` is None, events are copied between stores without Kafka."""
 
     home: InstallationHome
-    postgres: EmbeddedPostgres
+    postgres: PostgresCluster
     cluster: KafkaCluster | None = None
     nodes: dict[str, ServiceNode] = field(default_factory=dict)
     _close_callbacks: list[Callable[[], Awaitable[object]]] = field(default_factory=list)

@@ -1,10 +1,12 @@
 """Errors that operator commands report as a short message instead of a traceback."""
 
 import httpx
+from asyncpg import PostgresError
 from websockets.exceptions import ConnectionClosed
 
 from deploy.child import ServerStartFailed
-from deploy.postgres.embedded import PostgresAlreadyRunning
+from deploy.postgres.home_lock import PostgresAlreadyRunning
+from deploy.requirements import RequirementsNotMet
 from reglament.client.client import Answered
 from reglament.client.connection import NotServing, UnknownNumber
 from reglament.storage.backup_encryption import BackupOrRestoreError
@@ -18,6 +20,8 @@ EXPECTED_ERRORS = (
     BackupOrRestoreError,
     PostgresAlreadyRunning,
     ServerStartFailed,
+    RequirementsNotMet,
+    PostgresError,
     ConnectionClosed,
     InstallationHomeUnusable,
     ConfigurationError,

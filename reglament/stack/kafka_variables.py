@@ -7,8 +7,9 @@ from pathlib import Path
 
 from deploy.kafka.agencies import list_agencies_without_password_file
 from reglament.stack.control import StackNotRunning, read_stack_state
-from reglament.stack.secret_files import SECRETS_FOLDER, write_kafka_passwords
+from reglament.stack.secret_files import write_kafka_passwords
 from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder
+from reglament.storage.passwords import SECRETS_FOLDER
 
 
 def build_kafka_variables(ports: Sequence[int]) -> dict[str, str]:

@@ -1,6 +1,5 @@
 """Secrets of a distributed installation. Each has its own file, so that a process gets only those it needs."""
 
-import secrets
 import shutil
 from collections.abc import Iterable
 from datetime import timedelta
@@ -10,10 +9,9 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
+from reglament.storage.passwords import SECRETS_FOLDER, write_missing_passwords, write_postgres_passwords, write_secret
 from shared.contracts.topics import SERVICES
 
-SECRETS_FOLDER = "secrets"
-POSTGRES_AND_KAFKA_USERS = ("admin", *SERVICES)
 SMTP_PASSWORD_FILE = "smtp-password"  # noqa: S105 - a file name
 """The mail server's password. The file is empty until the operator fills it in."""
 
@@ -31,23 +29,21 @@ def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:
     containers that run under another user id.
     """
     folder = home.path / SECRETS_FOLDER
-    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    folder.chmod(0o700)
-    passwords = [f"postgres-{role}" for role in (*POSTGRES_AND_KAFKA_USERS, "demonstration")]
-    _write_missing_passwords(folder, [*passwords, "grafana-admin"])
-    write_kafka_passwords(folder, (*POSTGRES_AND_KAFKA_USERS, *agencies))
+    write_postgres_passwords(home.path)
+    write_missing_passwords(folder, ["postgres-admin", "grafana-admin"])
+    write_kafka_passwords(folder, ("admin", *SERVICES, *agencies))
     for name in (SMTP_PASSWORD_FILE, NO_KEYSTORE_FILE):
         if not (folder / name).exists():
-            _write_secret(folder / name, "")
-    _write_secret(folder / "secret", home.secret.hex())
-    _write_secret(folder / "portal-secret", home.portal_form_signing_key)
+            write_secret(folder / name, "")
+    write_secret(folder / "secret", home.secret.hex())
+    write_secret(folder / "portal-secret", home.portal_form_signing_key)
     if not (folder / DEMO_OPERATOR_TOKEN_FILE).exists():
-        _write_secret(
+        write_secret(
             folder / DEMO_OPERATOR_TOKEN_FILE,
             home.issue_operator_token(timedelta(days=3650)) if home.demonstration else "",
         )
-    _write_secret(folder / "signing-key.pem", (home.path / "signing-key.pem").read_text())
-    _write_secret(
+    write_secret(folder / "signing-key.pem", (home.path / "signing-key.pem").read_text())
+    write_secret(
         folder / "signing-key.pub",
         home.public_key.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode(),
     )
@@ -56,13 +52,7 @@ def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:
 
 def write_kafka_passwords(folder: Path, users: Iterable[str]) -> None:
     """Generate a password for each of these Kafka users that has none."""
-    _write_missing_passwords(folder, [f"kafka-{user}" for user in users])
-
-
-def _write_missing_passwords(folder: Path, names: Iterable[str]) -> None:
-    for name in names:
-        if not (folder / name).exists():
-            _write_secret(folder / name, secrets.token_urlsafe(24))
+    write_missing_passwords(folder, [f"kafka-{user}" for user in users])
 
 
 def copy_selected_secrets(source: Path, names: Iterable[str], folder: Path) -> None:
@@ -71,8 +61,3 @@ def copy_selected_secrets(source: Path, names: Iterable[str], folder: Path) -> N
     folder.mkdir(mode=0o700, parents=True)
     for name in names:
         write_owner_only_file(folder / name, (source / name).read_text())
-
-
-def _write_secret(path: Path, text: str) -> None:
-    write_owner_only_file(path, text)
-    path.chmod(0o644)

@@ -1,5 +1,6 @@
 """Start the stack's local PostgreSQL and Kafka servers, and restart them if they die."""
 
+import asyncio
 import contextlib
 from collections import defaultdict
 from collections.abc import Iterator
@@ -8,9 +9,13 @@ from pathlib import Path
 from deploy.child import ServerStartFailed
 from deploy.kafka.agency_listener import AgencyListener
 from deploy.kafka.cluster import BrokerCluster
-from deploy.postgres.embedded import EmbeddedPostgres, PostgresAlreadyRunning
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.home_lock import PostgresAlreadyRunning, lock_home
+from reglament.settings import Settings
 from reglament.stack.control import ProcessStatus
 from reglament.stack.kafka_variables import build_kafka_variables
+from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres
+from reglament.storage.passwords import write_secret
 from shared.telemetry.log import log
 
 # The administrator needs no password, because only this user can reach the socket. Services use passwords.
@@ -26,7 +31,7 @@ The wait needs a limit. When a cluster of three brokers stops, the last brokers 
 
 
 class LocalServers:
-    """The local PostgreSQL and Kafka servers.
+    """The local Kafka brokers, and the bundled PostgreSQL unless the installation uses the operator's own server.
 
     Use this class only from the main thread, because the servers are killed when the thread that started them exits.
     """
@@ -34,14 +39,18 @@ class LocalServers:
     def __init__(self, home: Path, brokers: int, kafka_password: str, agency_listener: AgencyListener | None) -> None:
         access = home / "postgres-access"
         access.write_text(PG_HBA_RULES)
-        self.postgres = EmbeddedPostgres(home, access)
+        self.home = home
+        self.postgres = find_external_postgres(home) or EmbeddedPostgres(home, access)
+        self._home_lock = contextlib.ExitStack()
         self.brokers = BrokerCluster(home / "brokers", brokers, kafka_password, agency_listener)
         self._ports: tuple[int, ...] = ()
         self._next_restart_at: defaultdict[str, float] = defaultdict(float)
 
     @property
     def compose_variables(self) -> dict[str, str]:
-        """Variables that point docker-compose.yml at these servers. Settings meant for external servers are cleared."""
+        """Variables that point docker-compose.yml at these servers. Settings meant for other servers are cleared."""
+        if isinstance(self.postgres, Settings):
+            return build_kafka_variables(self.brokers.ports)
         return {
             **dict.fromkeys(("POSTGRES_PREFIX", "POSTGRES_ADMIN"), ""),
             "POSTGRES_HOST": str(self.postgres.socket),
@@ -52,24 +61,37 @@ class LocalServers:
     def start(self) -> None:
         """Start PostgreSQL and the brokers.
 
-        Raises PostgresAlreadyRunning, KafkaUnavailable or ServerStartFailed, or ValueError if the number of brokers has changed.
+        Raises PostgresAlreadyRunning, KafkaUnavailable, ServerStartFailed or RequirementsNotMet, or ValueError if the
+        number of brokers has changed.
         """
-        self.postgres.start()
+        if isinstance(self.postgres, Settings):
+            self._home_lock.enter_context(lock_home(self.home))
+            asyncio.run(prepare_external_postgres(self.home, self.postgres))
+            write_secret(self.postgres.secrets / "postgres-admin", self.postgres.admin_password)  # for `provision`
+        else:
+            self.postgres.start()
         self.brokers.start()
         self._ports = self.brokers.ports
 
     def stop(self) -> None:
         self.brokers.stop(BROKER_STOP_TIMEOUT_SECONDS)
-        self.postgres.stop()
+        self._home_lock.close()
+        if isinstance(self.postgres, EmbeddedPostgres):
+            self.postgres.stop()
 
     def restart_dead_servers(self, now: float) -> None:
         """Restart servers that have died. Wait for PostgreSQL to start, but not for a broker."""
-        if not self.postgres.is_running and now >= self._next_restart_at["postgres"]:
+        postgres = self.postgres
+        if (
+            isinstance(postgres, EmbeddedPostgres)
+            and not postgres.is_running
+            and now >= self._next_restart_at["postgres"]
+        ):
             self._record_server_exit("postgres", now)
-            self.postgres.stop()
+            postgres.stop()
             # Old processes may linger, or the disk is full.
             with contextlib.suppress(PostgresAlreadyRunning, ServerStartFailed, OSError):
-                self.postgres.start()
+                postgres.start()
         for number, pid in enumerate(self.brokers.pids):
             if pid is None and now >= self._next_restart_at[f"kafka-{number + 1}"]:
                 self._record_server_exit(f"kafka-{number + 1}", now)
@@ -81,7 +103,10 @@ class LocalServers:
         self._next_restart_at[name] = now + RESTART_DELAY_SECONDS
 
     def list_processes(self) -> Iterator[ProcessStatus]:
-        running = self.postgres.is_running
-        yield ProcessStatus("postgres", "postgres", "database", self.postgres.pid if running else None, None, running)
+        if isinstance(self.postgres, EmbeddedPostgres):
+            running = self.postgres.is_running
+            yield ProcessStatus(
+                "postgres", "postgres", "database", self.postgres.pid if running else None, None, running
+            )
         for number, (pid, port) in enumerate(zip(self.brokers.pids, self._ports, strict=True), 1):
             yield ProcessStatus(f"kafka-{number}", "kafka", "broker", pid, port, pid is not None)

@@ -21,7 +21,8 @@ from deploy.child import exit_with_parent
 from reglament.distributed.commands import app
 from reglament.interpreter import tune_interpreter_after_startup
 from reglament.stack.compose import ComposeService
-from reglament.stack.secret_files import SECRETS_FOLDER, copy_selected_secrets
+from reglament.stack.secret_files import copy_selected_secrets
+from reglament.storage.passwords import SECRETS_FOLDER
 from shared.telemetry.log import log_to_file
 
 PRELOADED_MODULE = "reglament.distributed.processes"

@@ -9,13 +9,15 @@ from collections.abc import Mapping
 from contextlib import ExitStack
 from pathlib import Path
 
+from asyncpg import PostgresError
 from rich.console import Console
 
 from deploy.child import ServerStartFailed
 from deploy.kafka.agencies import list_agencies_without_password_file, read_agency_passwords
 from deploy.kafka.agency_listener import AgencyListener, load_agency_listener
 from deploy.kafka.jars import KafkaUnavailable
-from deploy.postgres.embedded import EmbeddedPostgres, PostgresAlreadyRunning
+from deploy.postgres.home_lock import PostgresAlreadyRunning, find_home_owner
+from deploy.requirements import RequirementsNotMet
 from reglament.client.first_operator import told_if_needed
 from reglament.foreground import PortUnavailable, bind_port, ignore_stop_signals, read_port, stop_on_sigterm
 from reglament.gateway.upstreams import UPSTREAM_NAMES
@@ -47,6 +49,8 @@ EXPECTED_ERRORS = (
     PortUnavailable,
     KafkaUnavailable,
     ServerStartFailed,
+    RequirementsNotMet,
+    PostgresError,
     WrongInstallationKind,
     InstallationHomeUnusable,
     InvalidRegulation,
@@ -98,7 +102,7 @@ def prepare_container_secrets() -> tuple[Path, InstallationHome]:
     """
     _load_agency_listener_and_warn(brokers=1)
     home = _open_data_folder()
-    if EmbeddedPostgres(home.path).owner_pid is None:
+    if find_home_owner(home.path) is None:
         home.save_running_server_info(f"http://{os.environ.get('HOST') or '127.0.0.1'}:{read_port()}")
     return write_secrets(home, list_agencies_without_password_file()), home
 

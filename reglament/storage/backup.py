@@ -21,6 +21,7 @@ from pyrage.x25519 import Recipient
 
 from deploy.postgres.binaries import build_client_command
 from deploy.postgres.provision import PostgresCluster, get_database_name
+from deploy.postgres.requirements import require_connection
 from deploy.postgres.session import open_session
 from reglament.storage.backup_encryption import (
     BackupOrRestoreError,
@@ -56,6 +57,7 @@ async def create_backup(
     shutil.rmtree(staging, ignore_errors=True)
     try:
         with open_postgres(home) as cluster:
+            await require_connection(cluster)
             async with _block_writes(cluster, services):
                 names = [*services, *(_list_demo_clock_databases(home) if is_full else ())]
                 files = [_dump_database(cluster, name, staging / "services", keys) for name in names]

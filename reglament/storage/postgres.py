@@ -8,6 +8,7 @@ from pathlib import Path
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import PostgresCluster
 from reglament.settings import Settings
+from reglament.storage.external_postgres import read_postgres_settings, require_no_recorded_server
 from reglament.storage.home_folder import InstallationHomeUnusable
 
 
@@ -19,12 +20,13 @@ def open_postgres(home: Path, new: bool = False) -> Iterator[PostgresCluster]:
     If necessary, the embedded server is started for the duration of the `with` block. It is created if `new` is true.
     """
     if os.environ.get("POSTGRES_HOST"):
-        yield Settings.from_environment({"SECRETS": str(home / "secrets"), **os.environ})
+        yield read_postgres_settings(home)
         return
     if not (home / "installation.json").exists():
         raise InstallationHomeUnusable(
             f"{home} holds no installation, and POSTGRES_HOST is not set; `reglament run` makes one"
         )
+    require_no_recorded_server(home)
     embedded = EmbeddedPostgres(home)
     if not new and not embedded.data.exists():
         raise InstallationHomeUnusable(f"{home} holds no databases; if they are on another server, set POSTGRES_HOST")

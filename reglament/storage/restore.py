@@ -1,13 +1,12 @@
 """Restore a backup: either all services into a new installation, or one service of a stopped installation."""
 
-import os
 import shutil
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.home_lock import find_home_owner
 from deploy.postgres.provision import (
     CREATE_DATABASE_SQL,
     PostgresCluster,
@@ -15,11 +14,15 @@ from deploy.postgres.provision import (
     get_database_name,
     get_owner_role,
 )
+from deploy.postgres.requirements import check_postgres_requirements
 from deploy.postgres.session import open_session
+from deploy.requirements import enforce_requirements
+from reglament.settings import Settings
 from reglament.storage import stores
 from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
+from reglament.storage.external_postgres import record_server
 from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
@@ -29,6 +32,7 @@ from shared.texts.bundled_yaml import load_bundled_yaml
 
 # Deleting these checkpoints makes the services deliver their events to the restored service again.
 RESET_DELIVERY_CHECKPOINTS_SQL = "delete from cursors where name = $1 or name like 'kafka:%'"
+SELECT_CONNECTED_ROLE_SQL = "select min(usename::text) from pg_stat_activity where usename = any($1::text[])"
 
 
 async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = None) -> list[str]:
@@ -46,6 +50,9 @@ async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = 
     try:
         _restore_secrets(backup, staging)
         with open_postgres(staging, new=True) as cluster:
+            if isinstance(cluster, Settings):
+                await _require_usable_server(cluster)
+                record_server(staging, cluster)
             await _restore_databases(cluster, backup, files)
         write_owner_only_file(staging / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
         staging.rename(home)
@@ -61,18 +68,18 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
     services have copies. If there are any, the service refuses commands. The old database is dropped only after the new
     one is complete.
     """
-    if host := os.environ.get("POSTGRES_HOST"):
-        raise BackupOrRestoreError(f"a single service can be restored only on the embedded PostgreSQL, not at {host}")
     backup, file = BackupFolder.open(folder, key_file), f"services/{service}.dump"
     if not backup.locate_file(file).exists():
         raise BackupOrRestoreError(f"the backup holds no {service}; missing: {backup.locate_file(file)}")
     backup.require_intact_files([file])
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation; restore all services into it")
-    postgres = EmbeddedPostgres(home)
-    if pid := postgres.owner_pid:
+    if pid := find_home_owner(home):
         raise BackupOrRestoreError(f"{home} is in use by a running installation (process {pid}); stop it first")
-    with postgres:
+    with open_postgres(home, new=True) as postgres:
+        if isinstance(postgres, Settings):
+            await _require_usable_server(postgres)
+            await _require_stopped_installation(postgres)
         await stores.create_databases(postgres)
         await _replace_database(postgres, service, backup, file)
         for neighbour in (s for s in SERVICES if s == service or service in READERS[s]):
@@ -81,26 +88,41 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
         return (await stores.prepare_databases(postgres, InstallationHome.open(home).demonstration))[service]
 
 
-async def _replace_database(postgres: EmbeddedPostgres, service: str, backup: BackupFolder, file: str) -> None:
+async def _require_usable_server(server: Settings) -> None:
+    requirements = await check_postgres_requirements(server, stores.DATABASES)
+    enforce_requirements(requirement for requirement in requirements if requirement.to_start)
+
+
+async def _require_stopped_installation(server: Settings) -> None:
+    """Raise BackupOrRestoreError unless the server has the installation's databases, and no service is using them."""
+    vault, prefix = server.database_name_prefix + get_database_name("vault"), server.database_name_prefix
+    async with open_session(server.build_database_dsn("postgres")) as admin:
+        if not await admin.fetchval("select true from pg_database where datname = $1", vault):
+            raise BackupOrRestoreError(f"the server has no database {vault}; see POSTGRES_HOST and POSTGRES_PREFIX")
+        if role := await admin.fetchval(SELECT_CONNECTED_ROLE_SQL, [prefix + service for service in SERVICES]):
+            raise BackupOrRestoreError(f"{role} is connected to the server; stop all of the installation's processes")
+
+
+async def _replace_database(postgres: PostgresCluster, service: str, backup: BackupFolder, file: str) -> None:
     """Restore the dump into a new database, then swap it with the old one in a single transaction."""
-    name, staging, old = (get_database_name(n) for n in (service, f"{service}_restored", f"{service}_replaced"))
+    prefix, owner = postgres.database_name_prefix, get_owner_role(service)
+    restored = get_database_name(f"{service}_restored")
+    name, staging, old = (prefix + get_database_name(service + end) for end in ("", "_restored", "_replaced"))
     async with open_session(postgres.build_database_dsn("postgres")) as admin:
         for leftover in (staging, old):
             await admin.execute(f"drop database if exists {leftover}")
-        await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=get_owner_role(service)))
+        await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=prefix + owner))
         try:
-            backup.restore_dump(file, postgres.build_database_dsn(staging))
+            backup.restore_dump(file, postgres.build_database_dsn(restored))
         except BackupOrRestoreError:
             await admin.execute(f"drop database {staging} with (force)")
             raise
-        await repair_event_store_after_cluster_move(
-            postgres.build_database_dsn(staging, get_owner_role(service)), service
-        )
+        await repair_event_store_after_cluster_move(postgres.build_database_dsn(restored, owner), prefix + service)
         await admin.execute(
             f"begin; alter database {name} rename to {old}; alter database {staging} rename to {name}; end"
         )
         await admin.execute(f"drop database {old}")
-        await ensure_database(admin, service)
+        await ensure_database(admin, service, prefix)
 
 
 def _find_dump_files(backup: BackupFolder) -> dict[str, str]:

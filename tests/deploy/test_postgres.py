@@ -18,7 +18,8 @@ import pytest
 from deploy.child import ServerStartFailed
 from deploy.postgres import server_user
 from deploy.postgres.binaries import find_postgres_binary
-from deploy.postgres.embedded import EmbeddedPostgres, PostgresAlreadyRunning
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.home_lock import PostgresAlreadyRunning
 from deploy.postgres.provision import provision_databases, set_password
 
 pytestmark = pytest.mark.server

@@ -1,0 +1,32 @@
+"""The generated passwords of an installation. Each is a file in the home's folder `secrets`."""
+
+import secrets
+from collections.abc import Iterable
+from pathlib import Path
+
+from reglament.storage.home_folder import write_owner_only_file
+from shared.contracts.services import SERVICES
+
+SECRETS_FOLDER = "secrets"
+POSTGRES_SERVICE_ROLES = (*SERVICES, "demonstration")
+
+
+def write_postgres_passwords(home: Path) -> dict[str, str]:
+    """Generate a password for each service's database role that has none, and return all passwords by role."""
+    folder = home / SECRETS_FOLDER
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    folder.chmod(0o700)
+    write_missing_passwords(folder, [f"postgres-{role}" for role in POSTGRES_SERVICE_ROLES])
+    return {role: (folder / f"postgres-{role}").read_text().strip() for role in POSTGRES_SERVICE_ROLES}
+
+
+def write_missing_passwords(folder: Path, names: Iterable[str]) -> None:
+    for name in names:
+        if not (folder / name).exists():
+            write_secret(folder / name, secrets.token_urlsafe(24))
+
+
+def write_secret(path: Path, text: str) -> None:
+    """Write a secret that a container with another user id can read. Its folder keeps other users out."""
+    write_owner_only_file(path, text)
+    path.chmod(0o644)
