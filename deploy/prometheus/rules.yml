@@ -21,6 +21,17 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.disk }}: the disk is full, and commands may be refused until there is room again"
+      - alert: BackupOverdue
+        expr: time() - (max(reglament_last_backup_timestamp_seconds) > 0) > 26 * 3600
+        labels: {severity: critical}
+        annotations:
+          summary: "the last backup was taken {{ $value | humanizeDuration }} ago; see `journalctl -u reglament-backup`"
+      - alert: BackupMissing
+        expr: max by (service) (reglament_last_backup_timestamp_seconds) == 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.service }} has no record of any backup; take one with `reglament backup`"
       - alert: FactsParked
         expr: max by (service) (reglament_parked_facts) > 0
         for: 1m

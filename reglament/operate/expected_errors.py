@@ -12,6 +12,7 @@ from reglament.client.connection import NotServing, UnknownNumber
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.home_folder import InstallationHomeUnusable
 from shared.environment import ConfigurationError
+from shared.operator_files import InvalidRegulation
 
 EXPECTED_ERRORS = (
     NotServing,
@@ -25,6 +26,7 @@ EXPECTED_ERRORS = (
     ConnectionClosed,
     InstallationHomeUnusable,
     ConfigurationError,
+    InvalidRegulation,
     httpx.HTTPError,
     httpx.InvalidURL,
     OSError,

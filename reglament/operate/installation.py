@@ -1,10 +1,11 @@
 """Commands for a whole installation: `login`, `logout`, `rebuild`, `backup-key`, `backup` and `restore`."""
 
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
+from reglament.operate.health import EXIT_CHECK_FAILED
 from reglament.operate.rest import call_api, run_async_or_exit_on_error
 from reglament.output import JsonOutputOption, print_result
 from reglament.storage.home_folder import find_data_folder
@@ -95,13 +96,23 @@ def backup(
         list[str] | None,
         typer.Option(metavar="PUBLIC_KEY", help="Encrypt for this key from `reglament backup-key`. Repeatable."),
     ] = None,
+    keep: Annotated[
+        int | None, typer.Option(min=1, help="Write into a new subfolder, and keep this many backups in the folder.")
+    ] = None,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Back up every service's database and the key vault to a folder. The installation may be running."""
-    from reglament.storage import backup as backups
+    from reglament.foreground import stop_on_sigterm
+    from reglament.storage.backup import create_backup
+    from reglament.storage.backup_rotation import create_rotated_backup
 
+    if keep and service:
+        raise typer.BadParameter("only full backups are rotated; leave out --service", param_hint="--keep")
+    stop_on_sigterm()  # An unfinished backup is then deleted.
     files = run_async_or_exit_on_error(
-        backups.create_backup(find_data_folder(), to, tuple(service or SERVICES), encrypt_to or ()),
+        create_rotated_backup(find_data_folder(), to, keep, encrypt_to or ())
+        if keep
+        else create_backup(find_data_folder(), to, tuple(service or SERVICES), encrypt_to or ()),
         "Backing up; writes are paused …",
     )
     print_result([str(f) for f in files], as_json, "\n".join)
@@ -112,11 +123,18 @@ def restore(
     source: Annotated[Path, typer.Argument(help="Folder written by `reglament backup`.")],
     service: Annotated[Service | None, typer.Option(help="Restore only this service.")] = None,
     key: Annotated[Path | None, typer.Option(metavar="FILE", help="Secret key of an encrypted backup.")] = None,
+    check: Annotated[
+        bool, typer.Option("--check", help="Only prove that the backup restores, in a temporary folder.")
+    ] = False,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
     from reglament.storage import restore as restoring
 
+    if check and service:
+        raise typer.BadParameter("only a full backup can be checked; leave out --service", param_hint="--check")
+    if check:
+        return _check_backup(source, key, as_json)
     if service is None:
         names = run_async_or_exit_on_error(
             restoring.restore_full_backup(find_data_folder(), source, key), "Restoring …"
@@ -129,3 +147,21 @@ def restore(
     return print_result(
         result, as_json, lambda t: f"restored {t['restored']}" + (MISSING_EVENTS_WARNING.format(**t) if missing else "")
     )
+
+
+def _check_backup(source: Path, key: Path | None, as_json: bool) -> None:
+    from reglament.embedded.backup_check import check_backup
+    from reglament.foreground import stop_on_sigterm
+
+    stop_on_sigterm()  # The decrypted copy is then deleted.
+    report = run_async_or_exit_on_error(check_backup(source, key), "Restoring into a temporary folder, and checking …")
+    print_result(report, as_json, _format_backup_check)
+    if not report["clean"]:
+        raise typer.Exit(EXIT_CHECK_FAILED)
+
+
+def _format_backup_check(report: dict[str, Any]) -> str:
+    lines = ["{service}  {check}  {subject}  {what}".format(**difference) for difference in report["differences"]]
+    result = f"restores, but its data has {len(lines)} problems" if lines else "restores, and its data is intact"
+    events = ", ".join(f"{count} of {service}" for service, count in report["events"].items())
+    return "\n".join([*lines, f"{report['backup']}, taken at {report['taken_at']}, {result}.", f"Events: {events}"])

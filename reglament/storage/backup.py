@@ -7,28 +7,33 @@ out.
 
 import contextlib
 import json
+import os
 import shutil
 import subprocess
 from collections.abc import AsyncIterator, Callable, Sequence
 from datetime import UTC, datetime
+from errno import EINVAL
 from io import BytesIO
 from pathlib import Path
 from subprocess import DEVNULL, PIPE
 from tempfile import TemporaryFile
 from typing import IO
 
+from asyncpg import UndefinedTableError
 from pyrage.x25519 import Recipient
 
 from deploy.postgres.binaries import build_client_command
 from deploy.postgres.provision import PostgresCluster, get_database_name
 from deploy.postgres.requirements import require_connection
 from deploy.postgres.session import open_session
+from reglament.settings import Settings
 from reglament.storage.backup_encryption import (
     BackupOrRestoreError,
     add_encrypted_suffix,
     encrypt_to_file,
     parse_public_keys,
 )
+from reglament.storage.external_postgres import require_server_of_home
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
@@ -36,6 +41,8 @@ from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
 
 SECRET_FILES = ("installation.json", "secret", "signing-key.pem")
 BACKUP_TIME_FILE = "taken.json"
+STAGING_FOLDER = "unfinished"
+RECORD_BACKUP_SQL = "insert into backups(taken_at, is_encrypted) values($1, $2) on conflict do nothing"
 LOCK_EVENTS_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin; lock table events in exclusive mode"
 PipeUser = Callable[[IO[bytes]], None]
 
@@ -49,44 +56,60 @@ async def create_backup(
     `encrypt_to` holds the public keys for which every file is encrypted. An older backup is replaced only after all
     files are written. Raises BackupOrRestoreError.
     """
-    if not (home / "installation.json").exists():
-        raise BackupOrRestoreError(f"{home} holds no installation")
+    require_installation(home)
     keys, is_full = parse_public_keys(encrypt_to), set(services) == set(SERVICES)
     _require_matching_encryption(folder, is_encrypted=bool(keys), is_full=is_full)
-    staging = folder / "unfinished"
+    staging = folder / STAGING_FOLDER
     shutil.rmtree(staging, ignore_errors=True)
     try:
         with open_postgres(home) as cluster:
             await require_connection(cluster)
+            if isinstance(cluster, Settings):
+                await require_server_of_home(home, cluster)
             async with _block_writes(cluster, services):
+                taken_at = datetime.now(UTC)
                 names = [*services, *(_list_demo_clock_databases(home) if is_full else ())]
                 files = [_dump_database(cluster, name, staging / "services", keys) for name in names]
                 if is_full:
                     files.append(_dump_database(cluster, "vault", staging / "vault", keys))
-                    _write_vault_files(home, staging / "vault", keys)
-        _replace_old_backup_files(staging, folder)
-        for unencrypted in _list_backup_files(folder) if keys else ():
-            unencrypted.unlink(missing_ok=True)
+                    _write_vault_files(home, staging / "vault", keys, taken_at, cluster.database_name_prefix)
+            _replace_old_backup_files(staging, folder)
+            for unencrypted in list_backup_files(folder) if keys else ():
+                unencrypted.unlink(missing_ok=True)
+            if is_full:
+                await record_backup(cluster, taken_at, is_encrypted=bool(keys))
     finally:
         shutil.rmtree(staging, ignore_errors=True)
     return [folder / file.relative_to(staging) for file in files]
 
 
-def _list_backup_files(folder: Path) -> list[Path]:
+def require_installation(home: Path) -> None:
+    if not (home / "installation.json").exists():
+        raise BackupOrRestoreError(f"{home} holds no installation")
+
+
+async def record_backup(cluster: PostgresCluster, taken_at: datetime, *, is_encrypted: bool) -> None:
+    """Note a complete backup in intake's database, where the System page and the alerts read it."""
+    async with open_session(cluster.build_database_dsn(get_database_name("intake"))) as connection:
+        with contextlib.suppress(UndefinedTableError):  # The database of an earlier release is not migrated yet.
+            await connection.execute(RECORD_BACKUP_SQL, taken_at, is_encrypted)
+
+
+def list_backup_files(folder: Path) -> list[Path]:
     """Return the path of every file that an unencrypted backup may have."""
     dumps = [folder / "services" / f"{name}.dump" for name in (*SERVICES, "demonstration")]
     return [*(folder / "vault" / name for name in (BACKUP_TIME_FILE, "vault.dump", *SECRET_FILES)), *dumps]
 
 
 def is_encrypted_backup(folder: Path) -> bool:
-    return any(add_encrypted_suffix(file).exists() for file in _list_backup_files(folder))
+    return any(add_encrypted_suffix(file).exists() for file in list_backup_files(folder))
 
 
 def _require_matching_encryption(folder: Path, *, is_encrypted: bool, is_full: bool) -> None:
     """Raise BackupOrRestoreError if the new backup would leave unencrypted files beside encrypted ones."""
     if not is_encrypted and is_encrypted_backup(folder):
         raise BackupOrRestoreError(f"{folder} holds an encrypted backup; add --encrypt-to, or choose another folder")
-    if is_encrypted and not is_full and any(file.exists() for file in _list_backup_files(folder)):
+    if is_encrypted and not is_full and any(file.exists() for file in list_backup_files(folder)):
         raise BackupOrRestoreError(
             f"{folder} holds an unencrypted backup; back up all services, or choose another folder"
         )
@@ -96,8 +119,10 @@ def _replace_old_backup_files(staging: Path, folder: Path) -> None:
     """Move the new files over the old backup.
 
     The timestamp file is deleted first and moved last. Restore requires it, so a half-replaced backup is never
-    restored.
+    restored. The new files reach the disk first, so that a power cut cannot lose both backups.
     """
+    for file in staging.glob("*/*"):
+        _flush_to_disk(file)
     time_file = next(staging.glob(f"vault/{BACKUP_TIME_FILE}*"), None)
     if time_file:
         (folder / "vault" / time_file.name).unlink(missing_ok=True)
@@ -105,6 +130,19 @@ def _replace_old_backup_files(staging: Path, folder: Path) -> None:
         destination = folder / file.relative_to(staging)
         destination.parent.mkdir(mode=0o700, exist_ok=True)
         file.replace(destination)
+        _flush_to_disk(destination.parent)
+    _flush_to_disk(folder)
+
+
+def _flush_to_disk(path: Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    except OSError as error:
+        if error.errno != EINVAL:  # Some network file systems cannot flush a folder.
+            raise
+    finally:
+        os.close(descriptor)
 
 
 @contextlib.asynccontextmanager
@@ -141,10 +179,12 @@ def _list_demo_clock_databases(home: Path) -> list[str]:
     return ["demonstration"] if json.loads((home / "installation.json").read_text())["demonstration"] else []
 
 
-def _write_vault_files(home: Path, folder: Path, public_keys: Sequence[Recipient]) -> None:
-    """Write the installation's secrets and the time of the backup."""
+def _write_vault_files(
+    home: Path, folder: Path, public_keys: Sequence[Recipient], taken_at: datetime, prefix: str
+) -> None:
+    """Write the installation's secrets, the time of the backup and the prefix of the roles that its dumps name."""
     contents = {name: (home / name).read_bytes() for name in SECRET_FILES}
-    contents[BACKUP_TIME_FILE] = json.dumps({"at": datetime.now(UTC).isoformat()}).encode()
+    contents[BACKUP_TIME_FILE] = json.dumps({"at": taken_at.isoformat(), "postgres_prefix": prefix}).encode()
     for name, content in contents.items():
         if public_keys:
             encrypt_to_file(BytesIO(content), add_encrypted_suffix(folder / name), public_keys)

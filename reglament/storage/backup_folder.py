@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from io import BytesIO
 from pathlib import Path
-from typing import Self
+from typing import NamedTuple, Self
 
 from pyrage.x25519 import Identity
 
@@ -18,6 +18,15 @@ from reglament.storage.backup_encryption import (
     decrypt_file,
     read_secret_keys,
 )
+from reglament.storage.backup_rotation import find_newest_backup
+
+
+class BackupDescription(NamedTuple):
+    """What a full backup says about itself. `postgres_prefix` is None if its release did not record the prefix."""
+
+    is_demo: bool
+    taken_at: datetime
+    postgres_prefix: str | None
 
 
 @dataclass(frozen=True)
@@ -36,6 +45,8 @@ class BackupFolder:
         if not path.is_dir():
             raise BackupOrRestoreError(f"there is no folder {path}; name the folder that `reglament backup` wrote")
         if not ((path / "services").is_dir() or (path / "vault").is_dir()):
+            if newest := find_newest_backup(path):
+                raise BackupOrRestoreError(f"{path} holds a series of backups; name one, such as the newest: {newest}")
             raise BackupOrRestoreError(f"{path} holds no backup; name the folder that `reglament backup` wrote")
         is_encrypted = is_encrypted_backup(path)
         if is_encrypted and key_file is None:
@@ -64,11 +75,12 @@ class BackupFolder:
         decrypt_file(self.locate_file(name), content := BytesIO(), self.secret_keys)
         return content.getvalue()
 
-    def read_description(self) -> tuple[bool, datetime]:
-        """Return whether this is the backup of a demo, and when it was taken. Raises BackupOrRestoreError."""
+    def read_description(self) -> BackupDescription:
+        """Read the description of a full backup. Raises BackupOrRestoreError if it is damaged."""
         try:
             is_demo = bool(json.loads(self.read_file("vault/installation.json"))["demonstration"])
-            return is_demo, datetime.fromisoformat(json.loads(self.read_file(f"vault/{BACKUP_TIME_FILE}"))["at"])
+            taken = json.loads(self.read_file(f"vault/{BACKUP_TIME_FILE}"))
+            return BackupDescription(is_demo, datetime.fromisoformat(taken["at"]), taken.get("postgres_prefix"))
         except (ValueError, KeyError, TypeError):
             raise BackupOrRestoreError(
                 f"installation.json or {BACKUP_TIME_FILE} in {self.path / 'vault'} is damaged; use another copy of the backup"

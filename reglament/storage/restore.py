@@ -14,15 +14,13 @@ from deploy.postgres.provision import (
     get_database_name,
     get_owner_role,
 )
-from deploy.postgres.requirements import check_postgres_requirements
 from deploy.postgres.session import open_session
-from deploy.requirements import enforce_requirements
 from reglament.settings import Settings
 from reglament.storage import stores
-from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES
+from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, record_backup
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
-from reglament.storage.external_postgres import record_server
+from reglament.storage.external_postgres import record_server, require_own_databases, require_usable_server
 from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
@@ -39,21 +37,21 @@ async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = 
     """Create a new installation in `home` from a full backup, and return the names of the restored databases.
 
     The databases go into `home`, or onto the server in POSTGRES_HOST. The folder is built under a temporary name and
-    renamed at the end, so a failure leaves nothing behind. `key_file` opens an encrypted backup. Raises BackupOrRestoreError.
+    renamed at the end, so a failure leaves nothing behind. `key_file` opens an encrypted backup. Raises
+    BackupOrRestoreError.
     """
     _require_empty_data_folder(home)
     backup = BackupFolder.open(folder, key_file)
-    files = _find_dump_files(backup)
-    require_recent_backup(backup, datetime.now(UTC))
+    files = find_restorable_dumps(backup)
     staging = home.with_name(f"{home.name}.restoring")
     shutil.rmtree(staging, ignore_errors=True)
     try:
-        _restore_secrets(backup, staging)
+        restore_secrets(backup, staging)
         with open_postgres(staging, new=True) as cluster:
             if isinstance(cluster, Settings):
-                await _require_usable_server(cluster)
+                await require_usable_server(cluster)
                 record_server(staging, cluster)
-            await _restore_databases(cluster, backup, files)
+            await restore_databases(cluster, backup, files)
         write_owner_only_file(staging / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
         staging.rename(home)
     finally:
@@ -78,7 +76,8 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
         raise BackupOrRestoreError(f"{home} is in use by a running installation (process {pid}); stop it first")
     with open_postgres(home, new=True) as postgres:
         if isinstance(postgres, Settings):
-            await _require_usable_server(postgres)
+            await require_usable_server(postgres)
+            await require_own_databases(home, postgres)
             await _require_stopped_installation(postgres)
         await stores.create_databases(postgres)
         await _replace_database(postgres, service, backup, file)
@@ -86,11 +85,6 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
             async with open_session(postgres.build_database_dsn(get_database_name(neighbour))) as connection:
                 await connection.execute(RESET_DELIVERY_CHECKPOINTS_SQL, f"copy:{service}")
         return (await stores.prepare_databases(postgres, InstallationHome.open(home).demonstration))[service]
-
-
-async def _require_usable_server(server: Settings) -> None:
-    requirements = await check_postgres_requirements(server, stores.DATABASES)
-    enforce_requirements(requirement for requirement in requirements if requirement.to_start)
 
 
 async def _require_stopped_installation(server: Settings) -> None:
@@ -125,8 +119,11 @@ async def _replace_database(postgres: PostgresCluster, service: str, backup: Bac
         await ensure_database(admin, service, prefix)
 
 
-def _find_dump_files(backup: BackupFolder) -> dict[str, str]:
-    """Return the dump file of each database. Raises BackupOrRestoreError if a dump or a secret is missing or damaged."""
+def find_restorable_dumps(backup: BackupFolder) -> dict[str, str]:
+    """Return the dump file of each database.
+
+    Raises BackupOrRestoreError if a dump or a secret is missing or damaged, or if the backup is too old.
+    """
     if not backup.locate_file(f"vault/{BACKUP_TIME_FILE}").exists():
         raise BackupOrRestoreError(
             f"{backup.path / 'vault'} holds no backup of the vault: back up all services together"
@@ -135,17 +132,20 @@ def _find_dump_files(backup: BackupFolder) -> dict[str, str]:
     if backup.locate_file(clock := "services/demonstration.dump").exists():
         files["demonstration"] = clock
     backup.require_intact_files([*(f"vault/{name}" for name in (BACKUP_TIME_FILE, *SECRET_FILES)), *files.values()])
+    require_recent_backup(backup, datetime.now(UTC))
     return files
 
 
-def _restore_secrets(backup: BackupFolder, home: Path) -> None:
+def restore_secrets(backup: BackupFolder, home: Path) -> None:
     home.mkdir(mode=0o700, parents=True)
     for name in SECRET_FILES:
         (home / name).touch(mode=0o600)
         (home / name).write_bytes(backup.read_file(f"vault/{name}"))
 
 
-async def _restore_databases(cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str]) -> None:
+async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str]) -> None:
+    """Create the installation's databases from the dumps. Raises BackupOrRestoreError, and then leaves no database."""
+    _require_same_prefix(backup, cluster)
     async with _drop_databases_on_failure(cluster):
         await stores.create_databases(cluster)
         for name, file in files.items():
@@ -156,6 +156,15 @@ async def _restore_databases(cluster: PostgresCluster, backup: BackupFolder, fil
                 cluster.database_name_prefix + service,
             )
         await reapply_personal_data_erasures(cluster)
+        await record_backup(cluster, backup.read_description().taken_at, is_encrypted=bool(backup.secret_keys))
+
+
+def _require_same_prefix(backup: BackupFolder, cluster: PostgresCluster) -> None:
+    """Raise BackupOrRestoreError if the dumps would give their tables to the roles of another prefix."""
+    prefix = backup.read_description().postgres_prefix
+    if prefix not in (None, cluster.database_name_prefix):
+        remedy = f"set POSTGRES_HOST and POSTGRES_PREFIX={prefix}" if prefix else "unset POSTGRES_PREFIX"
+        raise BackupOrRestoreError(f"a backup restores only under the prefix with which it was taken; {remedy}")
 
 
 @asynccontextmanager
@@ -170,7 +179,7 @@ async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[
             "select min(datname) from pg_database where datname = any($1::text[])", names
         ):
             raise BackupOrRestoreError(
-                f"the server already has the database {existing}; use another server, with the backup's POSTGRES_PREFIX"
+                f"the server already has the database {existing}; use another server, or rename the old databases"
             )
         try:
             yield
@@ -191,7 +200,7 @@ def require_recent_backup(backup: BackupFolder, now: datetime) -> None:
     An old backup may hold the encryption keys of people whose data has since been erased. A demo's backup never
     expires, because its people are fictional.
     """
-    is_demo, taken_at = backup.read_description()
+    is_demo, taken_at, _ = backup.read_description()
     if is_demo:
         return
     days = load_bundled_yaml(Path(__file__).parent / "backup.yaml")["vault_days"]["value"]

@@ -116,6 +116,12 @@ DISK_FULL_GAUGE = Gauge(
     ["disk"],
     registry=METRICS_REGISTRY,
 )
+LAST_BACKUP_AT = Gauge(
+    "reglament_last_backup_timestamp_seconds",
+    "When the last full backup was taken, as Unix time; 0 if none is recorded",
+    ["service"],
+    registry=METRICS_REGISTRY,
+)
 OVERDUE_STEPS = Gauge(
     "reglament_overdue_steps", "Open steps past their deadline", ["service", "escalated"], registry=METRICS_REGISTRY
 )

@@ -163,6 +163,7 @@ intake:
   POST /procedures/{act}/{procedure}/values/checks: operator
   POST /procedures/{act}/{procedure}/amendments: operator
 
+  GET /backups: overseers
   GET /policies: head* overseers
   PUT /providers/{provider}/policies/{name}: operator
 

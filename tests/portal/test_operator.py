@@ -135,6 +135,7 @@ HEALTHY_SYSTEM_RESPONSES = {
     "commands": [],
     "policies": [],
     "agencies": [],
+    "backups": {"last": None},
 }
 
 

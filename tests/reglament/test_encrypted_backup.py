@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
@@ -12,6 +13,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from deploy.postgres.session import open_session
 from reglament.cli import app
+from reglament.embedded.backup_check import check_backup
 from reglament.storage import stores
 from reglament.storage.backup import SECRET_FILES, create_backup
 from reglament.storage.backup_encryption import BackupOrRestoreError, create_key_file, read_secret_keys
@@ -78,6 +80,16 @@ class TestEncryptedBackup:
         assert await read_scan_digest(tmp_path / "new") == await read_scan_digest(kept / "home") != "None"
         for name in SECRET_FILES:
             assert (tmp_path / "new" / name).read_bytes() == (kept / "home" / name).read_bytes()
+
+    @pytest.mark.exhaustive
+    async def test_check_uses_a_server_of_its_own_and_leaves_nothing(
+        self, kept: Path, tmp_path: Path, closed_port: int, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setenv("POSTGRES_HOST", "127.0.0.1")
+        monkeypatch.setenv("POSTGRES_PORT", str(closed_port))
+        monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+        report = await check_backup(kept / "backup", kept / "key")
+        assert (report["clean"], len(report["events"]), list_files(tmp_path)) == (True, 5, [])
 
     @pytest.mark.exhaustive
     async def test_one_service_is_restored_with_the_spare_key(self, kept: Path) -> None:

@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 from collections.abc import AsyncIterator
@@ -253,6 +254,12 @@ class TestBackupAndRestore:
             "demonstration.dump",
             "vault.dump",
         ]
+        url, token = InstallationHome.open(demo.system.home).read_running_server_info()
+        async with httpx.AsyncClient(base_url=url, trust_env=False) as http:
+            last = (await Client(http, token).get("/api/intake/v1/backups"))["last"]
+        taken_at = json.loads((tmp_path / "kept" / "vault" / "taken.json").read_text())["at"]
+        assert datetime.fromisoformat(last["taken_at"]) == datetime.fromisoformat(taken_at)
+        assert (last["is_overdue"], last["is_encrypted"]) == (False, False)
         restored = demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew")
         assert restored.returncode == 0, restored.stderr
         again = RunningDemo(SystemProcess(tmp_path / "anew"), demo.proxy)
@@ -263,6 +270,18 @@ class TestBackupAndRestore:
             assert again.run_json("clock", "show")["now"].startswith("2019-11-27")
         finally:
             again.system.kill()
+
+    @pytest.mark.exhaustive
+    async def test_check_finds_a_dump_that_is_older_than_the_others(self, demo: RunningDemo, tmp_path: Path) -> None:
+        earlier = Path(demo.run("backup", str(tmp_path / "earlier"), "--service", "intake").stdout.strip())
+        assert demo.run("policy", "set", "karaganda-region", "four-eyes", "on").returncode == 0
+        assert demo.run("policy", "set", "karaganda-region", "four-eyes", "off").returncode == 0
+        assert demo.run("verify").returncode == 0  # It waits until the other services have the new events.
+        dump = Path(demo.run("backup", str(tmp_path / "series"), "--keep", "1").stdout.splitlines()[0])
+        assert demo.run_json("restore", str(tmp_path / "series"), "--check")["clean"]
+        shutil.copy(earlier, dump)
+        result = demo.run("restore", str(tmp_path / "series"), "--check")
+        assert (result.returncode, "events are only in other services" in result.stdout) == (1, True)
 
     @pytest.mark.exhaustive
     async def test_failed_backup_leaves_the_older_backup_intact(self, demo: RunningDemo, tmp_path: Path) -> None:

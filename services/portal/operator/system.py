@@ -35,8 +35,9 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
         BUDGETS_PATH,
         AGENCIES_API_PATH,
     )
-    services, lists = await asyncio.gather(
+    services, backups, lists = await asyncio.gather(
         asyncio.gather(*(_fetch_service_status(visit, name) for name in ALL_SERVICES)),
+        none_if_service_down(visit.api.get(f"{INTAKE_API_PATH}/backups")),
         asyncio.gather(*(none_if_service_down(visit.api.get(path)) for path in paths)),
     )
     acts, posts, bodies, to_form, policies, budgets, agencies = (items or [] for items in lists)
@@ -55,7 +56,7 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
     values["unlimited_grants"] = [provider for provider in unfunded if not provider["is_required"]]
     values["policies_off"] = [policy for policy in policies if policy["is_provider_active"] and not policy["on"]]
     values["unreached"] = [agency for agency in agencies if is_delivery_interrupted(agency)]
-    return visit.render_page("operator/system.html", 200, known=bool(acts), **values)
+    return visit.render_page("operator/system.html", 200, known=bool(acts), backups=backups, **values)
 
 
 async def _retry_dead_letter(visit: PortalRequestContext, form: Mapping[str, str]) -> None:

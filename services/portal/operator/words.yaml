@@ -80,6 +80,30 @@ seconds: {kk: "{0} с кейін", ru: "через {0} с", en: "after {0} s"}
 failed-on-it: {kk: "өңдей алмады ({0})", ru: "не смогла обработать ({0})", en: "failed to process it ({0})"}
 waits-for-others: {kk: "басқа фактілерді күтіп тұр", ru: "ждёт других фактов", en: "waits for other events"}
 hasnt-come: {kk: "Әлі жетпеген: {0}", ru: "Ещё не дошло: {0}", en: "Not delivered to: {0}"}
+backups: {kk: "Сақтық көшірмелер", ru: "Резервные копии", en: "Backups"}
+backup-just-now:
+  kk: Соңғы көшірме жасалғалы бір сағат өткен жоқ
+  ru: Последняя копия сделана меньше часа назад
+  en: The last backup was taken less than an hour ago
+backup-hours-ago:
+  kk: "Соңғы көшірме {0} сағат бұрын жасалды"
+  ru: "Последняя копия сделана {0} час назад|Последняя копия сделана {0} часа назад|Последняя копия сделана {0} часов назад"
+  en: "The last backup was taken {0} hour ago|The last backup was taken {0} hours ago"
+backup-days-ago:
+  kk: "Соңғы көшірме {0} күн бұрын жасалды"
+  ru: "Последняя копия сделана {0} день назад|Последняя копия сделана {0} дня назад|Последняя копия сделана {0} дней назад"
+  en: "The last backup was taken {0} day ago|The last backup was taken {0} days ago"
+backup-overdue:
+  kk: Көшірме күн сайын жасалуы керек. Түнгі көшірмелеудің жұмысын тексеріңіз.
+  ru: Копия нужна каждые сутки. Проверьте, работает ли ночное копирование.
+  en: A backup is needed every day. Check that the nightly backup runs.
+backup-encrypted: {kk: "шифрланған", ru: "зашифрована", en: "encrypted"}
+backup-unencrypted: {kk: "шифрланбаған", ru: "не зашифрована", en: "not encrypted"}
+backup-none: {kk: "Бірде-бір көшірме тіркелмеген", ru: "Нет сведений ни об одной копии", en: "No backup is recorded"}
+backup-none-how:
+  kk: Серверде reglament backup командасын орындаңыз. Басқа құралдармен жасалған көшірмелер мұнда көрінбейді.
+  ru: Выполните на сервере команду reglament backup. Копии, сделанные другими средствами, здесь не видны.
+  en: Run reglament backup on the server. Backups taken with other tools do not show here.
 services-run: {kk: "Қызметтердің жұмысы", ru: "Как работают службы", en: "Service status"}
 doesnt-work: {kk: "Жұмыс істемейді", ru: "Не работает", en: "Not working"}
 none-in-force: {kk: "Әзірге жоқ", ru: "Пока нет", en: "None yet"}

@@ -1,0 +1,113 @@
+"""`reglament restore --check`: restore a backup into a temporary folder, check the data, and delete it again.
+
+The copy gets a bundled PostgreSQL of its own, whatever POSTGRES_HOST says. Its services are built but never started,
+so it sends no e-mail, webhook or Kafka record, and the running installation notices nothing.
+"""
+
+from collections.abc import AsyncIterator, Iterator
+from contextlib import AsyncExitStack, contextmanager
+from dataclasses import asdict
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.provision import PostgresCluster
+from reglament.service_apps import build_service_node
+from reglament.settings import Settings
+from reglament.storage import stores
+from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.backup_folder import BackupFolder
+from reglament.storage.backup_rotation import find_newest_backup
+from reglament.storage.home import InstallationHome
+from reglament.storage.home_folder import InstallationHomeUnusable
+from reglament.storage.passwords import SECRETS_FOLDER, write_postgres_passwords
+from reglament.storage.restore import find_restorable_dumps, restore_databases, restore_secrets
+from shared.calendar.clock import SystemClock
+from shared.contracts.services import SERVICES
+from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS, ConsistencyProblem
+from shared.kernel.checks.signed_documents import find_missing_documents
+from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
+from shared.kernel.node import ServiceNode
+from shared.kernel.projections.rebuild import ensure_read_model_built
+
+ROWS_PER_PAGE = 5000
+COUNT_EVENTS_SQL = "select count(*) from events"
+SELECT_FAILED_PROJECTIONS_SQL = "select distinct subject, error from held where reader = $1 and error is not null"
+
+
+async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, Any]:
+    """Restore and check the backup in `folder`, or the newest of the series there, and return the report.
+
+    Raises BackupOrRestoreError if the backup cannot be restored.
+    """
+    backup = BackupFolder.open(find_newest_backup(folder) or folder, key_file)
+    dumps = find_restorable_dumps(backup)
+    is_demo, taken_at, prefix = backup.read_description()
+    events, differences = {}, []
+    with TemporaryDirectory(prefix="reglament-check-") as temporary:
+        home = Path(temporary)
+        secret = _restore_installation_secret(backup, home / "keys")
+        with _open_temporary_postgres(home, prefix or "") as postgres:
+            await restore_databases(postgres, backup, dumps)
+            lost_events = await stores.prepare_databases(postgres, is_demo)
+            for service in SERVICES:
+                events[service], problems = await _check_service(postgres, service, secret)
+                if lost := lost_events[service]:
+                    problems.append(ConsistencyProblem("copy", service, f"{lost} events are only in other services"))
+                differences += [{"service": service, **asdict(problem)} for problem in problems]
+    report = {"backup": str(backup.path), "taken_at": taken_at.isoformat(timespec="seconds"), "events": events}
+    return {**report, "clean": not differences, "differences": differences}
+
+
+@contextmanager
+def _open_temporary_postgres(home: Path, prefix: str) -> Iterator[PostgresCluster]:
+    """Start a bundled server, and use it under the backup's prefix, because the dumps name their roles with it."""
+    write_postgres_passwords(home)
+    with EmbeddedPostgres(home) as server:
+        variables = {"POSTGRES_HOST": str(server.socket), "POSTGRES_PREFIX": prefix}
+        yield Settings.from_environment({**variables, "SECRETS": str(home / SECRETS_FOLDER)})
+        server.stop_immediately()
+
+
+def _restore_installation_secret(backup: BackupFolder, folder: Path) -> bytes:
+    """Return the installation's secret. Raises BackupOrRestoreError if it or the signing key is unusable."""
+    restore_secrets(backup, folder)
+    try:
+        return InstallationHome.open(folder).secret
+    except InstallationHomeUnusable:
+        raise BackupOrRestoreError(f"the secret or the signing key in {backup.path / 'vault'} is damaged") from None
+
+
+async def _check_service(
+    postgres: PostgresCluster, service: str, secret: bytes
+) -> tuple[int, list[ConsistencyProblem]]:
+    """Return the number of a service's events, and the problems in its data."""
+    async with AsyncExitStack() as opened:
+        store = await stores.open_event_store(postgres, service)
+        opened.push_async_callback(store.close)
+        vault = await stores.open_encryption_key_vault(postgres, service)
+        opened.push_async_callback(vault.close)
+        node = build_service_node(service, store, vault, SystemClock(), secret)
+        problems = [problem async for problem in _find_problems(node)]
+        async with store.pool.acquire() as connection:
+            return await connection.fetchval(COUNT_EVENTS_SQL, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS), problems
+
+
+async def _find_problems(node: ServiceNode) -> AsyncIterator[ConsistencyProblem]:
+    """Check the hash chains and the documents' files, and build every read model, as the first start would."""
+    link: HashChainLink | None = HashChainLink()
+    while link is not None:
+        problems, link = await check_stream_integrity(node.store, link, ROWS_PER_PAGE)
+        for problem in problems:
+            yield problem
+    place: str | None = ""
+    while place is not None:
+        problems, place = await find_missing_documents(node.store, node.vault, place, ROWS_PER_PAGE)
+        for problem in problems:
+            yield problem
+    for projector in node.read_model_projectors:
+        await ensure_read_model_built(projector)
+        view = projector.projection.name
+        for row in await node.store.pool.fetch(SELECT_FAILED_PROJECTIONS_SQL, view):
+            yield ConsistencyProblem("view", f"{view}/{row['subject']}", f"the projection fails: {row['error']}")

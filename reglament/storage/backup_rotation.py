@@ -1,0 +1,120 @@
+"""Keep a series of backups in one folder, each in a subfolder that is named after its time, and delete the oldest.
+
+Old backups are deleted only after a new one is complete and on the disk. Only files that this installation's rotation
+has written are ever deleted, so the folder may hold other things, including another installation's series.
+"""
+
+import fcntl
+import hmac
+import os
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from datetime import UTC, datetime
+from pathlib import Path
+
+from reglament.storage.backup import STAGING_FOLDER, create_backup, list_backup_files, require_installation
+from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
+
+FOLDER_NAME_FORMAT = "reglament-%Y%m%dT%H%M%SZ"
+FOLDER_NAME_PATTERN = re.compile(r"reglament-\d{8}T\d{6}Z")
+OWNER_FILE = "rotated-by"
+"""Identifies the installation that may delete the backup. Without this file, the backup is kept for ever."""
+
+
+async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to: Sequence[str] = ()) -> list[Path]:
+    """Take a full backup into a new subfolder, then delete all but the newest `keep`. Return the new dumps.
+
+    Raises BackupOrRestoreError.
+    """
+    require_installation(home)
+    owner = hmac.digest((home / "secret").read_bytes(), b"backup rotation", "sha256").hex()
+    with _lock_folder(folder):
+        new = folder / datetime.now(UTC).strftime(FOLDER_NAME_FORMAT)
+        new.mkdir(mode=0o700)
+        try:
+            (new / OWNER_FILE).write_text(owner)
+            files = await create_backup(home, new, encrypt_to=encrypt_to)
+        except BaseException:
+            if not _is_complete(new):
+                _delete_backup(new)
+            raise
+        delete_old_backups(new, keep)
+    return files
+
+
+def delete_old_backups(new: Path, keep: int) -> None:
+    """Delete the unfinished backups beside `new`, and the oldest complete ones beyond `keep`.
+
+    `new` always stays, even if the clock was set back and its name is not the latest.
+    """
+    owner = _read_owner(new)
+    earlier = [backup for backup in _list_backups(new.parent) if backup != new and _read_owner(backup) == owner]
+    kept = [backup for backup in earlier if _is_complete(backup)][: keep - 1]
+    for backup in earlier:
+        if backup not in kept:
+            _delete_backup(backup)
+
+
+def find_newest_backup(folder: Path) -> Path | None:
+    """Return the newest complete backup of the series in this folder, or None if it holds no series.
+
+    Raises BackupOrRestoreError if several installations keep their series here.
+    """
+    backups = [backup for backup in _list_backups(folder) if _is_complete(backup)] if folder.is_dir() else []
+    if len({_read_owner(backup) for backup in backups} - {None}) > 1:
+        raise BackupOrRestoreError(f"{folder} holds backups of several installations; name one, such as {backups[0]}")
+    return backups[0] if backups else None
+
+
+def _list_backups(folder: Path) -> list[Path]:
+    """Return the subfolders that are named like a backup, newest first."""
+    named = [path for path in folder.iterdir() if FOLDER_NAME_PATTERN.fullmatch(path.name)]
+    return sorted((path for path in named if path.is_dir() and not path.is_symlink()), reverse=True)
+
+
+def _read_owner(backup: Path) -> bytes | None:
+    try:
+        return (backup / OWNER_FILE).read_bytes()
+    except OSError:
+        return None
+
+
+def _is_complete(backup: Path) -> bool:
+    """Return True if no file of a full backup is missing or empty. Only a demo has a dump of its clock."""
+    required = [file for file in list_backup_files(backup) if file.stem != "demonstration"]
+    return all(_has_content(file) or _has_content(add_encrypted_suffix(file)) for file in required)
+
+
+def _has_content(file: Path) -> bool:
+    return os.access(file, os.F_OK) and file.stat().st_size > 0
+
+
+def _delete_backup(backup: Path) -> None:
+    """Delete a backup's own files, and the folders that are empty afterwards. Links to other folders are not followed."""
+    for root in (backup / STAGING_FOLDER, backup):
+        for file in list_backup_files(root):
+            if not (root.is_symlink() or file.parent.is_symlink()):
+                file.unlink(missing_ok=True)
+                add_encrypted_suffix(file).unlink(missing_ok=True)
+                with suppress(OSError):
+                    file.parent.rmdir()
+    (backup / OWNER_FILE).unlink(missing_ok=True)
+    for folder in (backup / STAGING_FOLDER, backup):
+        with suppress(OSError):
+            folder.rmdir()
+
+
+@contextmanager
+def _lock_folder(folder: Path) -> Iterator[None]:
+    """Create and lock the folder. A second rotation would take the backup in progress for an abandoned one."""
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    descriptor = os.open(folder, os.O_RDONLY)
+    try:
+        try:
+            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise BackupOrRestoreError(f"another backup into {folder} is running; wait until it has ended") from None
+        yield
+    finally:
+        os.close(descriptor)

@@ -1,0 +1,20 @@
+"""Response bodies that describe the installation's backups."""
+
+from datetime import datetime
+
+from pydantic import BaseModel, Field
+
+
+class BackupResponse(BaseModel):
+    """A full backup that `reglament backup` completed. Whether its files still exist is not known."""
+
+    taken_at: datetime = Field(description="System time")
+    age_seconds: int
+    is_encrypted: bool
+    is_overdue: bool = Field(description="Whether it is older than a nightly backup can be")
+
+
+class BackupStatusResponse(BaseModel):
+    """What the installation knows about its backups. It does not know of backups that other tools have taken."""
+
+    last: BackupResponse | None = Field(description="Null if no backup is recorded")

@@ -1,0 +1,89 @@
+"""Rotation deletes only this installation's old backups, and only after a new one is complete."""
+
+from pathlib import Path
+
+import pytest
+
+from reglament.storage import backup_rotation
+from reglament.storage.backup import list_backup_files
+from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
+from reglament.storage.backup_folder import BackupFolder
+from reglament.storage.backup_rotation import OWNER_FILE, create_rotated_backup, delete_old_backups, find_newest_backup
+from reglament.storage.home import InstallationHome
+
+
+def write_backup(folder: Path, day: int, owner: str | None = "ours") -> Path:
+    backup = folder / f"reglament-202612{day:02}T213000Z"
+    for file in list_backup_files(backup):
+        file.parent.mkdir(parents=True, exist_ok=True)
+        add_encrypted_suffix(file).write_text("content")
+    if owner:
+        (backup / OWNER_FILE).write_text(owner)
+    return backup
+
+
+def test_oldest_backups_are_deleted(tmp_path: Path) -> None:
+    backups = [write_backup(tmp_path, day) for day in (1, 2, 3, 4)]
+    delete_old_backups(backups[-1], keep=2)
+    assert sorted(tmp_path.iterdir()) == backups[2:]
+
+
+def test_new_backup_stays_after_the_clock_was_set_back(tmp_path: Path) -> None:
+    write_backup(tmp_path, 20)
+    delete_old_backups(new := write_backup(tmp_path, 1), keep=1)
+    assert list(tmp_path.iterdir()) == [new]
+
+
+def test_incomplete_backup_does_not_displace_a_good_one(tmp_path: Path) -> None:
+    good, damaged, killed, new = (write_backup(tmp_path, day) for day in (1, 2, 3, 4))
+    (damaged / "services" / "intake.dump.age").write_text("")
+    (killed / "unfinished").mkdir()
+    (killed / "vault").rename(killed / "unfinished" / "vault")
+    delete_old_backups(new, keep=2)
+    assert sorted(tmp_path.iterdir()) == [good, new]
+
+
+def test_files_of_others_are_never_deleted(tmp_path: Path) -> None:
+    series, elsewhere = tmp_path / "series", tmp_path / "elsewhere"
+    old, linked = write_backup(series, 1), write_backup(elsewhere, 2)
+    (series / linked.name).symlink_to(linked)
+    (old / "vault").rename(elsewhere / "vault")
+    (old / "vault").symlink_to(elsewhere / "vault")
+    (note := old / "services" / "note.txt").write_text("mine")
+    others = [write_backup(series, 3, "theirs"), write_backup(series, 4, None), elsewhere]
+    others.append(write_backup(series, 5).rename(series / "before-the-upgrade"))
+    files = [note, *(file for folder in others for file in folder.rglob("*"))]
+    delete_old_backups(write_backup(series, 6), keep=1)
+    assert [file for file in files if not file.exists()] == []
+    assert list(note.parent.iterdir()) == [note]
+
+
+async def test_failed_backup_deletes_nothing_and_leaves_nothing(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def write_files(home: Path, folder: Path, encrypt_to: object) -> list[Path]:
+        owner = (folder / OWNER_FILE).read_text()
+        earlier.extend(write_backup(folder.parent, day, owner) for day in (1, 2))
+        with pytest.raises(BackupOrRestoreError, match=r"another backup into .* is running"):
+            await create_rotated_backup(home, folder.parent, keep=1)
+        raise BackupOrRestoreError("the disk is full")
+
+    earlier: list[Path] = []
+    monkeypatch.setattr(backup_rotation, "create_backup", write_files)
+    with pytest.raises(BackupOrRestoreError, match="the disk is full"):
+        await create_rotated_backup(InstallationHome.open(tmp_path / "home").path, tmp_path / "series", keep=1)
+    assert sorted((tmp_path / "series").iterdir()) == earlier
+
+
+def test_restoring_a_series_names_its_newest_complete_backup(tmp_path: Path) -> None:
+    _, newest, unfinished = (write_backup(tmp_path, day) for day in (1, 2, 3))
+    (unfinished / "vault" / "taken.json.age").unlink()
+    with pytest.raises(BackupOrRestoreError, match=f"name one, such as the newest: {newest}"):
+        BackupFolder.open(tmp_path, None)
+
+
+def test_newest_backup_is_not_chosen_among_several_installations(tmp_path: Path) -> None:
+    write_backup(tmp_path, 1)
+    write_backup(tmp_path, 2, "theirs")
+    with pytest.raises(BackupOrRestoreError, match="several installations"):
+        find_newest_backup(tmp_path)

@@ -1,0 +1,145 @@
+"""`reglament run` on the operator's own PostgreSQL: a mistake in the settings never starts a wrong installation."""
+
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.session import open_session
+from deploy.requirements import RequirementsNotMet
+from reglament.embedded.backup_check import check_backup
+from reglament.settings import Settings
+from reglament.storage import stores
+from reglament.storage.backup import create_backup
+from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres, record_server
+from reglament.storage.home import InstallationHome
+from reglament.storage.home_folder import InstallationHomeUnusable
+from reglament.storage.restore import restore_full_backup, restore_service
+
+PASSWORD = "p@ss/word"
+LOGIN_RULES = "local all postgres trust\nlocal all /^barred_ reject\nlocal all all scram-sha-256\n"
+
+
+@pytest.fixture(scope="module")
+async def own_postgres(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[EmbeddedPostgres]:
+    """A server that asks for passwords, with an administrator who is no superuser."""
+    folder = tmp_path_factory.mktemp("server")
+    (folder / "rules").write_text(LOGIN_RULES)
+    with EmbeddedPostgres(folder, folder / "rules") as postgres:
+        async with open_session(postgres.build_database_dsn("postgres")) as admin:
+            await admin.execute(f"create role keeper login createdb createrole password '{PASSWORD}'")
+        yield postgres
+        postgres.stop_immediately()
+
+
+@pytest.fixture
+def variables(own_postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch) -> pytest.MonkeyPatch:
+    monkeypatch.setenv("POSTGRES_HOST", str(own_postgres.socket))
+    monkeypatch.setenv("POSTGRES_ADMIN", "keeper")
+    monkeypatch.setenv("POSTGRES_ADMIN_PASSWORD", PASSWORD)
+    return monkeypatch
+
+
+async def prepare(home: Path) -> Settings:
+    server = find_external_postgres(InstallationHome.open(home).path)
+    assert server is not None
+    await prepare_external_postgres(home, server)
+    return server
+
+
+def test_home_with_bundled_databases_keeps_them(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    EmbeddedPostgres(tmp_path).data.mkdir(parents=True)
+    monkeypatch.setenv("POSTGRES_HOST", "127.0.0.1")
+    assert find_external_postgres(tmp_path) is None
+    assert "POSTGRES_HOST is ignored" in capsys.readouterr().err
+
+
+def test_forgotten_variable_does_not_start_an_empty_installation(tmp_path: Path) -> None:
+    record_server(tmp_path, Settings(postgres_host="127.0.0.1", postgres_prefix="grants_"))
+    with pytest.raises(InstallationHomeUnusable, match=r"set POSTGRES_HOST=127.0.0.1 .* POSTGRES_PREFIX=grants_"):
+        find_external_postgres(tmp_path)
+
+
+@pytest.mark.exhaustive
+class TestOnServer:
+    async def test_wrong_password_is_named(self, tmp_path: Path, variables: pytest.MonkeyPatch) -> None:
+        variables.setenv("POSTGRES_ADMIN_PASSWORD", "another")
+        with pytest.raises(RequirementsNotMet, match="the user or the password is wrong"):
+            await prepare(tmp_path)
+        with pytest.raises(RequirementsNotMet, match="the user or the password is wrong"):
+            await create_backup(tmp_path, tmp_path / "backup")
+
+    @pytest.mark.parametrize(
+        ("prefix", "options", "message"),
+        [
+            ("cyrillic_", "encoding 'WIN1251' locale_provider libc", "has WIN1251, but Kazakh texts need UTF8"),
+            ("by_hand_", "", "belongs to postgres instead of by_hand_intake_owner"),
+        ],
+    )
+    async def test_database_created_by_hand_is_named(
+        self,
+        tmp_path: Path,
+        variables: pytest.MonkeyPatch,
+        own_postgres: EmbeddedPostgres,
+        prefix: str,
+        options: str,
+        message: str,
+    ) -> None:
+        variables.setenv("POSTGRES_PREFIX", prefix)
+        async with open_session(own_postgres.build_database_dsn("postgres")) as admin:
+            await admin.execute(f"create database {prefix}reglament_intake template template0 {options}")
+        with pytest.raises(RequirementsNotMet, match=message):
+            await prepare(tmp_path)
+
+    async def test_login_rule_that_bars_the_services_is_named(
+        self, tmp_path: Path, variables: pytest.MonkeyPatch
+    ) -> None:
+        variables.setenv("POSTGRES_PREFIX", "barred_")
+        with pytest.raises(RequirementsNotMet, match=r"the services cannot log in .* in pg_hba.conf"):
+            await prepare(tmp_path)
+
+    async def test_home_and_databases_must_belong_together(self, tmp_path: Path, variables: pytest.MonkeyPatch) -> None:
+        await prepare(tmp_path / "first")
+        with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
+            await prepare(tmp_path / "second")
+        await prepare(tmp_path / "first")
+        variables.setenv("POSTGRES_PREFIX", "mistyped_")
+        with pytest.raises(InstallationHomeUnusable, match="has no database mistyped_reglament_vault"):
+            await prepare(tmp_path / "first")
+
+    async def test_backup_never_joins_the_keys_and_databases_of_two_installations(
+        self, tmp_path: Path, variables: pytest.MonkeyPatch
+    ) -> None:
+        variables.setenv("POSTGRES_PREFIX", "theirs_")
+        await prepare(tmp_path / "theirs")
+        EmbeddedPostgres(InstallationHome.open(tmp_path / "bundled").path).data.mkdir(parents=True)
+        with pytest.raises(InstallationHomeUnusable, match="on the bundled PostgreSQL; unset POSTGRES_HOST"):
+            await create_backup(tmp_path / "bundled", tmp_path / "backup")
+        record_server(InstallationHome.open(tmp_path / "ours").path, Settings(postgres_prefix="ours_"))
+        with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
+            await create_backup(tmp_path / "ours", tmp_path / "backup")
+
+    async def test_backup_restores_whole_and_by_service(self, tmp_path: Path, variables: pytest.MonkeyPatch) -> None:
+        variables.setenv("POSTGRES_PREFIX", "grants_")
+        await stores.prepare_databases(server := await prepare(tmp_path / "old"), False)
+        await create_backup(tmp_path / "old", tmp_path / "backup")
+        assert (await check_backup(tmp_path / "backup"))["clean"]
+        variables.setenv("POSTGRES_PREFIX", "other_")
+        with pytest.raises(BackupOrRestoreError, match="POSTGRES_PREFIX=grants_"):
+            await restore_full_backup(tmp_path / "new", tmp_path / "backup")
+
+        variables.setenv("POSTGRES_PREFIX", "grants_")
+        async with open_session(server.build_database_dsn("postgres")) as admin:
+            for name in stores.DATABASES:
+                await admin.execute(f"drop database grants_reglament_{name}")
+        await restore_full_backup(tmp_path / "new", tmp_path / "backup")
+        await stores.prepare_databases(server := await prepare(tmp_path / "new"), False)
+        async with open_session(server.build_database_dsn("reglament_intake", "intake")) as service:
+            assert await service.fetchval("select count(*) from backups") == 1
+            with pytest.raises(BackupOrRestoreError, match="grants_intake is connected"):
+                await restore_service(tmp_path / "new", tmp_path / "backup", "scoring")
+        assert await restore_service(tmp_path / "new", tmp_path / "backup", "scoring") == 0
