@@ -7,7 +7,7 @@ from typing import Self
 
 from deploy.kafka.addresses import find_free_ports, generate_cluster_id
 from deploy.kafka.broker_process import BrokerProcess, PortTaken
-from deploy.kafka.jars import fetch_jars, get_jars_dir, lock_jar_cache
+from deploy.kafka.jars import fetch_jars, find_java, get_kafka_cache_dir, lock_jar_cache
 from deploy.kafka.jvm import get_jvm_class_data_archive_path
 
 _MAX_START_ATTEMPTS = 5
@@ -104,6 +104,7 @@ def prepare_broker_files() -> None:
 
     This takes about ten seconds, once per machine. Raises KafkaUnavailable.
     """
+    find_java()
     fetch_jars()
     if get_jvm_class_data_archive_path().exists():
         return
@@ -113,7 +114,8 @@ def prepare_broker_files() -> None:
 
 
 def _build_jvm_class_data_archive() -> None:
-    with tempfile.TemporaryDirectory(dir=get_jars_dir()) as folder:
+    get_kafka_cache_dir().mkdir(exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=get_kafka_cache_dir()) as folder:
         new_archive = Path(folder) / get_jvm_class_data_archive_path().name
         broker = LocalKafkaBroker(Path(folder) / "broker", f"-XX:ArchiveClassesAtExit={new_archive}")
         broker._start_with_retries()

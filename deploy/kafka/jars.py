@@ -18,8 +18,8 @@ KAFKA_DEPLOY_DIR = Path(__file__).resolve().parent
 _CHECKSUM_FILE_TEXT = (KAFKA_DEPLOY_DIR / "SHA256SUMS").read_text()
 _SHA256_BY_JAR = {name: digest for digest, name in map(str.split, _CHECKSUM_FILE_TEXT.splitlines())}
 _MIN_JAVA_VERSION = 17
-_JAVA_AND_MAVEN_REQUIRED_MESSAGE = (
-    f"A Kafka broker without Docker needs Java {_MIN_JAVA_VERSION} and Maven (Debian: openjdk-17-jre-headless, maven)"
+_JAVA_REQUIRED_MESSAGE = (
+    f"A Kafka broker without Docker needs Java {_MIN_JAVA_VERSION} (Debian: openjdk-17-jre-headless)"
 )
 
 
@@ -29,24 +29,23 @@ class KafkaUnavailable(RuntimeError):
 
 @functools.cache
 def get_jars_dir() -> Path:
-    """Return the folder for this exact set of jars: in the user's cache, or next to this file if they are already
-    there.
+    """Return the folder for this exact set of jars: next to this file, where a bundle installs them, or else in the
+    user's cache.
     """
     local_dir = KAFKA_DEPLOY_DIR / "libs"
-    return (
-        local_dir
-        if _has_all_jars(local_dir)
-        else get_cache_dir() / f"kafka-{hashlib.sha256(_CHECKSUM_FILE_TEXT.encode()).hexdigest()[:12]}"
-    )
+    return local_dir if _has_all_jars(local_dir) else get_kafka_cache_dir()
+
+
+def get_kafka_cache_dir() -> Path:
+    return get_cache_dir() / f"kafka-{hashlib.sha256(_CHECKSUM_FILE_TEXT.encode()).hexdigest()[:12]}"
 
 
 @functools.cache
 def fetch_jars() -> Path:
     """Return the folder with all verified jars. Maven downloads them on first use, which takes a few seconds.
 
-    Raises KafkaUnavailable if Java or Maven is missing, Maven fails, or a checksum does not match.
+    Raises KafkaUnavailable if Maven is missing, Maven fails, or a checksum does not match.
     """
-    find_java()
     if not _has_all_jars(get_jars_dir()):
         with lock_jar_cache():
             if not _has_all_jars(get_jars_dir()):
@@ -58,10 +57,10 @@ def fetch_jars() -> Path:
 def lock_jar_cache() -> Iterator[None]:
     """Hold a file lock on the jar cache, so that parallel first starts wait for each other."""
     try:
-        get_jars_dir().parent.mkdir(parents=True, exist_ok=True)
+        get_cache_dir().mkdir(parents=True, exist_ok=True)
     except OSError as error:
         raise KafkaUnavailable(f"Cannot store the Kafka broker in the user's cache (XDG_CACHE_HOME): {error}") from None
-    folder = os.open(get_jars_dir().parent, os.O_RDONLY)
+    folder = os.open(get_cache_dir(), os.O_RDONLY)
     try:
         fcntl.flock(folder, fcntl.LOCK_EX)
         yield
@@ -74,18 +73,18 @@ def find_java() -> str:
     """Return the path of the `java` program. Raises KafkaUnavailable if it is missing or too old."""
     program = shutil.which("java")
     if program is None:
-        raise KafkaUnavailable(f"{_JAVA_AND_MAVEN_REQUIRED_MESSAGE}; there is no java on the PATH.")
+        raise KafkaUnavailable(f"{_JAVA_REQUIRED_MESSAGE}; there is no java on the PATH.")
     version_output = subprocess.run([program, "-version"], capture_output=True, text=True).stderr
     version = re.search(r'version "(\d+)', version_output)
     if version is None or int(version[1]) < _MIN_JAVA_VERSION:
-        raise KafkaUnavailable(f"{_JAVA_AND_MAVEN_REQUIRED_MESSAGE}; {program} says: {version_output.strip()}")
+        raise KafkaUnavailable(f"{_JAVA_REQUIRED_MESSAGE}; {program} says: {version_output.strip()}")
     return program
 
 
 def _download_jars(destination: Path) -> None:
     maven = shutil.which("mvn")
     if maven is None:
-        raise KafkaUnavailable(f"{_JAVA_AND_MAVEN_REQUIRED_MESSAGE}; there is no mvn on the PATH.")
+        raise KafkaUnavailable("Downloading Kafka needs Maven (Debian: maven); there is no mvn on the PATH.")
     print(f"Fetching the Kafka broker ({len(_SHA256_BY_JAR)} jars, 30 MB) …", file=sys.stderr, flush=True)  # noqa: T201
     download_dir = destination / "fresh"
     shutil.rmtree(destination, ignore_errors=True)

@@ -35,7 +35,7 @@ def list_git_files(*folders: str) -> set[str]:
 def test_wheel_contains_exactly_the_files_of_its_packages(dist_dir: Path) -> None:
     with zipfile.ZipFile(next(dist_dir.glob("*.whl"))) as wheel:
         packaged = {name for name in wheel.namelist() if ".dist-info/" not in name}
-    assert packaged == list_git_files(*PRODUCT_FOLDERS)
+    assert packaged == list_git_files(*PRODUCT_FOLDERS) - list_git_files("deploy/own")
 
 
 def test_the_source_archive_holds_the_whole_checkout(dist_dir: Path) -> None:

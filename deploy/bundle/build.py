@@ -1,0 +1,127 @@
+"""`make bundle`: build one file that installs Reglament on a machine without a network.
+
+The file is `install.sh`, followed by a tar archive of the locked wheels, Kafka's jars and the docs. Packages are named
+only by version and hash, so the file does not tell which registry or mirror they came from.
+"""
+
+import argparse
+import hashlib
+import platform
+import re
+import shutil
+import subprocess
+import sys
+import sysconfig
+import tarfile
+import tomllib
+from collections.abc import Iterable
+from datetime import UTC, datetime
+from pathlib import Path
+from tempfile import TemporaryDirectory, TemporaryFile
+
+from deploy.kafka.jars import KafkaUnavailable, fetch_jars
+
+CHECKOUT = Path(__file__).parents[2]
+INSTALLER = Path(__file__).with_name("install.sh")
+PYTHON_VERSIONS = ("3.11", "3.12", "3.13", "3.14")
+GLIBC_TAG_PATTERN = re.compile(r"manylinux_2_(\d+)_")
+OLDEST_GLIBC_MINOR_VERSION = 17
+"""Wheels with older names for their platform, such as manylinux2014, need at most glibc 2.17."""
+
+
+class BundleBuildFailed(Exception):
+    """A step of the build failed. The message includes what the program that it ran has printed."""
+
+
+def build_bundle(folder: Path, python_version: str) -> Path:
+    """Write a bundle for this kind of machine into `folder`, and return it. Raises BundleBuildFailed or KafkaUnavailable."""
+    version = tomllib.loads((CHECKOUT / "pyproject.toml").read_text())["project"]["version"]
+    folder.mkdir(parents=True, exist_ok=True)
+    with TemporaryDirectory(prefix="reglament-bundle-") as temporary:
+        content = Path(temporary)
+        shutil.copytree(fetch_jars(), content / "kafka", ignore=_list_other_than_jars)
+        shutil.copytree(CHECKOUT / "docs", content / "docs")
+        _collect_wheels(content, version, python_version)
+        return pack_bundle(content, folder, f"{version}-{datetime.now(UTC):%Y%m%d.%H%M%S}", python_version)
+
+
+def pack_bundle(content: Path, folder: Path, release: str, python_version: str) -> Path:
+    """Write the installer and the archive of `content` as one file, and its checksum beside it. Return the file."""
+    values = {
+        "RELEASE": release,
+        "SYSTEM": f"{platform.system()}-{platform.machine()}",
+        "GLIBC": find_needed_glibc(wheel.name for wheel in (content / "wheels").iterdir()),
+        "PYTHON": python_version,
+        "ARCHIVE_LINE": str(INSTALLER.read_text().count("\n") + 1),
+    }
+    shebang, checksum_line, script = INSTALLER.read_text().split("\n", 2)
+    bundle = folder / f"reglament-{release}-python{python_version}-{platform.machine()}.run"
+    with TemporaryFile() as rest, bundle.open("wb") as file:
+        rest.write(re.sub(r"@([A-Z_]+)@", lambda match: values[match[1]], script).encode())
+        with tarfile.open(fileobj=rest, mode="w|") as archive:
+            for path in sorted(content.iterdir()):
+                archive.add(path, path.name, filter=_make_readable_by_all)
+        rest.seek(0)
+        checksum = hashlib.file_digest(rest, "sha256").hexdigest()
+        file.write(f"{shebang}\n{checksum_line.replace('@CHECKSUM@', checksum)}\n".encode())
+        rest.seek(0)
+        shutil.copyfileobj(rest, file)
+    bundle.with_name(f"{bundle.name}.sha256").write_text(f"{_compute_sha256(bundle)}  {bundle.name}\n")
+    return bundle
+
+
+def find_needed_glibc(wheel_names: Iterable[str]) -> str:
+    """Return the oldest glibc on which all of these wheels run. A wheel runs on each platform in its name."""
+    minors = [min(map(int, GLIBC_TAG_PATTERN.findall(name)), default=0) for name in wheel_names]
+    return f"2.{max([OLDEST_GLIBC_MINOR_VERSION, *minors])}"
+
+
+def _collect_wheels(content: Path, version: str, python_version: str) -> None:
+    """Download the locked wheels, build Reglament's own, and write a lock file that lists them all."""
+    wheels, lock = content / "wheels", CHECKOUT / "requirements.lock"
+    download = ["pip", "download", "--quiet", "--disable-pip-version-check", "--no-deps", "--only-binary=:all:"]
+    download += ["--python-version", python_version, "--require-hashes", "-r", str(lock), "--dest", str(wheels)]
+    _run_python_module(download, f"The locked wheels for Python {python_version} could not be downloaded.")
+    _run_python_module(
+        ["hatchling", "build", "-t", "wheel", "-d", str(wheels)], "Reglament's wheel could not be built."
+    )
+    own_hash = _compute_sha256(next(wheels.glob("reglament-*.whl")))
+    (content / lock.name).write_text(f"{lock.read_text()}reglament=={version} --hash=sha256:{own_hash}\n")
+
+
+def _run_python_module(arguments: list[str], failure: str) -> None:
+    run = subprocess.run([sys.executable, "-m", *arguments], cwd=CHECKOUT, capture_output=True, text=True)
+    if run.returncode:
+        raise BundleBuildFailed(f"{run.stderr[-2000:]}{failure}")
+
+
+def _list_other_than_jars(_: str, names: list[str]) -> list[str]:
+    return [name for name in names if not name.endswith(".jar")]
+
+
+def _make_readable_by_all(member: tarfile.TarInfo) -> tarfile.TarInfo:
+    """Drop the builder's user and permissions, because root installs the files and the service's user reads them."""
+    member.uid, member.gid, member.uname, member.gname = 0, 0, "", ""
+    member.mode = 0o755 if member.isdir() else 0o644
+    return member
+
+
+def _compute_sha256(path: Path) -> str:
+    with path.open("rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest()
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="make bundle", description="Build the file that installs Reglament offline.")
+    parser.add_argument("--python-version", choices=PYTHON_VERSIONS, default=sysconfig.get_python_version())
+    parser.add_argument("--folder", type=Path, default=CHECKOUT / "build")
+    arguments = parser.parse_args()
+    sys.stderr.write(f"Collecting Kafka's jars and the wheels for Python {arguments.python_version} …\n")
+    try:
+        sys.stdout.write(f"{build_bundle(arguments.folder, arguments.python_version)}\n")
+    except (BundleBuildFailed, KafkaUnavailable, OSError) as error:
+        sys.exit(str(error))
+
+
+if __name__ == "__main__":
+    main()
