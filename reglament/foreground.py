@@ -3,6 +3,7 @@
 import os
 import signal
 import socket
+from contextlib import suppress
 from errno import EADDRINUSE
 
 from reglament.http_server import bind_socket
@@ -32,6 +33,13 @@ def bind_port(port: int) -> socket.socket:
     except OSError as error:
         reason = "is taken by another program" if error.errno == EADDRINUSE else f"can't be used ({error.strerror})"
         raise PortUnavailable(f"Port {port} {reason}; set PORT to another one.") from error
+
+
+def notify_service_manager() -> None:
+    """Tell systemd that the installation is ready, if systemd started it. See sd_notify(3)."""
+    if address := os.environ.get("NOTIFY_SOCKET"):
+        with suppress(OSError), socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
+            manager.sendto(b"READY=1", "\0" + address[1:] if address.startswith("@") else address)
 
 
 def ignore_stop_signals() -> None:

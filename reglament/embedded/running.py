@@ -32,7 +32,7 @@ from reglament.demo.filling.command_line import describe_filling_failure, fill_o
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
 from reglament.demo.printing import ExampleCasePrinter
 from reglament.embedded.serving import RunMode, serve_installation
-from reglament.foreground import PortUnavailable, read_port
+from reglament.foreground import PortUnavailable, notify_service_manager, read_port
 from reglament.operator_files import validate_operator_files_and_warn
 from reglament.storage.home import InstallationHome, WrongInstallationKind
 from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder
@@ -71,6 +71,7 @@ def run_embedded_installation(demonstration: bool, mode: str) -> int:
 
     async def run_after_server_starts(url: str) -> None:
         started()
+        notify_service_manager()
         if home.demonstration and not home.has_played_sample_case:
             console.print(f"Open [bold]{url}/[/]\n", highlight=False)
             console.print("Playing a sample grant case, from the counter to a GOST-signed contract:")

@@ -19,7 +19,14 @@ from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.home_lock import PostgresAlreadyRunning, find_home_owner
 from deploy.requirements import RequirementsNotMet
 from reglament.client.first_operator import told_if_needed
-from reglament.foreground import PortUnavailable, bind_port, ignore_stop_signals, read_port, stop_on_sigterm
+from reglament.foreground import (
+    PortUnavailable,
+    bind_port,
+    ignore_stop_signals,
+    notify_service_manager,
+    read_port,
+    stop_on_sigterm,
+)
 from reglament.gateway.upstreams import UPSTREAM_NAMES
 from reglament.operator_files import validate_operator_files_and_warn
 from reglament.stack.compose import load_compose_services
@@ -78,6 +85,7 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
             console.print("Starting PostgreSQL, Kafka and the services …")
             servers, supervisor = _start_stack(home, url, brokers, listener, counts, exit_stack)
             home.save_running_server_info(url)
+            notify_service_manager()
             console.print(f"Open [bold]{url}/[/]{asyncio.run(told_if_needed(url, home))}\n", highlight=False)
             if listener:
                 console.print(f"Agencies reach Kafka at {','.join(map(str, listener.addresses))}.", markup=False)
