@@ -37,6 +37,7 @@ from shared.kernel.store.lookups import find_application_numbers
 from shared.pagination import Cursor, Page, PageSize
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.documents import is_demo_installation
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -53,6 +54,9 @@ async def list_staff_positions(
     work = await begin_unit_of_work_for_reading(request, caller)
     current = (published.edition for published, _ in await list_current_editions(work.store, work.now))
     editions = [edition for edition in current if not edition.act.has_expired(work.now)]
+    if is_demo_installation(request):
+        # A demonstration publishes the example act by itself, and brings the people for it.
+        editions = [edition for edition in editions if not edition.act.example]
     required_posts, scope_titles = list_required_staff_positions(editions), build_provider_and_office_titles(editions)
     holder_counts = Counter(
         grant for account in await accounts.list_role_holders(work, *required_posts) for grant in account.grants
