@@ -539,7 +539,7 @@ async def test_register_says_that_a_period_is_wrong(period):
 async def test_printout_of_too_many_rows_is_refused():
     api, _ = stub_api(register={"items": [REGISTER_ROW], "next": "abc", "total": 5001}, choices=REGISTER_CHOICES)
     response = await portal_browser(api, session=fake_token(role="head")).get("/cases/print?lang=ru")
-    assert (response.status_code, "до 5 000 заявлений" in response.text) == (422, True)
+    assert (response.status_code, "до 5 000 заявок" in response.text) == (422, True)
 
 
 async def test_unsigned_flash_message_is_not_shown():

@@ -1,4 +1,4 @@
-"""The pages of a hearing, a complaint and a successor call an application by the glossary's word: өтінім, заявка."""
+"""The pages of disputes, the register, the overview and the catalogue use the glossary's word: өтінім, заявка."""
 
 import re
 from pathlib import Path
@@ -13,6 +13,7 @@ def test_other_word_names_only_a_request_within_a_case() -> None:
         for topic in ("hearing", "complaint", "successor")
         for pattern in (f"shared/texts/**/*{topic}*.yaml", f"services/portal/{topic}/words.yaml")
     ]
+    patterns += [f"services/portal/{topic}/words.yaml" for topic in ("register", "overview", "catalogue")]
     lines = [
         line for pattern in patterns for file in ROOT.glob(pattern) for line in file.read_text("utf-8").splitlines()
     ]

@@ -1,7 +1,7 @@
 # Texts of the catalogue and of a service's public page.
 services-archive: {kk: "Тоқтатылған қызметтер мұрағаты", ru: "Архив отменённых услуг", en: "Archive of ended services"}
 services-archive-lead:
-  kk: Бұл қызметтердің қағидалары күшін жойған, өтініш қабылданбайды.
+  kk: Бұл қызметтердің қағидалары күшін жойған, өтінім қабылданбайды.
   ru: Правила этих услуг утратили силу, и заявки на них не принимают.
   en: The rules of these services are no longer in force, and applications are not accepted.
 services-archive-empty: {kk: "Тоқтатылған қызмет жоқ.", ru: "Отменённых услуг нет.", en: "No service has ended."}
@@ -11,8 +11,8 @@ guide-ended:
   ru: Эту услугу больше не оказывают, потому что её правила утратили силу.
   en: This service has ended, because its rules are no longer in force.
 guide-no-application:
-  kk: Өтініш берудің қажеті жоқ. Алушылардың тізімін ұйымдар ұсынады.
-  ru: Заявление не нужно. Списки получателей подают организации.
+  kk: Өтінім берудің қажеті жоқ. Алушылардың тізімін ұйымдар ұсынады.
+  ru: Заявка не нужна. Списки получателей подают организации.
   en: You do not need to apply. Organisations submit the lists of recipients.
 guide-how-much: {kk: "Қанша", ru: "Сколько", en: "How much"}
 guide-up-to: {kk: "{0} дейін", ru: "до {0}", en: "up to {0}"}
@@ -49,7 +49,7 @@ guide-mci: {kk: "{0} АЕК", ru: "{0} МРП", en: "{0} MCI"}
 guide-payments: {kk: "барлығы {0} төлем", ru: "{0} выплата|{0} выплаты|{0} выплат", en: "{0} payment|{0} payments"}
 guide-valid-for: {kk: "{0} жарамды", ru: "действует {0}", en: "valid for {0}"}
 guide-apply-within:
-  kk: "Оқиғадан кейін {0} ішінде өтініш беріңіз"
+  kk: "Оқиғадан кейін {0} ішінде өтінім беріңіз"
   ru: "На обращение после случившегося даётся {0}"
   en: "Apply within {0} of the event"
 guide-up-to-how:
@@ -74,7 +74,7 @@ guide-ask-up-to:
   en: "You state the sum that you need in the application, at most {0}."
 guide-may-be-lower: {kk: "Комиссия сұрағаннан аз да бере алады.", ru: "Комиссия может дать меньше, чем вы просите.", en: "The commission may grant less than you ask for."}
 guide-optional-documents:
-  kk: "Бар болса, мыналарды да қосыңыз. Оларсыз да өтініш қабылданады:"
+  kk: "Бар болса, мыналарды да қосыңыз. Оларсыз да өтінім қабылданады:"
   ru: "Приложите также эти документы, если они у вас есть. Подать можно и без них:"
   en: "Add these too if you have them. You can apply without them:"
 guide-originals:
@@ -109,14 +109,14 @@ guide-stage-sign-contract: {kk: "Шешім оң болса, шартқа қол
 guide-stage-issue: {kk: "Нәтижесі туралы құжатты аласыз.", ru: "Вы получите документ с результатом.", en: "You receive a document with the result."}
 guide-stage-pay: {kk: "Ақшаны төлеуге жібереміз.", ru: "Мы направим деньги к выплате.", en: "We send the money for payment."}
 guide-all-steps: {kk: "Регламент бойынша барлық кезеңдер мен мерзімдер", ru: "Все этапы и сроки по регламенту", en: "All steps and time limits of the regulation"}
-guide-applied: {kk: "Өтініш беріп қойдыңыз ба?", ru: "Уже подали?", en: "Already applied?"}
+guide-applied: {kk: "Өтінім беріп қойдыңыз ба?", ru: "Уже подали?", en: "Already applied?"}
 guide-applied-how:
   kk: Кабинеттен істің барысын көріп, сұрақ қоя аласыз. Алғаш кіргенде қолхаттағы код керек.
   ru: В кабинете можно узнать решение и задать вопрос. Для первого входа понадобится код из расписки.
   en: In your cabinet you can see the decision and ask a question. The first time, you need the code on your receipt.
 guide-where: {kk: "Қайда бару керек", ru: "Куда прийти", en: "Where to go"}
-guide-other-offices: {kk: "Өтініш қабылдайтын басқа орындар", ru: "Где ещё принимают", en: "Other places that accept applications"}
-guide-in-person: {kk: "Өтінішті өзіңіз келіп тапсырасыз.", ru: "Заявление подают лично.", en: "You apply in person."}
+guide-other-offices: {kk: "Өтінім қабылдайтын басқа орындар", ru: "Где ещё принимают", en: "Other places that accept applications"}
+guide-in-person: {kk: "Өтінімді өзіңіз келіп тапсырасыз.", ru: "Заявку подают лично.", en: "You apply in person."}
 guide-or-in-person: {kk: "Немесе өзіңіз келіңіз", ru: "Или прийти лично", en: "Or come in person"}
 guide-results: {kk: "{0} жылғы нәтижелер", ru: "Как мы работали в {0} году", en: "How we did in {0}"}
 guide-granted: {kk: "Мақұлданды", ru: "Одобрено", en: "Granted"}

@@ -30,9 +30,9 @@ overview-invalid-period:
   en: "Enter two dates, with the last day no earlier than the first. This month is shown meanwhile."
 
 overview-results: {kk: "Кезең қорытындысы", ru: "Итоги периода", en: "Results of the period"}
-overview-received-in: {kk: "{0}: қабылданған өтініштер", ru: "{0}: принятые заявления", en: "{0}: applications received"}
+overview-received-in: {kk: "{0}: қабылданған өтінімдер", ru: "{0}: принятые заявки", en: "{0}: applications received"}
 overview-ended-in: {kk: "{0}: аяқталған істер", ru: "{0}: завершённые дела", en: "{0}: cases ended"}
-overview-none-received: {kk: "Бұл кезеңде өтініш түскен жоқ.", ru: "В этот период заявлений не поступало.", en: "No applications were received in this period."}
+overview-none-received: {kk: "Бұл кезеңде өтінім түскен жоқ.", ru: "В этот период заявок не поступало.", en: "No applications were received in this period."}
 overview-none-ended: {kk: "Бұл кезеңде аяқталған іс жоқ.", ru: "В этот период ни одно дело не завершено.", en: "No case ended in this period."}
 overview-all-received: {kk: "Қабылданды", ru: "Принято", en: "Received"}
 overview-all-ended: {kk: "Аяқталды", ru: "Завершено", en: "Ended"}
@@ -85,10 +85,10 @@ overview-no-budget:
 statistics: {kk: "Қызметтер статистикасы", ru: "Статистика услуг", en: "Service statistics"}
 statistics-of-year: {kk: "Қызметтер {0} жылы қалай көрсетілді", ru: "Как оказывались услуги в {0} году", en: "How services were provided in {0}"}
 statistics-about:
-  kk: "Қанша өтініш қаралды, қаншасы мақұлданды және адамдар нәтижені қанша күтті."
-  ru: "Сколько заявлений рассмотрено, сколько из них одобрено и как долго люди ждали результата."
+  kk: "Қанша өтінім қаралды, қаншасы мақұлданды және адамдар нәтижені қанша күтті."
+  ru: "Сколько заявок рассмотрено, сколько из них одобрено и как долго люди ждали результата."
   en: "How many applications were decided, how many were granted, and how long people waited for the result."
-statistics-decisions: {kk: "Қаралған өтініш", ru: "Рассмотрено заявлений", en: "Applications decided"}
+statistics-decisions: {kk: "Қаралған өтінім", ru: "Рассмотрено заявок", en: "Applications decided"}
 statistics-grants: {kk: "Оның ішінде мақұлданғаны", ru: "Из них одобрено", en: "Of them granted"}
 statistics-median: {kk: "Әдетте күту, жұмыс күні", ru: "Обычно ждут, рабочих дней", en: "Usual wait, working days"}
 statistics-on-time: {kk: "Мерзімі бұзылмай қаралды", ru: "Без нарушения сроков", en: "Within every deadline"}
@@ -98,12 +98,12 @@ statistics-none:
   en: "No service has reached ten decisions in this year."
 statistics-method: {kk: "Қалай есептеледі", ru: "Как это посчитано", en: "How this is counted"}
 statistics-method-cases:
-  kk: "Осы жылы мақұлдаумен немесе бас тартумен аяқталған істер саналады. Кері қайтарылған өтініштер есепке кірмейді."
-  ru: "Учтены дела, которые в этом году завершились одобрением или отказом. Отозванные заявления не учитываются."
+  kk: "Осы жылы мақұлдаумен немесе бас тартумен аяқталған істер саналады. Кері қайтарылған өтінімдер есепке кірмейді."
+  ru: "Учтены дела, которые в этом году завершились одобрением или отказом. Отозванные заявки не учитываются."
   en: "The figures cover cases that ended in a grant or a refusal in that year. Withdrawn applications are left out."
 statistics-method-days:
-  kk: "Күту өтініш қабылданғаннан іс аяқталғанға дейін саналады. Медиана көрсетілген: адамдардың кемінде жартысы одан ұзақ күткен жоқ."
-  ru: "Ожидание считается от приёма заявления до завершения дела. Показана медиана: не меньше половины людей ждали не дольше."
+  kk: "Күту өтінім қабылданғаннан іс аяқталғанға дейін саналады. Медиана көрсетілген: адамдардың кемінде жартысы одан ұзақ күткен жоқ."
+  ru: "Ожидание считается от приёма заявки до завершения дела. Показана медиана: не меньше половины людей ждали не дольше."
   en: "The wait runs from the receipt of the application to the end of the case. It is the median: at least half waited no longer."
 statistics-method-privacy:
   kk: "Шешімі оннан аз қызмет көрсетілмейді, өйткені шағын сандардан адамдарды тануға болады."

@@ -1,8 +1,8 @@
 # The register of applications.
-register-title: {kk: "Өтініштер журналы", ru: "Журнал заявлений", en: "Register of applications"}
+register-title: {kk: "Өтінімдер журналы", ru: "Журнал заявок", en: "Register of applications"}
 register-find-how: {kk: "Тегі, ЖСН не нөмір", ru: "Фамилия, ИИН или номер", en: "Name, IIN or number"}
-register-number: {kk: "Өтініш нөмірі", ru: "Номер заявления", en: "Application number"}
-register-none: {kk: "Мұндай өтініш табылмады", ru: "Таких заявлений нет", en: "No matching applications"}
+register-number: {kk: "Өтінім нөмірі", ru: "Номер заявки", en: "Application number"}
+register-none: {kk: "Мұндай өтінім табылмады", ru: "Таких заявок нет", en: "No matching applications"}
 register-refine: {kk: "Кезең, сүзгілер және реті", ru: "Период, фильтры и порядок", en: "Period, filters and order"}
 register-by: {kk: "Қай күні", ru: "По дате", en: "By the date of"}
 register-by-received: {kk: "қабылданған", ru: "приёма", en: "receipt"}
@@ -56,7 +56,7 @@ register-on-time: {kk: "мерзімінде", ru: "в срок", en: "on time"}
 register-missed: {kk: "{0} мерзім бұзылды", ru: "Нарушен {0} срок|Нарушено {0} срока|Нарушено {0} сроков", en: "{0} deadline missed|{0} deadlines missed"}
 register-erased: {kk: "Деректері жойылған", ru: "Данные удалены", en: "Data erased"}
 register-range: {kk: "{0}–{1}, барлығы {2}", ru: "{0}–{1} из {2}", en: "{0}–{1} of {2}"}
-register-count: {kk: "Барлығы {0} өтініш", ru: "Всего {0} заявление|Всего {0} заявления|Всего {0} заявлений", en: "{0} application in all|{0} applications in all"}
+register-count: {kk: "Барлығы {0} өтінім", ru: "Всего {0} заявка|Всего {0} заявки|Всего {0} заявок", en: "{0} application in all|{0} applications in all"}
 register-granted-in-all: {kk: "Барлығы тағайындалды", ru: "Всего назначено", en: "Granted in all"}
 register-as-of: {kk: "{0} жағдайы бойынша", ru: "По состоянию на {0}", en: "As of {0}"}
 register-print-how: {kk: "Басып шығару үшін Ctrl+P басыңыз.", ru: "Чтобы напечатать, нажмите Ctrl+P.", en: "Press Ctrl+P to print."}
@@ -67,8 +67,8 @@ register-wrong-period-how:
   en: Check both dates. A period cannot begin after it ends.
 register-too-long: {kk: "Басып шығару үшін тым ұзын", ru: "Слишком много строк для печати", en: "Too many rows to print"}
 register-too-long-how:
-  kk: Бір жолы 5 000 өтінішке дейін басып шығаруға болады. Қысқарақ кезеңді таңдаңыз немесе журналды Excel-ге жүктеңіз.
-  ru: За один раз можно напечатать до 5 000 заявлений. Выберите период короче или скачайте журнал в Excel.
+  kk: Бір жолы 5 000 өтінімге дейін басып шығаруға болады. Қысқарақ кезеңді таңдаңыз немесе журналды Excel-ге жүктеңіз.
+  ru: За один раз можно напечатать до 5 000 заявок. Выберите период короче или скачайте журнал в Excel.
   en: Up to 5,000 applications can be printed at once. Choose a shorter period, or download the register for Excel.
 
 # The register of complaints.
