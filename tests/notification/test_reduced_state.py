@@ -9,3 +9,10 @@ def test_other_offices_do_not_read_the_reasons_of_a_decision_on_a_complaint() ->
     state = {"given": None, "messages": [message]}
     assert reduce_state(state, CasePart.SUMMARY)["messages"][0]["text"] == "Dismissed"
     assert reduce_state(state, CasePart.WAY_OF_PAYMENT) == state
+
+
+def test_other_offices_do_not_read_the_answers_in_a_refusal_whose_second_hearing_lapsed() -> None:
+    message = {"template": "determine-refused", "event": "ApplicantNotified", "title": "Refused", "text": "Our answer"}
+    hearing = {"state": "lapsed", "objections": [{"text": "I object", "answer": "Our answer"}]}
+    state = {"given": None, "messages": [message], "hearing": hearing, "status": {"code": "refused"}}
+    assert "Our answer" not in str(reduce_state(state, CasePart.SUMMARY))

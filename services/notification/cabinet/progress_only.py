@@ -39,12 +39,13 @@ def _withhold_complaint_reasons(state: dict[str, Any]) -> dict[str, Any]:
 def _withhold_objections(state: dict[str, Any]) -> dict[str, Any]:
     """Return the state without the applicant's own words and files in a hearing. That they objected stays.
 
-    The messages that tell of the refusal quote the answers, so they keep only their titles.
+    The messages that tell of the refusal quote the answers, so they keep only their titles. That includes a
+    refusal whose notice crossed a second announcement, and so made that hearing lapse.
     """
     if not (hearing := state.get("hearing")):
         return state
     objections = [{**objection, "text": None, "scans": [], "answer": None} for objection in hearing["objections"]]
-    has_answers = objections and hearing["state"] == "refused"
+    has_answers = objections and "refused" in (hearing["state"], state["status"]["code"])
     messages = [
         {**message, "text": message["title"]}
         if has_answers and message["event"] in EVENTS_THAT_TELL_A_DECISION
