@@ -28,7 +28,9 @@ def build_refusal_document(
     `kind` is the kind of the step in which `official` refused, and `at` is the time of the refusal.
     """
     step = case.get_current_step(kind)
-    legal_ground = find_refusal_ground(case.procedure, ground, _local_date(case, at))
+    # An earlier release offered some general grounds before their first day, and its refusals must still open.
+    on_that_day = find_refusal_ground(case.procedure, ground, _local_date(case, at))
+    legal_ground = on_that_day or find_refusal_ground(case.procedure, ground)
     assert legal_ground, f"{case.subject} has no such ground"
     values = {
         **build_decision_template_values(case, kind, reasons, official, at),

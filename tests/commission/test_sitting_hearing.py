@@ -11,11 +11,14 @@ from uuid import UUID, uuid4
 import pytest
 
 from shared.case.hearing import Hearing, find_hearing, list_announcements
+from shared.case.hearing_guard import build_refusal_intent
+from shared.case.loading import load_case
 from shared.case.policies import POLICIES_SUBJECT
 from shared.case.remedies import describe_remedies, find_refusal
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.contracts.intake import PolicySet
 from shared.contracts.personal import Personal
+from shared.documents.decisions import build_refusal_document
 from shared.documents.sample_scan import make_scan_pdf
 from tests.commission.office import (
     ASEL,
@@ -25,6 +28,7 @@ from tests.commission.office import (
     ERLAN,
     EXECUTOR,
     FARIDA,
+    HEAD,
     MEMBERS,
     CommissionDriver,
     load_test_edition,
@@ -205,6 +209,51 @@ async def test_earlier_vote_without_a_ground_holds_the_protocol_until_one_is_nam
     assert await office.post_refused(FARIDA, reasons, **correction) == "refusal-ground-required"
     await office.post_ok(FARIDA, reasons, ground=GROUND, **correction)
     assert (await sitting.load_hearing()).intent.ground == GROUND
+
+
+@pytest.mark.exhaustive
+async def test_hearing_that_an_earlier_release_began_without_a_ground_is_completed(sitting: HeldSitting) -> None:
+    office = sitting.office
+    await sitting.record_votes(ground=None)
+    work = await office.node.begin_unit_of_work()
+    case = await load_case(work, sitting.loser)
+    intent = build_refusal_intent(case, "decide", "", "No premises.", work.now, sitting=UUID(sitting.id))
+    work.record_integration_event(case.subject, intent)
+    await work.commit()
+    await sitting.switch_policy_on()
+    digest = await office.draft_and_sign_protocol(sitting.id)
+    assert (await sitting.approve(digest))["code"] == "not-heard-yet"
+    sitting.move_clock("27 09:00")
+    assert "code" not in await sitting.approve(digest)
+
+
+@pytest.mark.exhaustive
+async def test_earlier_refusal_on_a_ground_that_was_not_law_yet_keeps_its_document(office: CommissionDriver) -> None:
+    case, at = await office.load_case(await office.create_registered_application()), local_time("2021-12-01 12:00")
+    document = build_refusal_document(case, "check", "no-consent", "No consent.", None, at, specimen=False)
+    assert "согласия" in document.values["ground"]["ru"]
+
+
+@pytest.mark.exhaustive
+async def test_contract_is_neither_signed_nor_closed_while_a_correction_is_heard(office: CommissionDriver) -> None:
+    edition = json.loads(load_test_edition().text)
+    procedure = edition["procedure"]
+    for step in (step for action in procedure["actions"] for step in action["steps"] if step.get("automatic")):
+        step |= {"automatic": False, "role": "chancellery"}  # no notification service runs here to do it
+    notice, contract = procedure["actions"][-2:]
+    notice["steps"][0] |= {"code": "determine", "kind": "determine", "role": "head"}
+    contract["steps"][0]["after"][1]["step"] = procedure["ends"][1]["after"][0]["step"] = "determine"
+    sitting = await hold_sitting(office, edition)
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    await office.sign_and_approve_protocol(sitting.id)
+    decision, path = f"/determinations/{sitting.winner}", f"/contracts/{sitting.winner}"
+    await office.post_ok(HEAD, f"{decision}/grant")
+    await office.post_ok(HEAD, f"{decision}/announcements", ground=GROUND, reasons="No premises.")
+    office.clock.at = local_time("2026-04-20 10:00")
+    signature = {"party": "applicant", "digest": await office.get_contract_digest(sitting.winner)}
+    assert await office.post_refused(sitting.winner, f"{path}/signatures", **signature) == "correction-being-heard"
+    assert await office.post_refused(HEAD, f"{path}/closure", reason="Not signed.") == "correction-being-heard"
 
 
 @pytest.mark.exhaustive

@@ -215,7 +215,8 @@ async def decline_contract(work: UnitOfWork, acting: ActorContext, application: 
 async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, command: CloseCase) -> str:
     """Close the case of a contract that is still unsigned after its deadline. Only the head may do this.
 
-    Raises ContractContested, because closing would take away the grant that the complainant must keep.
+    Raises ContractContested, because closing would take away the grant that the complainant must keep. Raises
+    CorrectionBeingHeard, because nobody can sign while a correction is heard.
     """
     contract, case = await _load_contract_and_case(work, acting, application)
     acting.caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
@@ -223,7 +224,9 @@ async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, 
     contested = [c for c in list_complaints(case) if c.about == "decision" and (c.is_open or c.outcome == "cancelled")]
     if contested and not case.progress.ended:
         raise ContractContested(number=contested[0].number)
-    open_step = case.progress.get_open_step(case.get_current_step(SIGN_CONTRACT_STEP).code)
+    step = case.get_current_step(SIGN_CONTRACT_STEP).code
+    await require_no_correction_heard(work, case, step)
+    open_step = case.progress.get_open_step(step)
     deadline = case.calculate_deadline(open_step) if open_step else None
     reason = Personal(person=case.person, text=command.reason)
     contract.close_unsigned_contract(reason, deadline.at.astimezone(case.calendar.zone) if deadline else None, work.now)

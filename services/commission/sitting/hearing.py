@@ -96,11 +96,12 @@ def find_hearing_of_vote(case: Case) -> Hearing | None:
 
 async def find_held_refusal(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> HeldRefusal | None:
     """Return why this item cannot become final at `at`, or None if nothing holds it."""
-    if await is_ground_missing(work, item, case, at) and not is_protocol_final(case):
-        return HeldRefusal(case.registered.number, "ground")
+    number, hearing = case.registered.number, find_hearing_of_vote(case)
+    # An earlier release announced refusals without a ground. Naming one would restart a hearing that has begun.
+    if hearing is None and await is_ground_missing(work, item, case, at) and not is_protocol_final(case):
+        return HeldRefusal(number, "ground")
     if not await does_item_need_hearing(work, item, case, at):
         return None
-    number, hearing = case.registered.number, find_hearing_of_vote(case)
     if hearing is None:
         return HeldRefusal(number, "announcement")
     if at < hearing.heard_at:
