@@ -24,7 +24,7 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 UNUSED_ID = "00000000-0000-4000-8000-000000000000"
 SCENE_PARAMETERS = {"application", "draft", "evaluation", "sitting", "entitlement", "account", "subject", "bin"}
 SCENE_PARAMETERS |= {"provider", "body", "executor", "act", "digest", "step", "notice", "paper", "year", "confirmation"}
-SCENE_PARAMETERS |= {"office"}
+SCENE_PARAMETERS |= {"office", "complaint", "call"}
 """An operation whose path has one of these runs only in the scenes that have it."""
 DEFAULT_PARAMETERS = {"role": "executor", "of": "intake", "number": "1", "period": "2022", "name": "four-eyes"}
 DEFAULT_PARAMETERS |= {"ordinal": "1", "diagram": "directory"}

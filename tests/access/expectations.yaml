@@ -37,7 +37,7 @@ shared:
   POST /applications/{application}/suspension: officials institute-head
   POST /applications/{application}/resumption: officials institute-head
   POST /applications/{application}/hearing/delivery: officials
-  GET /applications/{application}/hearing/paper: applicant officials auditor no-example
+  GET /applications/{application}/hearing/paper: applicant officials auditor
   GET /checks/effects: overseers
   GET /checks/facts: overseers
   GET /checks/late: overseers
@@ -208,8 +208,8 @@ intake:
   GET /applications/{application}/papers: file-readers
   GET /applications/{application}/application/paper: file-readers
   GET /applications/{application}/receipt/paper: file-readers
-  GET /applications/{application}/refusal/paper: file-readers no-example
-  GET /applications/{application}/correspondence/paper: applicant officials auditor no-example
+  GET /applications/{application}/refusal/paper: file-readers
+  GET /applications/{application}/correspondence/paper: applicant officials auditor
   GET /applications/{application}/documents/{digest}: file-readers
   GET /applications/{application}/receipt: clerk clerk@settlement
   GET /applications/{application}/facts: head overseers
@@ -237,8 +237,8 @@ intake:
   POST /applications/{application}/complaints/{complaint}/decisions/{ordinal}/retraction: clerk
   POST /applications/{application}/complaints/{complaint}/withdrawal: applicant clerk
   GET /applications/{application}/complaints: applicant officials auditor
-  GET /applications/{application}/complaints/{complaint}/receipt/paper: applicant officials auditor no-example
-  GET /applications/{application}/complaints/{complaint}/decisions/{ordinal}/paper: applicant officials auditor no-example
+  GET /applications/{application}/complaints/{complaint}/receipt/paper: applicant officials auditor
+  GET /applications/{application}/complaints/{complaint}/decisions/{ordinal}/paper: applicant officials auditor
   POST /applications/{application}/questions: executor
   GET /applications/{application}/questions: file-readers
   POST /applications/{application}/notes: officials
@@ -304,8 +304,8 @@ commission:
   GET /sittings/{sitting}/commands: logged-in
   GET /sittings/{sitting}/items/{application}/conclusions: sitting-readers
   GET /sittings/{sitting}/items/{application}/paper: sitting-readers
-  GET /applications/{application}/sittings/{sitting}/protocol/paper: applicant provider-officials auditor no-example
-  GET /applications/{application}/sittings/{sitting}/annex/paper: applicant provider-officials auditor no-example
+  GET /applications/{application}/sittings/{sitting}/protocol/paper: applicant provider-officials auditor
+  GET /applications/{application}/sittings/{sitting}/annex/paper: applicant provider-officials auditor
   GET /sittings/{sitting}/protocol: sitting-readers
   GET /sittings/{sitting}/protocol/paper: sitting-readers
   WEBSOCKET /sittings/{sitting}/live: sitting-readers
@@ -328,15 +328,15 @@ commission:
   POST /sittings/{sitting}/items/{application}/proposal: secretary
   POST /sittings/{sitting}/items/{application}/recusals/{member}: body
   POST /sittings/{sitting}/items/{application}/votes: body
-  GET /sittings/{sitting}/points: body no-example
+  GET /sittings/{sitting}/points: body
   POST /sittings/{sitting}/points: secretary
   POST /sittings/{sitting}/items/{application}/points: body
   POST /sittings/{sitting}/items/{application}/added-points: secretary
   POST /sittings/{sitting}/corrections/{application}/points: secretary
-  GET /sittings/{sitting}/ranking: sitting-readers no-example
+  GET /sittings/{sitting}/ranking: sitting-readers
   POST /sittings/{sitting}/ranking: secretary
   GET /calls: payment-readers*
-  GET /calls/{act}/{procedure}/{call}: payment-readers no-example
+  GET /calls/{act}/{procedure}/{call}: payment-readers
   POST /sittings/{sitting}/corrections/roll-call: secretary
   POST /sittings/{sitting}/corrections/{application}/note: secretary
   POST /sittings/{sitting}/corrections/{application}/reasons: secretary

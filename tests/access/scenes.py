@@ -3,19 +3,22 @@
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
+from itertools import takewhile
 from uuid import UUID, uuid4
 
 import httpx
 
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.online_filing import fill_draft_application
+from reglament.demo.policies import apply_policies
 from shared.case.policies import POLICIES_SUBJECT
 from shared.identity.agencies import AgencyRight
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import ActingPortal, issue_token, verify_token
+from shared.procedure.editions import load_all_editions
 from tests.access.callers import (
     ANONYMOUS,
     OFFICE_ROLES,
@@ -40,6 +43,13 @@ CASE_EXAMPLES = {
     INFRASTRUCTURE: "granted",
 }
 """Together these cases have a household, a list, an examination, a contract, an extract and payments."""
+CHECK_REFUSED_AFTER_HEARING = (
+    {"do": "register", "at": "2026-03-02 10:00"},
+    {"do": "intend-refusal", "at": "2026-03-03 10:00", "ground": "not-local"},
+    {"do": "waive-hearing", "at": "2026-03-04 10:00"},
+    {"do": "check", "at": "2026-03-04 11:00", "outcome": "refused"},
+)
+DISMISSAL = {"do": "decide-complaint", "at": "2026-05-13 11:00", "outcome": "dismissed"}
 OTHER_PROVIDER = "atyrau-entrepreneurship"
 DEMO_HANDLES = {"member": "member-1", "expert": "expert-1"}
 IBAN = "KZ08601A871003914627"
@@ -137,11 +147,32 @@ async def _add_outside_agency(installation: Installation, procedure: str) -> Cli
     return Client(installation.http, token)
 
 
-async def _prepare_driver(installation: Installation, procedure: str) -> tuple[ExampleCaseDriver, list[str]]:
+def list_disputed_cases() -> list[tuple[str, ExampleCase]]:
+    """Return cases of the example act. Together they have both kinds of hearing, a ranking and a decided complaint."""
+    hardship, competition = "example-2026/hardship", "example-2026/competition"
+    complaint, ranked = load_example_case(hardship, "complaint")[1], load_example_case(competition, "refused")[1]
+    dismissed = (*takewhile(lambda act: act.do != "decide-complaint", complaint.acts), ScriptedCaseAction(**DISMISSAL))
+    checked = tuple(ScriptedCaseAction(**act) for act in CHECK_REFUSED_AFTER_HEARING)
+    return [
+        (hardship, complaint.model_copy(update={"acts": dismissed})),
+        (competition, ranked),
+        (competition, ranked.model_copy(update={"acts": checked})),
+    ]
+
+
+async def _prepare_driver(
+    installation: Installation, procedure: str, example: ExampleCase | None = None
+) -> tuple[ExampleCaseDriver, list[str]]:
     """Return a driver whose applicant has a name and a title that occur nowhere else, and those markers."""
-    published, example = load_example_case(procedure, CASE_EXAMPLES[procedure])
+    published, example = (
+        load_all_editions()[procedure],
+        example or load_example_case(procedure, CASE_EXAMPLES[procedure])[1],
+    )
     day = parse_local_time(example.acts[0].receipt or example.acts[0].at, published.edition.act.zone)
-    driver = ExampleCaseDriver(await installation.get_stage(procedure, day), example)
+    stage = await installation.get_stage(procedure, day)
+    driver = ExampleCaseDriver(
+        await stage.prepare_for_case(example) if published.edition.procedure.scores else stage, example
+    )
     name, title, listed = (
         "M" + uuid4().hex[:12].translate(str.maketrans("0123456789", "ghijklmnop")) for _ in range(3)
     )
@@ -152,9 +183,14 @@ async def _prepare_driver(installation: Installation, procedure: str) -> tuple[E
     return driver, [name, title, listed, applicant.number, applicant.relative, *(number for number, _ in people)]
 
 
-async def play_case(installation: Installation, procedure: str, observe: RequestObserver | None = None) -> Scene:
+async def play_case(
+    installation: Installation,
+    procedure: str,
+    observe: RequestObserver | None = None,
+    example: ExampleCase | None = None,
+) -> Scene:
     """Play an example case to its end. `observe` sees each request of the case just before it is sent."""
-    driver, markers = await _prepare_driver(installation, procedure)
+    driver, markers = await _prepare_driver(installation, procedure, example)
     clients = make_outsiders(installation) | _make_officials(installation, driver)
     clients[OUTSIDE_AGENCY] = await _add_outside_agency(installation, procedure)
     other_procedure = (
@@ -163,7 +199,10 @@ async def play_case(installation: Installation, procedure: str, observe: Request
     clients[OTHER_OUTSIDE_AGENCY] = await _add_outside_agency(installation, other_procedure)
     scene = Scene(procedure, {}, clients, markers)
     hooks = {"request": [lambda request: observe(scene, request)] if observe else []}
-    async with httpx.AsyncClient(base_url=installation.url, timeout=60, event_hooks=hooks) as http:
+    async with (
+        httpx.AsyncClient(base_url=installation.url, timeout=60, event_hooks=hooks) as http,
+        apply_policies(installation.operator, driver.stage.provider_code, driver.example_case.policies),
+    ):
         operator = Client(http, installation.operator.token)
         driver.stage = replace(driver.stage, http=http, operator=operator, _clients={})
         for act in driver.example_case.acts:
@@ -198,6 +237,8 @@ async def _collect_parameters(driver: ExampleCaseDriver, auditor: Client) -> dic
         "step": next((report["step"] for report in state["reports"]), None),
         "notice": next((notice["href"].split("/")[-2] for notice in notices), None),
         "paper": next(iter(state["result"]["papers"]), None),
+        "complaint": driver.complaints.latest and driver.complaints.latest["id"],
+        "call": driver.competition.ranking and (await auditor.get(f"{driver.sittings.path}/ranking"))["call"],
     }
     return {name: value for name, value in parameters.items() if value}
 

@@ -4,7 +4,7 @@ import pytest
 
 from tests.access.callers import CALLER_NAMES
 from tests.access.runner import AccessMatrix, fetch_operations
-from tests.access.scenes import CASE_EXAMPLES, approve_evaluation, fill_draft, play_case
+from tests.access.scenes import CASE_EXAMPLES, approve_evaluation, fill_draft, list_disputed_cases, play_case
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
 
@@ -19,6 +19,8 @@ async def test_every_operation_serves_only_its_stated_callers(installation: Inst
         await matrix.call_operations(scene)
         if example == "portal-granted":
             await matrix.call_operations(await fill_draft(installation, scene))
+    for procedure, case in list_disputed_cases():
+        await matrix.call_operations(await play_case(installation, procedure, matrix.preempt_command, case))
     await matrix.call_operations(await approve_evaluation(installation))
     matrix.check_readers_were_served()
     assert not matrix.problems, "\n".join(matrix.problems)
