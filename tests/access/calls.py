@@ -27,7 +27,7 @@ SCENE_PARAMETERS |= {"provider", "body", "executor", "act", "digest", "step", "n
 SCENE_PARAMETERS |= {"office", "complaint", "call"}
 """An operation whose path has one of these runs only in the scenes that have it."""
 DEFAULT_PARAMETERS = {"role": "executor", "of": "intake", "number": "1", "period": "2022", "name": "four-eyes"}
-DEFAULT_PARAMETERS |= {"ordinal": "1", "diagram": "directory"}
+DEFAULT_PARAMETERS |= {"ordinal": "1", "position": "1", "diagram": "directory"}
 EXAMPLE_BY_FIELD: dict[str, Any] = {
     "iban": IBAN,
     "telephone": "+77005550100",
@@ -39,6 +39,7 @@ EXAMPLE_BY_FIELD: dict[str, Any] = {
     "code": "identity",
     "document": "identity",
     "line": 1,
+    "answers": {UNUSED_ID: "Answered"},
     "bin": "100140000003",
     "fact": audits_fact("areas", 3),
 }
