@@ -77,7 +77,8 @@ class DemoEnvironment:
         day = parse_local_time(first.receipt or first.at, self.time_zone)
         await self.prepare_demo_data(day)
         if self.published.edition.procedure.scores:
-            await renew_used_call(self.operator, await self.get_client("clerk"), self.published.edition.code, day)
+            clerk = await self.get_client("clerk")
+            await renew_used_call(self.operator, clerk, self.published.edition.code, day, self.move_demo_clock)
         return self
 
     async def find_body(self, members: Sequence[str], day: datetime) -> str:

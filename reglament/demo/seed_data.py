@@ -2,7 +2,7 @@
 subsistence minimum.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -89,10 +89,13 @@ async def ensure_subsistence_minimum_is_set(operator: Client, edition: Regulatio
             await operator.command(f"{LEGAL_ACTS_API_PATH}/{edition.act.code}/figures", figure_entry)
 
 
-async def renew_used_call(operator: Client, clerk: Client, procedure: str, day: datetime) -> None:
+async def renew_used_call(
+    operator: Client, clerk: Client, procedure: str, day: datetime, move_clock: Callable[[datetime], Awaitable[None]]
+) -> None:
     """Replace the call that is open on this day by a new one with the same dates and money, if it has applications.
 
-    A call is ranked as a whole and its money is spent once, so a second playing would otherwise end differently.
+    A call is ranked as a whole and its money is spent once, so a second playing would otherwise end differently. Only
+    a call that has not opened can be replaced, so the demo's clock goes back before its opening for that.
     """
     path = f"/api/intake/v1/procedures/{procedure}"
     calls = (await operator.get(path))["calls"] or ()
@@ -101,7 +104,9 @@ async def renew_used_call(operator: Client, clerk: Client, procedure: str, day: 
     period = {"from": call["opens"][:10], "to": call["closes"][:10]}
     if applications := (await clerk.get("/api/intake/v1/register/counts", procedure=procedure, **period))["all"]:
         renewed = {"opens": call["opens"], "closes": call["closes"], "instead": call["code"]}
+        await move_clock(datetime.fromisoformat(call["opens"]) - timedelta(days=1))
         await operator.command(f"{path}/calls", renewed | {"code": f"{period['from']}-{applications}"})
+        await move_clock(day)
 
 
 async def _can_log_in(operator: Client, person: DemoUser) -> bool:
