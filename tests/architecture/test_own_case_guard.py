@@ -16,6 +16,7 @@ RUN_COMMANDS_WITHOUT_GUARD = {
     "services.intake.question.api": "an agency answers, and it is no official",
     "services.intake.people.upload": "it applies the guard to each batch",
     "services.intake.exchange.handlers": "it opens an account, and records that a portal can read it",
+    "services.intake.draft.api": "it records that the applicant's own draft was incomplete",
     "services.intake.draft.filing": "the applicant files",
 }
 """The modules that know about cases and run a command other than through `CommandRequest.execute`, with the reason."""

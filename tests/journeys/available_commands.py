@@ -18,9 +18,15 @@ from shared.kernel.store.event_store import EventAppendBatch
 from tests.journeys.installation import Installation, Json
 
 SERVICES = ("intake", "expertise", "commission", "notification")
-API_ONLY_COMMANDS = {("secretary", "recuse")}
-"""The (person, command) pairs that the API accepts although no page offers them, such as the secretary recording a
-recusal.
+API_ONLY_COMMANDS = {
+    ("secretary", "recuse"),
+    ("secretary", "record-paper-signatures"),
+    ("secretary", "record-paper-approval"),
+}
+"""The (person, command) pairs that the API accepts although no page offers them.
+
+The secretary can record a member's recusal. Signatures on paper that are sent again with another scan add that scan,
+which the pages offer as a command of its own.
 """
 MESSAGE_COMMANDS = ("write-to-office", "write-to-applicant")
 """Both sides send the same request, and each is offered it under one of these names."""

@@ -103,8 +103,8 @@ def _describe_report(case: Case, steps: Collection[str]) -> dict[str, Any]:
 
 def _build_report_form(case: Case, step_titles: dict[str, str], language: Language) -> dict[str, Any]:
     """Return the arguments for a report's form. It asks for the members where the act's `words.yaml` names them."""
-    presets: dict[str, Any]
-    presets, choices = _build_step_choice(step_titles)
+    step_preset, choices = _build_step_choice(step_titles)
+    presets: dict[str, Any] = {**step_preset}
     schema, example = {"attachments": _build_attachments_field(case, language)}, dict[str, Any](attachments=[])
     labels = [label for step in step_titles if (label := get_custom_display_names(case.edition).members.get(step))]
     if labels:
