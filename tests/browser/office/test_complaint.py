@@ -1,4 +1,4 @@
-"""A refused citizen complains on a phone in Kazakh, and the office answers."""
+"""A refused citizen complains on a phone in Kazakh, the office answers, and its report counts the complaint."""
 
 import re
 
@@ -47,3 +47,10 @@ async def test_citizen_complains_in_kazakh_and_the_head_satisfies_it(
         await phone.goto(url)
         await expect(phone.locator(".complaint h2")).to_have_text("Шағым қанағаттандырылды")
         await expect(phone.locator(".complaint")).to_contain_text(REASONS)
+
+    async with visitors.page("head", PHONE) as phone:
+        await phone.goto("/overview")
+        report = phone.locator("section", has=phone.get_by_role("heading", name="Шағымдар", exact=True))
+        await report.get_by_role("link", name=re.compile("^Қанағаттандырылды")).click()
+        await expect(phone.locator("tr", has=phone.locator(f"a[href='{url}']"))).to_contain_text("Қанағаттандырылды")
+        assert await phone.evaluate("document.documentElement.scrollWidth") <= PHONE.width
