@@ -17,6 +17,7 @@ CLOSED_FIELDS = {
     *("Count.outcome", "ResultShown.outcome", "ReportCorrected.outcome", "VerdictResponse.outcome", "Choice"),
     *("RankingRowResponse.outcome", "StandingResponse.outcome"),
     *("CommandShown.method", "FieldProblem.in", "Indicator-Output.better", "ProviderHours.week", "Way.answer"),
+    "DiagramEdge.answer",
 }
 """The fields of responses and events whose lists of values are closed, apart from languages. Clients may rely on it."""
 
