@@ -34,8 +34,8 @@ def list_registering_office_codes(edition: RegulationEdition) -> tuple[str, ...]
 
     If the registration step lists no offices, return the code that stands for the service provider itself.
     """
-    step = next(step for _, step in edition.procedure.steps.values() if step.kind == "register")
-    return step.office if isinstance(step.office, tuple) else (PROVIDER_OFFICE_CODE,)
+    office = edition.procedure.registration_step.office
+    return office if isinstance(office, tuple) else (PROVIDER_OFFICE_CODE,)
 
 
 def list_role_scopes_for_office(edition: RegulationEdition, office: str, unit: str | None = None) -> list[str]:

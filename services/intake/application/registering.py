@@ -149,7 +149,7 @@ async def prepare_registration(
     at = command.at or work.now
     published = signed_edition or await editions.load_edition_in_force(work.store, command.procedure, at)
     procedure, number = published.edition.procedure, command.applicant.number
-    step = next(step for _, step in procedure.steps.values() if step.kind == "register")
+    step = procedure.registration_step
     provider, channel = procedure.provider.code, submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
     place = command.counter, command.unit
     office = find_clerk_registering_office(caller, published.edition, step.role, *place) if caller else provider

@@ -172,9 +172,7 @@ def _find_longer_time_limit(action: PrescribedAction, usual: Term) -> Term | Non
 
 
 def _list_receiving_offices(procedure: Procedure) -> list[str]:
-    office = (
-        next(step.office for _, step in procedure.steps.values() if step.kind == "register") or PROVIDER_OFFICE_CODE
-    )
+    office = procedure.registration_step.office or PROVIDER_OFFICE_CODE
     codes = [office] if isinstance(office, str) else office
     return [procedure.provider.code if code == PROVIDER_OFFICE_CODE else code for code in codes]
 

@@ -19,10 +19,9 @@ async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedRecord, sp
     if record.is_erased:
         raise NotFound
     names, at = get_display_names(edition), record.at.astimezone(edition.provider_calendar.zone)
-    role = next(step.role for _, step in edition.procedure.steps.values() if step.kind == "register")
     clerk = {
         "name": await find_account_holder_name(work, record.clerk),
-        "role": to_bilingual_text(get_participant_title(edition, role)),
+        "role": to_bilingual_text(get_participant_title(edition, edition.procedure.registration_step.role)),
     }
     words, closes = [names.documents[code] for code in record.missing], find_call_closing_time(loaded)
     values = {

@@ -20,7 +20,7 @@ async def turn_away_at_counter(work: UnitOfWork, acting: ActorContext, secret: b
     """Record the clerk's list. An unknown person gets an account without a name, whose key encrypts the record."""
     published = await load_edition_in_force(work.store, command.procedure, work.now)
     edition, procedure = published.edition, published.edition.procedure
-    role = next(step.role for _, step in procedure.steps.values() if step.kind == "register")
+    role = procedure.registration_step.role
     office = find_clerk_registering_office(acting.caller, edition, role)
     work.actor = build_event_actor(acting.caller, role, provider=office)
     if submission.PAPER_CHANNEL not in procedure.channels:
