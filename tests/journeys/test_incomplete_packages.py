@@ -2,6 +2,7 @@
 
 import pytest
 
+from services.intake.account.refusals import NameDiffersInForm
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import PROCEDURE
 from tests.journeys.filing import INTAKE, REGISTERED_AT, create_registered_application
@@ -52,6 +53,14 @@ async def test_filing_an_incomplete_draft_is_refused_as_before_and_recorded_once
     [own] = (await filing.applicant.get(f"{PACKAGES}/mine"))["items"]
     assert [document["code"] for document in own["missing"]] == ["identity", "business-plan", "no-tax-arrears"]
     assert (await installation.send_ok(filing.applicant, f"{draft}/incomplete-package", {}))["id"] == own["id"]
+
+
+async def test_iin_that_is_known_under_another_name_must_be_confirmed(installation: Installation) -> None:
+    filing = await create_registered_application(installation)
+    body = build_request(filing.number, same_person=False)
+    await installation.send_refused("clerk", PACKAGES, body, code=NameDiffersInForm.code(), status=422)
+    assert await search(installation, filing.number) == []
+    await installation.send_ok("clerk", PACKAGES, build_request(filing.number, same_person=True))
 
 
 async def test_document_of_another_procedure_is_refused(installation: Installation) -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from services.intake.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
 from services.intake.application.available_commands import select_applicant_field_texts
 from services.intake.application.submission import PAPER_CHANNEL
 from services.intake.incomplete import api
@@ -20,5 +21,6 @@ def list_turn_away_commands(edition: RegulationEdition, language: Language) -> I
             {},
             {"procedure": edition.code},
             choices={"missing": titles},
+            schema={"same_person": NAME_CONFIRMATION_FIELD_SCHEMA},
             field_texts=select_applicant_field_texts(edition.procedure),
         )

@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from services.intake.account.commands import IinOrBin, NameText
-from services.intake.application.commands import ProcedureDefinedCode
+from services.intake.application.commands import NameConfirmation, ProcedureDefinedCode
 from shared.pagination import Cursor
 from shared.web.commands import Command, NonEmptyInputText
 from shared.web.printed_text import REQUIRE_PRINTABLE
@@ -19,6 +19,7 @@ class TurnAwayPackage(Command):
     name: NameText
     missing: tuple[ProcedureDefinedCode, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
     note: Annotated[NonEmptyInputText, Field(max_length=2000), REQUIRE_PRINTABLE] | None = None
+    same_person: NameConfirmation = None
 
 
 class ListMissingDocuments(Command):
