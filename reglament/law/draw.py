@@ -1,8 +1,11 @@
 """Draw a procedure's diagram as SVG, BPMN or PDF."""
 
 import asyncio
+import os
 import re
+import shutil
 import sys
+from contextlib import suppress
 from pathlib import Path
 from typing import Literal
 
@@ -13,6 +16,9 @@ from shared.diagrams.build import build_diagram, list_diagram_kinds
 from shared.diagrams.model import DiagramKind
 from shared.diagrams.pdf import render_annex_pdf
 from shared.diagrams.sheet import render_svg_sheet
+from shared.procedure.act import RegulationEdition
+from shared.procedure.act_checks import check_actors_are_known, check_step_offices
+from shared.procedure.editions import InvalidRegulation, add_line_number_to_fault, load_legal_act_display_names
 from shared.texts.languages import Language
 
 PROCEDURE_CODE_PATTERN = re.compile(r"[a-z0-9-]+/[a-z0-9-]+")
@@ -27,25 +33,70 @@ def write_diagram(
 
     Without a format, the file's extension decides. Standard output gets SVG.
     """
+    output = None if output == Path("-") else output
+    if output is None and sys.stdout is None:
+        raise InvalidArgument("standard output is closed; add -o FILE")
     extension = file_format or (output.suffix.lower().removeprefix(".") if output else "svg")
     if extension not in ("svg", "bpmn", "pdf"):
         raise InvalidArgument(f"{output}: cannot tell the format from this name; add --format svg, bpmn or pdf")
     if extension == "pdf" and output is None and sys.stdout.isatty():
         raise InvalidArgument("a terminal cannot show a PDF; add -o FILE, or redirect the output")
     content = _render_file(code, kind, extension, parse_language(language))
-    if output is None:
-        sys.stdout.buffer.write(content)
-        return
     try:
-        output.write_bytes(content)
+        if output is None:
+            _print_bytes(content)
+        else:
+            _replace_file(output, content)
+    except BrokenPipeError:
+        raise  # The reader has had enough, as `head` does. Typer then exits quietly.
     except OSError as error:
-        raise InvalidArgument(f"{output}: cannot write the file: {error.strerror}") from None
+        raise InvalidArgument(f"{output or 'standard output'}: cannot write the file: {error.strerror}") from None
+
+
+def _print_bytes(content: bytes) -> None:
+    try:
+        sys.stdout.buffer.write(content)
+        sys.stdout.buffer.flush()
+    except OSError:
+        with suppress(OSError):
+            sys.stdout.close()  # Otherwise Python would fail on the buffered rest again when it exits.
+        raise
+
+
+def _replace_file(path: Path, content: bytes) -> None:
+    """Write the whole file or nothing, so that a full disk does not destroy the earlier one."""
+    if path.exists() and not (path.is_file() and os.access(path, os.W_OK)):
+        path.write_bytes(content)  # A device or a pipe takes the bytes. A folder or a read-only file raises its error.
+        return
+    target = Path(os.path.realpath(path))
+    temporary = target.with_name(f".reglament-draw-{os.urandom(8).hex()}")
+    try:
+        temporary.write_bytes(content)
+        if target.exists():
+            shutil.copymode(target, temporary)
+        temporary.replace(target)
+    finally:
+        temporary.unlink(missing_ok=True)
+
+
+def _load_edition(code: str) -> RegulationEdition:
+    """Return the procedure. One that is given by its path gets its folder's display names, as it does when published."""
+    try:
+        edition, path = find_procedure_edition(code), Path(code)
+    except OSError as error:
+        raise InvalidArgument(f"{code}: {error.strerror}") from None
+    if path.suffix != ".yaml":
+        return edition
+    act, procedure = edition.act, edition.procedure
+    if faults := [*check_actors_are_known(act, procedure), *check_step_offices(act, procedure)]:
+        raise InvalidRegulation([add_line_number_to_fault(path, fault) for fault in faults])
+    return edition.model_copy(update={"words": load_legal_act_display_names(path.parent)})
 
 
 def _render_file(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes:
     """Draw a procedure from its files. One that was only uploaded has none here, so its installation draws it."""
     try:
-        edition = find_procedure_edition(code)
+        edition = _load_edition(code)
     except InvalidArgument as unknown:
         is_code = PROCEDURE_CODE_PATTERN.fullmatch(code)
         if is_code and (content := asyncio.run(_download_file(code, kind, extension, language))):

@@ -1,6 +1,7 @@
 """Writes a diagram as an annex on A4, ready to print: PDF/A with a heading, the legend and the notes on contradictions."""
 
 import json
+import unicodedata
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, date, datetime, time
@@ -25,6 +26,8 @@ SHORT_EDGE_PX = 100
 USUAL_SCALE, MIN_SCALE = 0.8, 0.67
 """At the least scale, the smallest text has 6 points. A picture that would be smaller continues on further pages."""
 SMALLER_SCALES = (0.75, 0.71, MIN_SCALE)
+COMPOSITE_LETTERS = frozenset(map(chr, (*range(0x1E00, 0x1F00), 0x0EB3)))
+"""Rare accented Latin letters, such as ṣ, and a Lao vowel. The fonts draw many of them as a letter and a separate mark."""
 DIAGRAM_ADAPTER = TypeAdapter(Diagram)
 
 
@@ -102,4 +105,13 @@ def _draw_part(layout: Layout, top: float, bottom: float) -> str:
     nodes = tuple(node for node in layout.nodes if top <= node.bounds.y < bottom)
     edges = tuple(e if e.label and top <= e.label.y < bottom else replace(e, label=None) for e in layout.edges)
     draw_flow(window, replace(layout, nodes=nodes, edges=edges))
-    return serialise_svg(svg)
+    return _drop_combining_marks(serialise_svg(svg))
+
+
+def _drop_combining_marks(svg: str) -> str:
+    """Drop stress marks and the like. In a picture, Typst cannot write a letter of two glyphs as PDF/A, and would fail."""
+    for sign in set(svg):
+        if unicodedata.category(sign).startswith("M") or sign in COMPOSITE_LETTERS:
+            parts = unicodedata.normalize("NFKD", sign)
+            svg = svg.replace(sign, "".join(part for part in parts if not unicodedata.category(part).startswith("M")))
+    return svg

@@ -1,5 +1,7 @@
 """The SVG, BPMN and PDF files, and the command that writes them."""
 
+import errno
+import os
 import shutil
 from dataclasses import replace
 from datetime import date
@@ -77,6 +79,12 @@ def test_an_operators_text_stays_text() -> None:
     assert '<b>&amp;"]]> #panic() $x$ [U+FFFE][U+1F680 ROCKET]' in read_pages(render_annex_pdf(diagram, DAY))[0]
 
 
+def test_letters_of_two_glyphs_are_printed_without_their_marks() -> None:
+    diagram = build_diagram(get_editions()["sozak-2015/memorial-days"], "directory", "ru")
+    lanes = tuple(replace(lane, title="Догово\N{COMBINING ACUTE ACCENT}ры ṣй") for lane in diagram.lanes)
+    assert "Договоры sй" in read_pages(render_annex_pdf(replace(diagram, lanes=lanes), DAY))[0]
+
+
 @pytest.mark.parametrize("kind", DIAGRAM_KINDS)
 def test_bpmn_has_the_geometry_of_the_svg(kind: DiagramKind) -> None:
     diagram = build_diagram(get_editions()["atyrau-2019/grants"], kind, "ru")
@@ -147,6 +155,38 @@ class TestCommand:
         file.write_text(file.read_text().replace("Checking the list", "Reading the names"))
         assert 'name="2. Reading the names' in draw(file, "--format", "bpmn").stdout
 
+    def test_a_file_is_drawn_with_the_display_names_of_its_own_folder(self, tmp_path: Path) -> None:
+        folder = shutil.copytree(BUILT_IN_LEGAL_ACTS_DIR / "sozak-2015", tmp_path / "act")
+        (folder / "words" / "words.yaml").write_text("participants: {executor: {kk: Maman, ru: Maman, en: Caseworker}}")
+        assert 'name="Caseworker"' in draw(folder / "memorial-days.yaml", "--format", "bpmn").stdout
+
+    @pytest.mark.parametrize(("key", "known"), [("actor", "chancellery"), ("office", "akimat")])
+    def test_a_misspelt_actor_or_office_is_named_with_its_line(self, tmp_path: Path, key: str, known: str) -> None:
+        file = shutil.copytree(BUILT_IN_LEGAL_ACTS_DIR / "sozak-2015", tmp_path / "act") / "memorial-days.yaml"
+        before, _, after = file.read_text().partition(f"{key}: {known}")
+        file.write_text(f"{before}{key}: clerk{after}")
+        result = draw(file)
+        assert (result.exit_code, result.stdout) == (2, "")
+        assert f"memorial-days.yaml:{len(before.splitlines())}:" in result.stderr
+        assert "clerk" in result.stderr
+
+    def test_a_full_disk_leaves_the_earlier_file_whole(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        def write_half(path: Path, content: bytes) -> None:
+            path.write_text("half")
+            raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+
+        (tmp_path / "a.svg").write_text("earlier")
+        monkeypatch.setattr(Path, "write_bytes", write_half)
+        assert "No space left on device" in draw(GRANT, "-o", tmp_path / "a.svg").stderr
+        assert {file.name: file.read_text() for file in tmp_path.iterdir()} == {"a.svg": "earlier"}
+
+    def test_a_replaced_file_keeps_its_permissions_and_links(self, tmp_path: Path) -> None:
+        file, link = tmp_path / "a.svg", tmp_path / "link.svg"
+        file.touch(mode=0o600)
+        link.symlink_to(file)
+        draw(GRANT, "-o", link)
+        assert (file.read_bytes(), file.stat().st_mode & 0o777) == (draw(GRANT, "-o", "-").stdout_bytes, 0o600)
+
     @pytest.mark.parametrize(
         ("arguments", "message"),
         [
@@ -154,6 +194,8 @@ class TestCommand:
             (["sozak-2015/nothing"], "no procedure sozak-2015/nothing"),
             (["my-act/grant"], "give the path of its YAML file, or publish its act first"),
             (["my-act/grant.yaml"], "my-act/grant.yaml: there is no such file"),
+            ([f"{'a' * 300}.yaml"], "a.yaml: "),
+            ([GRANT, "--format", "svg", "-o", "."], ".: cannot write the file: Is a directory"),
             ([GRANT, "--lang", "de"], "there is no language de"),
             ([GRANT, "-o", "no-such-folder/a.svg"], "no-such-folder/a.svg: cannot write the file"),
             ([GRANT, "-o", "a.png"], "a.png: cannot tell the format"),
