@@ -123,7 +123,8 @@ async def test_head_learns_what_was_done_and_who_is_late(office: Installation, b
             "In progress 4",
             "Missed a deadline 3 38% of cases",
         ]
-        assert ("Total", 8, 4, 2, 1, 1, 3, 1, 81_262, 19_820) in await download_workbook(page, "text=for Excel")
+        total = next(row for row in await download_workbook(page, "text=for Excel") if row[0] == "Total")
+        assert total == ("Total", 8, 4, 2, 1, 1, 3, 1, 8, 0, 0, 0, 81_262, 19_820)  # all on paper, none heard or anew
         quarter = page.url
         await page.click(".figures a")
         assert sum(row[10] or 0 for row in (await download_workbook(page, 'a[href*=".xlsx"]'))[1:]) == 81_262
