@@ -36,6 +36,7 @@ from services.portal.diagrams import pages as diagrams
 from services.portal.evaluation import pages as evaluation
 from services.portal.form_limits import FormLimit, get_form_limit, refuse_oversized_form
 from services.portal.form_signing import ForgedForm, FormSigner
+from services.portal.help import pages as guides
 from services.portal.home import home_page, work_queue_page
 from services.portal.incomplete import pages as incomplete
 from services.portal.letters import pages as letters
@@ -90,6 +91,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *incomplete.ROUTES,
     *live.ROUTES,
     *letters.ROUTES,
+    *guides.ROUTES,
     *demonstration.ROUTES,
     *diagrams.ROUTES,
     ("/", home_page, ()),
@@ -152,7 +154,7 @@ def create_portal_app(
     """
     pages = [_build_route(*page) for page in (*ROUTES, ("/{nowhere:path}", _not_found_page, GET_AND_POST))]
     portal = Starlette(
-        routes=[*STATIC_ROUTES, *pages],
+        routes=[*STATIC_ROUTES, guides.PICTURE_ROUTE, *pages],
         middleware=[Middleware(HostCookiesMiddleware)],
         exception_handlers={500: _server_error_page},
     )

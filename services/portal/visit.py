@@ -18,6 +18,7 @@ from services.portal.compression import compress_long_page
 from services.portal.cookies import HOST_COOKIE_PREFIX, is_https_request
 from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS, RelayedDownload
 from services.portal.form_signing import ForgedForm, FormSigner
+from services.portal.help.links import find_help_section
 from services.portal.static_files import SCRIPT, STYLE_SHEET, read_minified
 from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.languages import Language
@@ -227,6 +228,7 @@ class PortalRequestContext:
             "t": formatter.translate,
             "say": formatter,
             "languages": LANGUAGE_NAMES,
+            "help_section": find_help_section(f"/{self.start_page}" if path == "/" else path, self.roles),
             "icon": FAVICON_DATA_URL,
             "style": STYLE_SHEET.url,
             "script": SCRIPT.url,

@@ -44,9 +44,10 @@ def find_links(text: str) -> list[str]:
 
 
 def find_anchors(page: Path) -> set[str]:
-    """Return the anchors that GitHub generates for the page's headings."""
+    """Return the anchors that GitHub generates for the page's headings, and those that the page sets itself."""
     headings = re.findall(r"^#+ (.+)", strip_code_blocks(page.read_text()), re.MULTILINE)
-    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    own_anchors = set(re.findall(r'^<a id="(.+?)">', page.read_text(), re.MULTILINE))
+    return own_anchors | {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
 def find_broken_links(text: str, page: Path) -> Iterator[str]:

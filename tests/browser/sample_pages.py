@@ -42,6 +42,8 @@ SAMPLE_PAGES = (
     SamplePage("services-archive", "", "/services/archive"),
     SamplePage("service-with-benefits", "", "/services/sozak-2015/hardship"),
     SamplePage("service", "", f"/services/{PROCEDURE}"),
+    SamplePage("help", "", "/help"),
+    SamplePage("help-guide", "", "/help/kk/clerk"),
     SamplePage("log-in", "", "/login"),
     SamplePage("open-cabinet", "", "/cabinet"),
     SamplePage("choose-password", "", "/password"),

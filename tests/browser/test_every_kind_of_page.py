@@ -47,7 +47,7 @@ PAGES_SHOWING_INPUT = {
 }
 NON_PAGE_ROUTE_SUFFIXES = (
     *("/live", "/documents/{digest}", "/paper", "/papers/{paper:int}", "/file", "/password/code", "/login/resume"),
-    *(".zip", ".xlsx", "/sheet.{kind}", ".{format}", ".css", ".js"),
+    *(".zip", ".xlsx", "/sheet.{kind}", ".{format}", ".css", ".js", ".webp"),
 )
 
 
@@ -96,11 +96,8 @@ async def assert_page_is_small_and_loads_only_style_and_script(page: Page, sampl
     assert page.url.endswith(sample_page.address)
     assert int(response.headers["content-length"]) < 50_000
     assert len(re.sub(rb"<svg.*?</svg>", b"", await response.body())) < 50_000  # Diagrams are long, but compress well.
-    assert [kind for kind in resource_types if kind not in ("eventsource", "fetch")] == [
-        "document",
-        "stylesheet",
-        "script",
-    ]
+    allowed = ("image",) if sample_page.name == "help-guide" else ("eventsource", "fetch")
+    assert [kind for kind in resource_types if kind not in allowed] == ["document", "stylesheet", "script"]
 
 
 async def assert_typed_markup_is_text(page: Page, sample_page: SamplePage) -> None:

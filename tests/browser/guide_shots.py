@@ -1,0 +1,77 @@
+"""Regenerate the guides' screenshots from a running demonstration: python -m tests.browser.guide_shots URL."""
+
+import argparse
+import asyncio
+from base64 import b64decode
+from dataclasses import dataclass
+
+from playwright.async_api import Page
+
+from services.portal.help.guides import GUIDE_LANGUAGES, GUIDES_DIR
+from tests.browser.chromium import launch_chromium
+
+FILLING_TIMEOUT_MILLISECONDS = 3_600_000
+WEBP_QUALITY = 70
+# services/portal/static/help.css reserves places of these proportions.
+DESKTOP_SIZE = {"width": 1280, "height": 800}
+PHONE_SIZE = {"width": 360, "height": 740}
+SERVICE_PATH = "/services/sozak-2015/hardship"
+
+
+@dataclass(frozen=True)
+class Screenshot:
+    """A picture of the page at `path`, or of the page to which the first match of the selector `link` leads from it."""
+
+    name: str
+    path: str
+    link: str = ""
+
+
+SCREENSHOTS_BY_PERSON = {
+    "office-applicant": (
+        Screenshot("service-phone", SERVICE_PATH),
+        Screenshot("application-phone", "/", "main a[href^='/cases/']"),
+    ),
+    "office-clerk": (Screenshot("registration", f"{SERVICE_PATH}/register"), Screenshot("register", "/cases")),
+    "office-executor": (Screenshot("work", "/"), Screenshot("payments", "/payments/sozak-social")),
+    "secretary": (Screenshot("sitting", "/", "main a[href^='/sittings/']"),),
+    "office-head": (Screenshot("overview", "/overview"), Screenshot("decision", "/work", "a[data-kind=determine]")),
+    "operator": (Screenshot("acts", "/acts"), Screenshot("system", "/system")),
+}
+
+
+async def log_in(page: Page, person: str) -> None:
+    """Press the person's button in the demonstration. For a person of the office, wait until the office is filled."""
+    await page.goto("/demonstration/examples" if person == "operator" else "/demonstration")
+    await page.locator(f"button[name=person][value={person}]").first.dispatch_event("click")
+    await page.wait_for_url(lambda url: "/demonstration" not in url, timeout=FILLING_TIMEOUT_MILLISECONDS)
+
+
+async def take_screenshot(page: Page, screenshot: Screenshot, language: str) -> bytes:
+    """Return the picture as WebP, which is smaller than PNG. Playwright offers it only through DevTools."""
+    await page.set_viewport_size(PHONE_SIZE if screenshot.name.endswith("-phone") else DESKTOP_SIZE)
+    response = await page.goto(f"{screenshot.path}?lang={language}")
+    if screenshot.link:
+        response = await page.goto(await page.locator(screenshot.link).first.get_attribute("href"))
+    assert response.ok, f"{page.url} answered {response.status}"
+    devtools = await page.context.new_cdp_session(page)
+    picture = await devtools.send("Page.captureScreenshot", {"format": "webp", "quality": WEBP_QUALITY})
+    return b64decode(picture["data"])
+
+
+async def regenerate_screenshots(url: str) -> None:
+    async with launch_chromium() as browser:
+        page = await browser.new_page(base_url=url)
+        for person, screenshots in SCREENSHOTS_BY_PERSON.items():
+            await log_in(page, person)
+            for screenshot in screenshots:
+                for language in GUIDE_LANGUAGES:
+                    file = GUIDES_DIR / language / f"{screenshot.name}.webp"
+                    file.write_bytes(await take_screenshot(page, screenshot, language))
+                    print(file)
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(prog="python -m tests.browser.guide_shots", description=__doc__)
+    parser.add_argument("url", help="the address of the demonstration, such as http://127.0.0.1:8000")
+    asyncio.run(regenerate_screenshots(parser.parse_args().url))
