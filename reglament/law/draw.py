@@ -7,15 +7,12 @@ import shutil
 import sys
 from contextlib import suppress
 from pathlib import Path
-from typing import Literal
 
 from reglament.law.input import InvalidArgument, parse_language
 from reglament.law.procedures.find import find_procedure_edition
-from shared.diagrams.bpmn import render_bpmn
-from shared.diagrams.build import build_diagram, list_diagram_kinds
+from shared.diagrams.build import list_diagram_kinds
+from shared.diagrams.formats import MEDIA_TYPE_BY_FORMAT, DiagramFormat, render_diagram_file
 from shared.diagrams.model import DiagramKind
-from shared.diagrams.pdf import render_annex_pdf
-from shared.diagrams.sheet import render_svg_sheet
 from shared.procedure.act import RegulationEdition
 from shared.procedure.act_checks import check_actors_are_known, check_step_offices
 from shared.procedure.editions import InvalidRegulation, add_line_number_to_fault, load_legal_act_display_names
@@ -27,7 +24,7 @@ OWN_PROCEDURE_HINT = "To draw your own procedure, give the path of its YAML file
 
 
 def write_diagram(
-    code: str, kind: DiagramKind, file_format: Literal["svg", "bpmn", "pdf"] | None, language: str, output: Path | None
+    code: str, kind: DiagramKind, file_format: DiagramFormat | None, language: str, output: Path | None
 ) -> None:
     """Write the diagram to the file, or else to standard output. Raises InvalidArgument or InvalidRegulation.
 
@@ -36,9 +33,7 @@ def write_diagram(
     output = None if output == Path("-") else output
     if output is None and sys.stdout is None:
         raise InvalidArgument("standard output is closed; add -o FILE")
-    extension = file_format or (output.suffix.lower().removeprefix(".") if output else "svg")
-    if extension not in ("svg", "bpmn", "pdf"):
-        raise InvalidArgument(f"{output}: cannot tell the format from this name; add --format svg, bpmn or pdf")
+    extension = file_format or (_infer_format(output) if output else "svg")
     if extension == "pdf" and output is None and sys.stdout.isatty():
         raise InvalidArgument("a terminal cannot show a PDF; add -o FILE, or redirect the output")
     content = _render_file(code, kind, extension, parse_language(language))
@@ -51,6 +46,13 @@ def write_diagram(
         raise  # The reader has had enough, as `head` does. Typer then exits quietly.
     except OSError as error:
         raise InvalidArgument(f"{output or 'standard output'}: cannot write the file: {error.strerror}") from None
+
+
+def _infer_format(output: Path) -> DiagramFormat:
+    for file_format in MEDIA_TYPE_BY_FORMAT:
+        if output.suffix.lower() == f".{file_format}":
+            return file_format
+    raise InvalidArgument(f"{output}: cannot tell the format from this name; add --format svg, bpmn or pdf")
 
 
 def _print_bytes(content: bytes) -> None:
@@ -93,7 +95,7 @@ def _load_edition(code: str) -> RegulationEdition:
     return edition.model_copy(update={"words": load_legal_act_display_names(path.parent)})
 
 
-def _render_file(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes:
+def _render_file(code: str, kind: DiagramKind, extension: DiagramFormat, language: Language) -> bytes:
     """Draw a procedure from its files. One that was only uploaded has none here, so its installation draws it."""
     try:
         edition = _load_edition(code)
@@ -104,10 +106,7 @@ def _render_file(code: str, kind: DiagramKind, extension: str, language: Languag
         raise InvalidArgument(f"{unknown}\n{OWN_PROCEDURE_HINT}") from None
     if kind not in list_diagram_kinds(edition):
         raise InvalidArgument(NO_PORTAL_STEPS_MESSAGE.format(code=edition.code))
-    diagram = build_diagram(edition, kind, language)
-    if extension == "pdf":
-        return render_annex_pdf(diagram, edition.act.adopted)
-    return (render_bpmn if extension == "bpmn" else render_svg_sheet)(diagram).encode()
+    return render_diagram_file(edition, kind, extension, language)
 
 
 async def _download_file(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes | None:

@@ -5,12 +5,12 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query, Request, Response
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.diagram.files import MEDIA_TYPE_BY_FORMAT, DiagramFormat
 from services.intake.diagram.schemas import ProcedureDiagramsResponse, list_diagram_responses
 from services.intake.edition.api import DateQueryParameter
 from services.intake.edition.editions import load_regulation_editions, select_current_edition
 from services.intake.search.commands import FilterText
 from shared.diagrams.build import list_diagram_kinds
+from shared.diagrams.formats import MEDIA_TYPE_BY_FORMAT, DiagramFormat
 from shared.diagrams.model import DiagramKind
 from shared.procedure.editions import PublishedEdition
 from shared.refusal import NotFound
