@@ -126,8 +126,8 @@ class TestLoadOfOffice:
         assert (find_bottleneck(lines), find_bottleneck(lines[:1])) == (lines[2], None)
 
     def test_time_is_given_in_the_largest_unit_that_it_reaches(self) -> None:
-        times = [format_working_time(SAY, minutes, 480) for minutes in (None, 0, 90, 720)]
-        assert times == ["", "0 min", "1.5 h", "1.5 working d."]
+        times = [format_working_time(SAY, minutes, 480) for minutes in (None, 0, 90, 481, 720)]
+        assert times == ["", "0 min", "1.5 h", "1 working day", "1.5 working days"]
 
 
 class TestChangesOfEdition:

@@ -50,10 +50,10 @@ def format_working_time(say: PageFormatter, minutes: float | None, working_day_m
         return ""
     if minutes < 60:
         return say.translate("diagram-minutes", round(minutes))
-    unit, unit_minutes = (
-        ("diagram-hours", 60) if minutes < working_day_minutes else ("diagram-days", working_day_minutes)
-    )
-    return say.translate(unit, say.format_number(round(minutes / unit_minutes, 1)))
+    if minutes < working_day_minutes:
+        return say.translate("diagram-hours", say.format_number(round(minutes / 60, 1)))
+    days = round(minutes / working_day_minutes, 1)
+    return say.translate("diagram-days", f"{days:g}", say.format_number(days))  # The first value chooses the plural.
 
 
 def _mark_load(say: PageFormatter, diagram: Diagram, actions: Sequence[Mapping[str, Any]]) -> dict[str, Mark]:

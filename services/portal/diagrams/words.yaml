@@ -39,7 +39,7 @@ diagram-median: {kk: "Медиана: {0}", ru: "Медиана: {0}", en: "Medi
 diagram-median-of: {kk: "{0} іс бойынша", ru: "по {0} делу|по {0} делам|по {0} делам", en: "of {0} case|of {0} cases"}
 diagram-minutes: {kk: "{0} мин", ru: "{0} мин", en: "{0} min"}
 diagram-hours: {kk: "{0} сағ", ru: "{0} ч", en: "{0} h"}
-diagram-days: {kk: "{0} жұмыс күні", ru: "{0} раб. дн.", en: "{0} working d."}
+diagram-days: {kk: "{1} жұмыс күні", ru: "{1} раб. дн.", en: "{1} working day|{1} working days"}
 
 diagram-first-edition:
   kk: Бұл – алғашқы редакция, сондықтан салыстыратын ештеңе жоқ.
