@@ -13,6 +13,7 @@ from shared.diagrams.svg import create_svg, serialise_svg
 SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX = 44, 30
 LEGEND_STATES: tuple[MarkState, ...] = (
     "done",
+    "refused",
     "current",
     "overdue",
     "stopped",

@@ -6,7 +6,7 @@ from typing import Literal, get_args
 
 from shared.diagrams.model import Node
 
-MarkState = Literal["not-taken", "done", "stopped", "added", "changed", "current", "bottleneck", "overdue"]
+MarkState = Literal["not-taken", "done", "refused", "stopped", "added", "changed", "current", "bottleneck", "overdue"]
 MARK_STATES: tuple[MarkState, ...] = get_args(MarkState)
 """From the least to the most important."""
 

@@ -30,6 +30,7 @@ class Look(NamedTuple):
 
 LOOK_BY_STATE: dict[MarkState, Look] = {
     "done": Look(GREEN, "#e2f2e7"),
+    "refused": Look(RED, "#fbe9e4"),
     "current": Look(BLUE, "#dcecf7", 3),
     "overdue": Look(RED, "#fbe9e4", 3),
     "stopped": Look(QUIET_INK, "#e6eaeb", 3),
@@ -43,6 +44,7 @@ ICONS: dict[str, tuple[str, str, str]] = {
     "time-limit": (BLUE, "none", f"{CIRCLE_PATH}M6 2.8V6.3H8.8"),
     "contradiction": (AMBER, "#fbd968", "M6 .3L12.2 11.5H-.2ZM6 4.2V7.6M6 9.5v.1"),
     "done": (GREEN, "none", "M1 6.5L4.5 10L11 2"),
+    "refused": (RED, "none", "M2 2L10 10M10 2L2 10"),
     "current": (BLUE, BLUE, "M2.5 1.5L10.5 6L2.5 10.5Z"),
     "overdue": (RED, "none", f"{CIRCLE_PATH}M6 3V6.6M6 8.8v.1"),
     "stopped": (QUIET_INK, QUIET_INK, "M2 2H10V10H2Z"),
@@ -137,7 +139,7 @@ def _draw_inner_sign(parent: Element, kind: NodeKind, middle: Point, colour: str
 def draw_icon(parent: Element, name: str, x: float, y: float) -> None:
     stroke, fill, path = ICONS[name]
     pen: Attributes = {
-        "stroke_width": 2 if name in ("done", "added") else 1.2,
+        "stroke_width": 2 if name in ("done", "refused", "added") else 1.2,
         "stroke_linecap": "round",
         "stroke_linejoin": "round",
     }

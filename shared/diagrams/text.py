@@ -13,7 +13,9 @@ from fontTools.varLib.varStore import VarStoreInstancer
 
 FONT_FAMILY = "Noto Sans"
 BOLD_WEIGHT = 700
-LINE_BREAK_PATTERN = re.compile(r"(?<= )(?<!\d )(?<! [^\W\d] )(?![§—]|\d+(?:,|$)|\w\w\?)|(?<=[^\W\d]{3}-)(?=\w{3})")
+LINE_BREAK_PATTERN = re.compile(
+    r"(?<= )(?<!\d )(?<!\d\. )(?<! [^\W\d] )(?![§—]|\d+(?:,|$)|\w\w\?)|(?<=[^\W\d]{3}-)(?=\w{3})"
+)
 """Lines break after a space or a hyphen. Numbers, paragraph signs, one-letter words and Kazakh question particles stay
 with their neighbours.
 """

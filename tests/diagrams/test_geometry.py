@@ -79,3 +79,7 @@ def test_the_check_reports_each_kind_of_fault() -> None:
         "“long” leaves a",
         "the line from a to c crosses b",
     ]
+
+
+def test_an_actions_number_stays_with_its_first_word() -> None:
+    assert wrap_text("Шаг 3. Проверка", TITLE, measure_text("3. Проверка", TITLE)) == ["Шаг", "3. Проверка"]

@@ -83,7 +83,10 @@ class TestProgressOfCase:
     def test_refusal_reaches_its_own_end_and_says_that_it_was_cancelled(self) -> None:
         cancelled = {"cancelled": {"at": "2020-01-10T10:00:00+06:00"}}
         marks = mark_case(simulate_case("refused-by-commission"), succession=cancelled)
-        assert (marks["end_2"].state, marks["end_2"].notes[1]) == ("done", "The decision was cancelled on 10.01.2020")
+        assert (marks["end_2"].state, marks["end_2"].notes[1]) == (
+            "refused",
+            "The decision was cancelled on 10.01.2020",
+        )
         assert (marks["sign-contract"], "end_1" in marks) == (NOT_TAKEN, False)
 
     def test_refusal_does_not_show_before_the_applicant_is_told(self) -> None:

@@ -107,4 +107,4 @@ class CaseMarker:
         notes = [self.say.format_numeric_date(ending["at"])]
         if cancelled := (self.state.get("succession") or {}).get("cancelled"):
             notes.append(self.say.translate("diagram-cancelled", self.say.format_numeric_date(cancelled["at"])))
-        return Mark("done", tuple(notes))
+        return Mark("refused" if node.kind == "refusal" else "done", tuple(notes))

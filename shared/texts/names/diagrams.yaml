@@ -67,9 +67,10 @@ ask-signed: {kk: "Қол қойылды ма?", ru: "Подписано?", en: "
 ask-not-signed: {kk: "Қол қоюдан бас тартылды ма?", ru: "В подписи отказано?", en: "Was signing refused?"}
 ask-complete: {kk: "Құжаттар толық па?", ru: "Все документы на месте?", en: "Are all documents present?"}
 ask-asked: {kk: "Басқа органға сұрау салынды ма?", ru: "Направлен запрос в другой орган?", en: "Was another body asked?"}
-ask-office: {kk: "Қабылдау орны: {office}?", ru: "Место приёма: {office}?", en: "Received by: {office}?"}
+ask-office: {kk: "{office} құжаттарды қабылдай ма?", ru: "{office} принимает документы?", en: "Received by: {office}?"}
 
 state-done: {kk: Орындалды, ru: Выполнено, en: Done}
+state-refused: {kk: Бас тартылды, ru: Отказано, en: Refused}
 state-current: {kk: Орындалуда, ru: Выполняется, en: In progress}
 state-overdue: {kk: Мерзімі өтті, ru: Срок истёк, en: Overdue}
 state-stopped: {kk: Тоқтатылды, ru: Прекращено, en: Stopped}
