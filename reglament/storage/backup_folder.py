@@ -44,9 +44,13 @@ class BackupFolder:
         """Open the backup in this folder. Raises BackupOrRestoreError if there is none, or if it needs a key."""
         if not path.is_dir():
             raise BackupOrRestoreError(f"there is no folder {path}; name the folder that `reglament backup` wrote")
-        if not ((path / "services").is_dir() or (path / "vault").is_dir()):
-            if newest := find_newest_backup(path):
-                raise BackupOrRestoreError(f"{path} holds a series of backups; name one, such as the newest: {newest}")
+        has_single_backup = (path / "services").is_dir() or (path / "vault").is_dir()
+        if newest := find_newest_backup(path):
+            message = f"{path} holds a series of backups; name one, such as the newest: {newest}"
+            if has_single_backup:  # It may be much older than the series, so it is never chosen silently.
+                message += ". To restore the single backup beside them, move `services` and `vault` into a new folder"
+            raise BackupOrRestoreError(message)
+        if not has_single_backup:
             raise BackupOrRestoreError(f"{path} holds no backup; name the folder that `reglament backup` wrote")
         is_encrypted = is_encrypted_backup(path)
         if is_encrypted and key_file is None:

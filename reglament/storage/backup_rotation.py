@@ -46,11 +46,14 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
 def delete_old_backups(new: Path, keep: int) -> None:
     """Delete the unfinished backups beside `new`, and the oldest complete ones beyond `keep`.
 
-    `new` always stays, even if the clock was set back and its name is not the latest.
+    `new` always stays, even if the clock was set back and its name is not the latest. A backup that has lost files since
+    it was finished displaces no complete one. But it stays for its time, because its vault may be stored elsewhere.
     """
     owner = _read_owner(new)
     earlier = [backup for backup in _list_backups(new.parent) if backup != new and _read_owner(backup) == owner]
-    kept = [backup for backup in earlier if _is_complete(backup)][: keep - 1]
+    complete = [backup for backup in earlier if _is_complete(backup)]
+    finished = [backup for backup in earlier if _was_finished(backup)]
+    kept = {*complete[: keep - 1], *finished[: keep - 1]}
     for backup in earlier:
         if backup not in kept:
             _delete_backup(backup)
@@ -84,6 +87,11 @@ def _is_complete(backup: Path) -> bool:
     """Return True if no file of a full backup is missing or empty. Only a demo has a dump of its clock."""
     required = [file for file in list_backup_files(backup) if file.stem != "demonstration"]
     return all(_has_content(file) or _has_content(add_encrypted_suffix(file)) for file in required)
+
+
+def _was_finished(backup: Path) -> bool:
+    """Return False for a backup that was interrupted: it has no dumps in their place yet, or still has its staging folder."""
+    return os.access(backup / "services", os.F_OK) and not os.access(backup / STAGING_FOLDER, os.F_OK)
 
 
 def _has_content(file: Path) -> bool:

@@ -40,7 +40,15 @@ def test_incomplete_backup_does_not_displace_a_good_one(tmp_path: Path) -> None:
     (killed / "unfinished").mkdir()
     (killed / "vault").rename(killed / "unfinished" / "vault")
     delete_old_backups(new, keep=2)
-    assert sorted(tmp_path.iterdir()) == [good, new]
+    assert sorted(tmp_path.iterdir()) == [good, damaged, new]
+
+
+def test_backup_whose_vault_is_stored_elsewhere_stays_for_its_time(tmp_path: Path) -> None:
+    backups = [write_backup(tmp_path / "series", day) for day in (1, 2, 3, 4)]
+    for backup in backups[:-1]:
+        (backup / "vault").rename(tmp_path / backup.name)
+    delete_old_backups(backups[-1], keep=3)
+    assert sorted((tmp_path / "series").iterdir()) == backups[1:]
 
 
 def test_files_of_others_are_never_deleted(tmp_path: Path) -> None:
@@ -80,6 +88,13 @@ def test_restoring_a_series_names_its_newest_complete_backup(tmp_path: Path) -> 
     (unfinished / "vault" / "taken.json.age").unlink()
     with pytest.raises(BackupOrRestoreError, match=f"name one, such as the newest: {newest}"):
         BackupFolder.open(tmp_path, None)
+
+
+def test_single_backup_beside_a_series_is_not_restored_in_its_place(tmp_path: Path) -> None:
+    folder = write_backup(tmp_path, 1, None)
+    newest = write_backup(folder, 2)
+    with pytest.raises(BackupOrRestoreError, match=f"the newest: {newest}. To restore the single backup"):
+        BackupFolder.open(folder, None)
 
 
 def test_newest_backup_is_not_chosen_among_several_installations(tmp_path: Path) -> None:
