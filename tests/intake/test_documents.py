@@ -5,10 +5,10 @@ from uuid import UUID, uuid4
 
 import pytest
 
+from shared.documents import issuing
 from shared.documents.codes import derive_document_lookup_code
 from shared.documents.seal import verify_pdf_system_signature
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.web import documents as answers
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.intake_client import OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
 from tests.intake.test_after_registration import REFUSAL_BODY
@@ -116,8 +116,10 @@ class TestRefusalDocument:
     ) -> None:
         application = await counter.register_application()
         await counter.post(f"/applications/{application}/refusal", REFUSAL_BODY, Role.EXECUTOR)
-        monkeypatch.setattr(answers, "render_pdf", None)
+        rendered_kinds, render_pdf = [], issuing.render_pdf
+        monkeypatch.setattr(issuing, "render_pdf", lambda one: rendered_kinds.append(one.kind) or render_pdf(one))
         response = await counter.get(f"/applications/{application}/refusal/paper", Role.EXECUTOR)
+        assert set(rendered_kinds) <= {"signatures"}
         assert "под своей учётной записью, без ЭЦП" in extract_pdf_text(response.content)
 
     async def test_access_by_verification_code_is_logged_as_anonymous(self, counter: IntakeClient) -> None:

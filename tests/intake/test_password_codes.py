@@ -217,4 +217,4 @@ class TestNewcomerCode:
     async def test_newcomer_code_is_available_for_procedures_with_online_filing(self, counter: IntakeClient) -> None:
         await counter.register_application()
         commands = (await counter.get(f"/procedures/{IDEAS_PROCEDURE}/commands")).json()
-        assert [command["name"] for command in commands] == ["register", "give-first-code"]
+        assert [command["name"] for command in commands] == ["register", "give-first-code", "turn-away"]
