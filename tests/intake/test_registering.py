@@ -245,7 +245,7 @@ class TestRefusedRegistration:
         assert (field["pointer"], field["what"]) == ("/project/title", "The text is too long, at most 2000 characters")
 
     async def test_form_marks_the_amount_field_as_money(self, counter: IntakeClient) -> None:
-        [command, _] = (await counter.get(f"/procedures/{IDEAS_PROCEDURE}/commands")).json()
+        [command, *_] = (await counter.get(f"/procedures/{IDEAS_PROCEDURE}/commands")).json()
         fields = command["form"]["properties"]["project"]["properties"]
         assert (fields["amount"]["format"], "format" in fields["title"]) == ("money", False)
 

@@ -74,6 +74,7 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "documents": "document",
         "refusal_grounds": "ground of refusal",
         "originals": "the comparison with originals",
+        "checklist": "question of the check",
         "body": "the body",
         "means": "the means test",
         "gives": "the benefits",
@@ -112,6 +113,7 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         **DIFF_PHRASES_FOR_CODE_AND_TITLE,
         "required": "has to be handed in:",
     },
+    format.ChecklistQuestion: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, **DIFF_PHRASES_FOR_CODE_AND_TITLE},
     format.LegalGroundForRefusal: {
         **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
         **DIFF_PHRASES_FOR_CODE_AND_TITLE,
