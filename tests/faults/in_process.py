@@ -19,7 +19,6 @@ from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.embedded.system import EmbeddedSystem
 from reglament.storage.home import InstallationHome
-from services.notification.reactions import REACTIONS_BY_EVENT_NAME
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.reactions import Reaction
@@ -87,16 +86,14 @@ async def run_in_process_system(
         await system.stop()
 
 
-def make_reactions_fail(monkeypatch: pytest.MonkeyPatch, *names: str) -> set[str]:
-    """Make notification's reactions to these events fail for chosen subjects.
+def make_reactions_fail(monkeypatch: pytest.MonkeyPatch, reactions: dict[str, Reaction], *names: str) -> set[str]:
+    """Make the reactions to these events fail for chosen subjects.
 
     Return the set to add those subjects to.
     """
     subjects: set[str] = set()
     for name in names:
-        monkeypatch.setitem(
-            REACTIONS_BY_EVENT_NAME, name, partial(_fail_for_subjects, subjects, REACTIONS_BY_EVENT_NAME[name])
-        )
+        monkeypatch.setitem(reactions, name, partial(_fail_for_subjects, subjects, reactions[name]))
     return subjects
 
 

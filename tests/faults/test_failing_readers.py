@@ -17,12 +17,13 @@ COUNT_NOTICES_SQL = "select count(*) from events where subject = $1 and type = '
 
 
 @pytest.fixture
-def failing_subjects(monkeypatch: pytest.MonkeyPatch) -> set[str]:
+def failing_subjects(embedded: InProcessSystem, monkeypatch: pytest.MonkeyPatch) -> set[str]:
     """Return the set of subjects for which notification's reactions fail.
 
     Both reactions must fail, because either one would send all pending notices.
     """
-    return make_reactions_fail(monkeypatch, "ApplicationRegistered", "ApplicationAdmitted")
+    reactions = embedded.system.nodes["notification"].reactions
+    return make_reactions_fail(monkeypatch, reactions, "ApplicationRegistered", "ApplicationAdmitted")
 
 
 class TestFailingReactionForOneCase:

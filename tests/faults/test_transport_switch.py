@@ -18,6 +18,7 @@ from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.embedded.system import EmbeddedSystem
 from reglament.storage.home import InstallationHome
+from services.notification.reactions import REACTIONS_BY_EVENT_NAME
 from shared.transport.cluster import KafkaCluster
 from tests.faults import damage
 from tests.faults.in_process import PROCEDURE, make_reactions_fail
@@ -52,7 +53,9 @@ class SwitchableTransport(httpx.AsyncBaseTransport):
 @pytest.fixture
 def failing_subjects(monkeypatch: pytest.MonkeyPatch) -> set[str]:
     """Return the set of subjects for which notification fails on the admission and the events before it."""
-    return make_reactions_fail(monkeypatch, "ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted")
+    return make_reactions_fail(
+        monkeypatch, REACTIONS_BY_EVENT_NAME, "ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted"
+    )
 
 
 async def play_acts(story: RealTimeDriver, *acts: str) -> None:

@@ -15,7 +15,6 @@ from deploy.postgres.provision import get_database_name
 from reglament.client import stuck, trace
 from reglament.client.verify import Verification
 from reglament.demo.driver import ExampleCaseDriver
-from services.notification.reactions import REACTIONS_BY_EVENT_NAME
 from shared.kernel.checks import delays
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -156,7 +155,7 @@ class TestVerifyMissingEffect:
 
         with monkeypatch.context() as asleep:
             for name in CASE_EVENTS:  # either reaction would send both notices
-                asleep.setitem(REACTIONS_BY_EVENT_NAME, name, idle)
+                asleep.setitem(embedded.system.nodes["notification"].reactions, name, idle)
             case = await embedded.play_acts("register", "check")
             await eventually(lambda: has_handled_case(embedded, case))
         message = "its reaction has not yet written notice.sent, ApplicantNotified"
