@@ -56,6 +56,7 @@ NOT_ADDRESSED_TO_A_CASE = {
     r"intake/v1/(sessions|accounts|installation|persons|executors|providers|offices|acts|procedures|papers)\b.*": "nor are these",
     r"commission/v1/(bodies|budgets)\b.*": "nor are these",
     r"intake/v1/(drafts.*|documents|(applications|register)/searches)": "no case exists yet, or nothing changes",
+    r"intake/v1/incomplete-packages(/searches)?": "a package that is turned away starts no case",
     r"intake/v1/applications": "TestAtTheCounter",
     r"commission/v1/sittings.*": "TestAtASitting",
     r"commission/v1/(payments|confirmations)/.*": "they are sent one by one, by a relative and by a listed person",
@@ -110,7 +111,8 @@ async def send_example_command(installation: Installation, sender: Client, route
         content, media_type = encode_request_body(
             {"file": make_scan_pdf("").decode()}, SCAN_FORM, "multipart/form-data"
         )
-    path = re.sub(r"{\w+}", str(uuid4()), re.sub("{application}|{entitlement}", application, route.path))
+    path = re.sub("{application}|{entitlement}", application, route.path.replace("{ordinal}", "1"))
+    path = re.sub(r"{\w+}", str(uuid4()), path)
     answer = await installation.send(
         sender, path, method=next(iter(route.methods)), content=content, headers={"Content-Type": media_type}
     )
