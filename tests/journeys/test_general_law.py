@@ -1,6 +1,7 @@
 """The general law in whole cases of 2026. The dates are worked out from articles 91 and 92 of the Code."""
 
 import json
+import re
 from datetime import date
 from functools import partial
 from io import BytesIO
@@ -117,7 +118,9 @@ async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(i
 async def test_own_template_without_the_note_gives_six_months(
     installation: Installation, name: str, kind: str, call: str, last_day: str
 ) -> None:
-    template = (BUILT_IN_TEMPLATES_DIR / f"{kind}.typ").read_text().replace("#remedies()", call)
+    built_in = (BUILT_IN_TEMPLATES_DIR / f"{kind}.typ").read_text()
+    template, count = re.subn(r"#(remedies|closing)\(\)", call, built_in)
+    assert count == 1
     case = await play_hardship(installation, name, REFUSAL, NOTICE, templates={f"papers/{kind}.typ": template})
     shown = await (await case.get_applicant_client()).get(f"/api/intake/v1/applications/{case.application}")
     assert shown["remedies"]["complain_by"] == last_day
