@@ -175,7 +175,7 @@ async def test_table_requires_a_ground_and_a_contested_item_can_be_deferred(
         await page.check(f'[name="vote.{case.application}"][value=against]')
         await page.fill(f'[name="reasons.{case.application}"]', "Үй-жайы жоқ.")
         await page.get_by_role("button", name="Тексеріп, жазу").click()
-        await expect(page.locator("#errors")).to_contain_text("Бас тарту негізі таңдалмаған")
+        await expect(page.locator("#errors")).to_contain_text("Бас тарту негізі көрсетілмеген")
         await assert_page_fits(page)
         await page.select_option(f'[name="ground.{case.application}"]', "conditions-not-met")
         await page.get_by_role("button", name="Тексеріп, жазу").click()
