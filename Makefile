@@ -73,7 +73,7 @@ torture: $(VENV)/.installed-test ## kill the processes of a stack KILLS=200 time
 fuzz: $(VENV)/.installed-test ## fuzz the parsing of signatures for MINUTES=60 (ARGS="--seed 1 --corpus FOLDER")
 	@$(BIN)/python -m tests.eds.fuzz --minutes $(or $(MINUTES),60) $(ARGS)
 
-bench: $(VENV)/.installed-test ## run the benchmarks and write tests/benchmarks/RESULTS.md (ONLY=append,steps; BESIDE=COMMIT; QUICK=1)
+bench: $(VENV)/.installed-test ## run the benchmarks and write tests/benchmarks/RESULTS.md (ONLY=whole,office; BESIDE=COMMIT; QUICK=1)
 	@$(BIN)/python -m tests.benchmarks $(ONLY:%=--only=%) $(BESIDE:%=--beside=%) $(if $(QUICK),--quick)
 
 lock: ## update the lock files from pyproject.toml (needs uv)

@@ -1,6 +1,6 @@
 """Run the benchmarks and update RESULTS.md.
 
-Usage: `python -m tests.benchmarks [--only append,steps] [--beside COMMIT] [--quick]`.
+Usage: `python -m tests.benchmarks [--only whole,office] [--beside COMMIT] [--quick]`.
 """
 
 import argparse
@@ -20,25 +20,16 @@ from tests.benchmarks.machine import describe_machine, read_steal_seconds
 from tests.benchmarks.results import render_results_page
 
 BENCHMARK_NAMES = (
-    "append",
-    "steps",
-    "http",
     "whole",
     "pages",
     "office",
     "feed",
-    "latency",
-    "wire",
-    "idle",
     "rebuild",
     "sockets",
     "growth",
-    "overload",
     "sweep",
-    "scoring",
     "people",
     "diagrams",
-    "cold",
 )
 RESULTS_FILE = Path(__file__).parent / "RESULTS.md"
 
@@ -46,24 +37,33 @@ RESULTS_FILE = Path(__file__).parent / "RESULTS.md"
 def main() -> int:
     arguments = _parse_arguments()
     configure_logging(level=50)
-    chosen = [name for name in BENCHMARK_NAMES if arguments.only in ("", name) or name in arguments.only.split(",")]
     machine_info, reports = describe_machine(), list[Report | str]()
-    for name in chosen:
+    for name in arguments.only:
         reports.append(_run_benchmark(name, RunOptions(arguments.quick, arguments.beside)))
-        if not arguments.quick:
-            RESULTS_FILE.write_text(
-                render_results_page(machine_info, reports, RESULTS_FILE.read_text() if RESULTS_FILE.exists() else "")
-            )
+        if not arguments.quick and isinstance(reports[-1], Report):
+            RESULTS_FILE.write_text(render_results_page(machine_info, reports[-1:], RESULTS_FILE.read_text()))
     print(render_results_page(machine_info, reports))
     return 1 if any(isinstance(report, str) for report in reports) else 0
 
 
 def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.benchmarks")
-    parser.add_argument("--only", default="", help=f"comma-separated subset of {','.join(BENCHMARK_NAMES)}")
+    parser.add_argument(
+        "--only", type=_parse_names, default=BENCHMARK_NAMES, help=f"any of {','.join(BENCHMARK_NAMES)}"
+    )
     parser.add_argument("--beside", default="", help="an earlier commit to compare with, where supported")
     parser.add_argument("--quick", action="store_true", help="smoke test of a few minutes; saves no results")
     return parser.parse_args()
+
+
+def _parse_names(text: str) -> list[str]:
+    """Return the benchmarks of a comma-separated list in their usual order, or all of them for an empty list."""
+    names = {name.strip() for name in text.split(",")} - {""}
+    if unknown := sorted(names - set(BENCHMARK_NAMES)):
+        raise argparse.ArgumentTypeError(
+            f"there is no benchmark named {', '.join(unknown)}; choose from {', '.join(BENCHMARK_NAMES)}"
+        )
+    return [name for name in BENCHMARK_NAMES if name in names or not names]
 
 
 def _run_benchmark(name: str, scale: RunOptions) -> Report | str:

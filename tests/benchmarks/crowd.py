@@ -130,7 +130,7 @@ class ClientPool:
         for reader in self.readers:
             reader.expect_frames(1)
         await asyncio.gather(*(self._connect_until_served(reader) for reader in self.readers))
-        return {"seconds": time.perf_counter() - started_at, "again": sum(r.closed for r in self.readers)}
+        return {"seconds": time.perf_counter() - started_at}
 
     async def _connect_until_served(self, reader: RawSocketClient) -> None:
         loop = asyncio.get_running_loop()

@@ -7,16 +7,12 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from uuid import UUID
 
 import httpx
 
 from reglament.client.client import Client
 from reglament.storage.home import InstallationHome
 from services.intake.feed.cursors import encode_feed_cursor
-from services.notification.cabinet.projections import APPLICATION_STATE_PROJECTION
-from shared.kernel.projections.projection import Projector
-from shared.kernel.projections.rebuild import rebuild_read_model
 from tests.benchmarks.case_copies import connect_to_service
 from tests.benchmarks.feed_hooks import measure_hook_cost
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions
@@ -34,7 +30,6 @@ RARE_PROCEDURE = "sozak-2015/hardship"
 CASES_OPEN_AT_ONCE = 1_000
 CATCH_UP_PAGE_SIZE = 1_000
 ROUNDS_PER_REPORTED_ROUND = 4
-CATCH_UP_GOAL = Goal(2_000, 4_000)
 MEMORY_GOAL = Goal(30, 10, lower_is_better=True)
 COMPLETE_FEED_SQL = """update cursors set (tx, position) = (
   select tx, position from events order by tx desc, position desc limit 1
@@ -132,20 +127,6 @@ async def catch_up(feed: FeedServer, event_count: int) -> CatchUp:
     return CatchUp(first_event_seconds, rate, max(memory) - memory[0] if memory else 0)
 
 
-async def measure_cabinet_rebuild(feed: FeedServer, case_count: int) -> float:
-    """Return the stored events per second at which the cabinet's read model is rebuilt."""
-    store, dsn = (
-        feed.system.get_store("notification"),
-        feed.system.postgres.build_database_dsn("reglament_notification"),
-    )
-    template = await load_public_template(store, UUID(feed.application))
-    await template.insert_clones(dsn, 1, case_count)
-    await template.vacuum_and_checkpoint(dsn)
-    started_at = time.perf_counter()
-    await rebuild_read_model(Projector(APPLICATION_STATE_PROJECTION, store, feed.system.vaults["notification"]))
-    return case_count * len(template.rows) / (time.perf_counter() - started_at)
-
-
 async def compare_pages(small: FeedServer, large: FeedServer, rounds: int, beside: str) -> list[Metric]:
     few, many = await small.list_pages(), await large.list_pages()
     calls = {f"{size} {name}": pages[name] for name in few for size, pages in (("few", few), ("many", many))}
@@ -155,31 +136,24 @@ async def compare_pages(small: FeedServer, large: FeedServer, rounds: int, besid
 
 
 async def measure_reading(scale: RunOptions, few: int, many: int, event_count: int) -> list[Metric]:
-    beside, cabinet = f"at {few:,} cases", "a cabinet rebuild"
+    beside = f"at {few:,} cases"
     async with run_feed_server(few) as small, run_feed_server(many) as large:
         await catch_up(small, event_count)
         building = await catch_up(large, event_count)
         await large.complete_feed_in_sql()
         lines = await compare_pages(small, large, scale.rounds, beside)
         built = await catch_up(large, event_count)
-        rebuild_rate = await measure_cabinet_rebuild(small, scale.pick_int(10_000, 300))
-    for name, result in (("while the feed is first built", building), ("once the feed is built", built)):
-        lines += [
-            Metric(f"catching up {name}", "events/s", CATCH_UP_GOAL, [], [result.events_per_second], beside),
-            Metric(f"memory added {name}", "MB", MEMORY_GOAL, [], [result.memory_growth], beside),
-        ]
     first_event_goal = Goal(10, 5, lower_is_better=True)
     return [
         *lines,
-        Metric("the first agency's first event", "s", first_event_goal, [], [building.seconds_to_first_event], beside),
         Metric(
-            "catching up once the feed is built",
-            "events/s",
-            Goal(0.5, 1),
-            [rebuild_rate],
-            [built.events_per_second],
-            cabinet,
+            "catching up while the feed is first built", "events/s", Goal(), [], [building.events_per_second], beside
         ),
+        Metric("memory added while the feed is first built", "MB", MEMORY_GOAL, [], [building.memory_growth], beside),
+        Metric(
+            "catching up once the feed is built", "events/s", Goal(2_000, 4_000), [], [built.events_per_second], beside
+        ),
+        Metric("the first agency's first event", "s", first_event_goal, [], [building.seconds_to_first_event], beside),
     ]
 
 
@@ -188,7 +162,7 @@ async def measure(scale: RunOptions) -> Report:
     lines = await measure_reading(scale, few, many, event_count) + await measure_hook_cost(scale)
     return Report(
         "The agencies' feed",
-        f"For a page, the same page with {few:,} cases. For catching up, the stored events per second of a cabinet rebuild. "
+        f"For a page, the same page with {few:,} cases. "
         "For webhooks, the same cases in an installation without agencies.",
         f"An agency with the rights {', '.join(RIGHTS)} reads over HTTP from an event store with {many:,} granted cases.",
         lines,

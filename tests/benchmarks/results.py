@@ -7,18 +7,15 @@ from tests.benchmarks.framework import Metric, Report
 
 PAGE_INTRODUCTION = """# Benchmark results
 
-`make bench` generates this page. The [performance page](../../docs/performance.md) explains how to run the benchmarks and
-what limits the figures. To plan an installation, use "A whole case over HTTP"; the other sections measure single parts.
+`make bench` generates this page. The [performance page](../../docs/performance.md) says which question each benchmark answers
+and how to run it.
 
-Most benchmarks compare Reglament with a baseline: the least work that the same machine must do for the same task. Both sides
-have the same durability, payload, number of clients and kind of connection, and all of Reglament's checks are on. A column
-named after a commit is an earlier release; `d7efafa` is the first one.
+A figure is the median of its rounds, with the lowest and highest value in brackets. Where two sides are compared, their rounds
+alternate, and the ratio is the median of Reglament's figure divided by the other side's. A column named after a commit is an
+earlier release.
 
-Each benchmark runs in several rounds, alternating between Reglament and the baseline. A figure is the median of its rounds,
-with the lowest and highest value in brackets. A ratio is the median of Reglament's figure divided by the baseline's.
-
-The columns "minimum goal" and "target" are goals that we set ourselves for the ratio, or for the figure if there is no
-baseline. A missed goal means that there is optimisation left to do. It does not indicate a fault in an installation.
+"Minimum goal" and "target" apply to the ratio, or to the figure if nothing is compared. A missed goal means that there is
+optimisation left to do. It does not indicate a fault in an installation.
 """
 MACHINE_SECTION_TITLE = "Machine"
 
@@ -54,23 +51,24 @@ def _render_section(report: Report | str) -> tuple[str, str]:
 
 
 def _render_comparison_table(baseline_name: str, lines: Sequence[Metric]) -> Iterator[str]:
-    yield f"| measure | {baseline_name} | Reglament | ratio | minimum goal | target | verdict |"
-    yield "|---|---|---|---|---|---|---|"
-    yield from (_render_row(line) for line in lines if line.beside == baseline_name)
-    yield ""
+    """Render the metrics that have this baseline, without the columns that are empty in every row."""
+    header = ["measure", baseline_name, "Reglament", "ratio", "minimum goal", "target", "verdict"]
+    rows = [_render_cells(line) for line in lines if line.beside == baseline_name]
+    columns = [column for column in zip(header, *rows, strict=True) if set(column[1:]) - {"–", ""}]
+    titles, *table_rows = (f"| {' | '.join(cells)} |" for cells in zip(*columns, strict=True))
+    yield from (titles, "|---" * len(columns) + "|", *table_rows, "")
 
 
-def _render_row(line: Metric) -> str:
+def _render_cells(line: Metric) -> list[str]:
     floor = _format_median_and_range(line.baseline_values, line.unit) if line.baseline_values else "–"
     ratio = f"**{line.value:.2f}** ({min(line.ratios):.2f}–{max(line.ratios):.2f})" if line.baseline_values else "–"
-    cells = [
+    return [
         line.name,
         floor,
         _format_median_and_range(line.product_values, line.unit),
         ratio,
         *_render_goal_cells(line),
     ]
-    return f"| {' | '.join(cells)} |"
 
 
 def _render_goal_cells(line: Metric) -> list[str]:

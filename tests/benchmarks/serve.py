@@ -1,7 +1,6 @@
 """Server processes for the benchmarks: `python -m tests.benchmarks.serve KIND ARGUMENTS-AS-JSON`.
 
-Each prints its port once it is ready. Some run the product's apps; the baselines are minimal apps on the same HTTP
-server.
+Each runs one part of a service, and prints its port once it is ready.
 """
 
 import asyncio
@@ -10,19 +9,13 @@ import resource
 import signal
 import sys
 from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from datetime import datetime
 from functools import partial
 from pathlib import Path
 from typing import Any
 
-import asyncpg
 import uvloop
-from fastapi import FastAPI
-from pydantic import BaseModel
-from starlette.applications import Starlette
-from starlette.routing import WebSocketRoute
-from starlette.websockets import WebSocket, WebSocketDisconnect
 
 from deploy.child import exit_with_parent
 from deploy.postgres.embedded import EmbeddedPostgres
@@ -39,53 +32,9 @@ from shared.calendar.clock import SystemClock
 from shared.kernel.node import ServiceNode
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from shared.telemetry.log import configure_logging
-from shared.transport.cluster import KafkaCluster
-from shared.transport.dead_letters import DeadLetterCipher
-from shared.transport.receiver import run_kafka_event_receiver
-from shared.transport.relay import run_outbox_relay
-from tests.benchmarks.postgres import BASELINE_INSERT_SQL
 from tests.benchmarks.town import ManualClock
 
 ServerMain = Callable[..., Awaitable[None]]
-
-
-class BaselineRequest(BaseModel):
-    id: str
-
-
-async def serve_baseline_http(dsn: str, payload: int) -> None:
-    """Serve the HTTP baseline: validate a body with one field and make one durable insert."""
-    pool = await asyncpg.create_pool(dsn, min_size=8, max_size=8)
-    app, data = FastAPI(), "x" * payload
-
-    @app.post("/facts", status_code=201)
-    async def write(given: BaselineRequest) -> BaselineRequest:
-        await pool.execute(BASELINE_INSERT_SQL, given.id, data)
-        return given
-
-    await _serve(app)
-
-
-async def serve_baseline_socket(payload: int) -> None:
-    """Serve the WebSocket baseline: send one frame to each new client, and one to all whenever a client sends "go"."""
-    frame, watching = "x" * payload, set[WebSocket]()
-
-    async def live(websocket: WebSocket) -> None:
-        await websocket.accept()
-        if await websocket.receive_text() == "go":
-            for other in list(watching):
-                with suppress(WebSocketDisconnect):
-                    await other.send_text(frame)
-        else:
-            watching.add(websocket)
-            await websocket.send_text(frame)
-        try:
-            while True:
-                await websocket.receive_text()
-        except WebSocketDisconnect:
-            watching.discard(websocket)
-
-    await _serve(Starlette(routes=[WebSocketRoute("/live", live)]))
 
 
 async def serve_api(service: str, home: str) -> None:
@@ -110,34 +59,6 @@ async def serve_feed(home: str) -> None:
                 build_service_apps(node, opened), build_health_and_demo_app(node.clock, opened, node.check_readiness)
             )
         )
-
-
-async def run_outbox_only(service: str, home: str, bootstrap: str) -> None:
-    """Run only the outbox relay of a service."""
-    async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
-        await _announce_and_run(run_outbox_relay(node.store, KafkaCluster(bootstrap)))
-
-
-async def run_consumer(service: str, home: str, bootstrap: str, reacting: bool) -> None:
-    """Run only the Kafka consumer of a service and, if `reacting`, its reactions."""
-    async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
-        if reacting:
-            node.start_background_loops({"reactions": node.event_handler_runner.run})
-        await _announce_and_run(
-            run_kafka_event_receiver(node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret"))
-        )
-
-
-async def run_worker(service: str, home: str, bootstrap: str) -> None:
-    """Run a service's complete worker, as its worker process does."""
-    async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
-        node.loops["bells"] = partial(send_and_receive_commit_notifications, node.store)
-        node.loops["relay"] = partial(run_outbox_relay, node.store, KafkaCluster(bootstrap))
-        node.loops["receiver"] = partial(
-            run_kafka_event_receiver, node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret")
-        )
-        await node.start()
-        await _announce_and_run(asyncio.Event().wait())
 
 
 async def run_sweep(home: str, at: str) -> None:
@@ -178,13 +99,7 @@ async def _serve(app: Any) -> None:
             await server
 
 
-SERVERS_BY_KIND: dict[str, ServerMain] = {
-    "bare_http": serve_baseline_http,
-    "bare_socket": serve_baseline_socket,
-    "api": serve_api,
-    "feed": serve_feed,
-}
-SERVERS_BY_KIND |= {"relaying": run_outbox_only, "receiving": run_consumer, "worker": run_worker, "sweeping": run_sweep}
+SERVERS_BY_KIND: dict[str, ServerMain] = {"api": serve_api, "feed": serve_feed, "sweeping": run_sweep}
 
 
 @asynccontextmanager

@@ -2,24 +2,18 @@
 
 import json
 import time
-from collections.abc import Awaitable, Callable
-from contextlib import AsyncExitStack
-from dataclasses import dataclass
 from pathlib import Path
 from uuid import UUID
 
 import asyncpg
-from websockets.asyncio.client import connect
 
 from reglament.storage.home import InstallationHome
-from services.notification.cabinet import projections
 from services.notification.cabinet.projections import APPLICATION_STATE_PROJECTION
-from services.notification.cabinet.schemas import render_application_state
 from shared.identity.roles import Role
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
 from tests.benchmarks.crowd import LoadGeneratorHandle, start_load_generator
-from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
+from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, record_values
 from tests.benchmarks.postgres import server
 from tests.benchmarks.seeds import build_uuid_sql, derive_clone_id, load_public_template
 from tests.benchmarks.serve import start_server_process
@@ -31,76 +25,54 @@ update views.cabinet v set version = v.version + 1, tx = pg_current_xact_id()::t
 update cursors set tx = pg_current_xact_id(), position = (select count(*) from views.cabinet) where name = 'cabinet';
 notify log
 """
-METRIC_NAMES = ("open", "one change per socket", "all reconnect at once")
-ChangeTrigger = Callable[[], Awaitable[None]]
 
 
-@dataclass
-class SocketScenario:
-    """The load generator for one server, and the function that makes that server send a change to every client."""
-
-    generator: LoadGeneratorHandle
-    change: ChangeTrigger
-    amount: int
-
-    async def run_round(self) -> dict[str, float]:
-        """Return the rates of connecting, receiving and reconnecting, and the numbers of missed frames and refusals."""
-        await self.generator.send_command("forget")
-        opened = await self.generator.send_command("open")
-        await self.generator.send_command("expect")
-        started_at = time.perf_counter()
-        await self.change()
-        changed = await self.generator.send_command("next")
-        change_seconds = time.perf_counter() - started_at
-        await self.generator.send_command("drop")
-        await self.change()
-        reconnected = await self.generator.send_command("open")
-        await self.generator.send_command("drop")
-        rates = (self.amount / seconds for seconds in (opened["seconds"], change_seconds, reconnected["seconds"]))
-        return dict(zip(METRIC_NAMES, rates, strict=True)) | {
-            "missed": changed["missing"],
-            "rejected": reconnected["again"],
-        }
+async def _run_round(generator: LoadGeneratorHandle, dsn: str, amount: int) -> dict[str, float]:
+    """Return the rates of receiving and reconnecting, and the number of missed frames."""
+    for command in ("forget", "open", "expect"):
+        await generator.send_command(command)
+    started_at = time.perf_counter()
+    await _change_all_cabinets(dsn)
+    changed = await generator.send_command("next")
+    change_seconds = time.perf_counter() - started_at
+    await generator.send_command("drop")
+    await _change_all_cabinets(dsn)
+    reconnected = await generator.send_command("open")
+    await generator.send_command("drop")
+    return {
+        "one change per socket": amount / change_seconds,
+        "all reconnect at once": amount / reconnected["seconds"],
+        "missed": changed["missing"],
+    }
 
 
 async def measure(scale: RunOptions) -> Report:
     amount = scale.pick_int(8000, 500)
     lines = [
-        Metric("open", "sockets/s"),
-        Metric("one change per socket", "frames/s", Goal(0.12, 0.2)),
-        Metric(METRIC_NAMES[2], "sockets/s", Goal(0.5, 0.8)),
+        Metric("one change per socket", "frames/s"),
+        Metric("all reconnect at once", "sockets/s"),
+        Metric("missed", "frames", Goal(0, 0, lower_is_better=True)),
     ]
-    counts = [Metric("missed", "frames", Goal(0, 0, lower_is_better=True)), Metric("rejected", "sockets")]
     with server() as postgres:
-        async with AsyncExitStack() as stack, town(postgres) as system:
-            hellos = await _seed_cabinets(system, amount)
-            size = await _measure_frame_bytes(system)
-            home = str(postgres.home)
-            bare = await stack.enter_async_context(start_server_process("bare_socket", payload=size))
-            api = await stack.enter_async_context(start_server_process("api", service="notification", home=home))
-            floor = SocketScenario(
-                await stack.enter_async_context(start_load_generator(bare, "/live", hellos)),
-                _make_baseline_trigger(bare),
-                amount,
-            )
-            path, dsn = "/api/cabinet/v1/live", postgres.build_database_dsn("reglament_notification")
-            subject = SocketScenario(
-                await stack.enter_async_context(start_load_generator(api, path, hellos)),
-                _make_cabinet_trigger(dsn),
-                amount,
-            )
-            await run_alternating_rounds(min(scale.rounds, 3), [*lines, *counts], floor.run_round, subject.run_round)
-    for line in counts:
-        line.baseline_values.clear()
+        async with town(postgres) as system:
+            hellos, dsn = await _seed_cabinets(system, amount), postgres.build_database_dsn("reglament_notification")
+            async with (
+                start_server_process("api", service="notification", home=str(postgres.home)) as port,
+                start_load_generator(port, "/api/cabinet/v1/live", hellos) as generator,
+            ):
+                for _ in range(min(scale.rounds, 3)):
+                    record_values(lines, await _run_round(generator, dsn, amount), is_baseline=False)
     return Report(
         f"{amount:,} open WebSockets",
-        f"A minimal Starlette WebSocket runs under the same uvicorn. It sends one frame of {size} bytes after the "
-        "first message, and one frame to every socket on request.",
+        "",
         "Clients connect directly to notification's API process, which verifies each token and sends the changes "
         "since the client's cursor. Next, every application changes once, in one transaction on the read model. "
         "Finally, all sockets are closed, every application changes again, and all clients reconnect at once.",
-        [*lines, *counts],
-        ["The clients are raw sockets in a separate process. Each watches its own account, which has one application."],
+        lines,
+        [
+            "The clients are raw sockets in a separate process. Each watches its own account, which has one application.",
+            "All applications have the same timestamps, so cached texts are reused more often than with real cases.",
+        ],
     )
 
 
@@ -122,29 +94,8 @@ async def _seed_cabinets(system: InProcessSystem, amount: int) -> Path:
     return path
 
 
-async def _measure_frame_bytes(system: InProcessSystem) -> int:
-    """Return the size in bytes of one state frame."""
-    store = system.get_store("notification")
-    cabinet = await projections.find_application(
-        store, await store.pool.fetchval("select max(subject)::uuid from views.cabinet")
-    )
-    assert cabinet
-    return len(render_application_state(cabinet, "kk", system.hands.at).encode())
-
-
-def _make_cabinet_trigger(dsn: str) -> ChangeTrigger:
-    async def change() -> None:
-        connection = await asyncpg.connect(dsn)
-        async with connection.transaction():
-            await connection.execute(TOUCH_ALL_CABINETS_SQL)
-        await connection.close()
-
-    return change
-
-
-def _make_baseline_trigger(port: int) -> ChangeTrigger:
-    async def change() -> None:
-        async with connect(f"ws://127.0.0.1:{port}/live", compression=None) as socket:
-            await socket.send("go")
-
-    return change
+async def _change_all_cabinets(dsn: str) -> None:
+    connection = await asyncpg.connect(dsn)
+    async with connection.transaction():
+        await connection.execute(TOUCH_ALL_CABINETS_SQL)
+    await connection.close()

@@ -1,7 +1,4 @@
-"""An in-process installation for benchmarks (the "town"): all services, officials, a body and a settable clock.
-
-`town`, `hands`, `bodies` and `quiet` keep their names, because cases.py also uses them in earlier releases.
-"""
+"""An in-process installation for benchmarks (the "town"): all services, officials, a body and a settable clock."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -20,8 +17,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.example_case import ExampleCase
 from reglament.demo.example_case_loading import load_example_case
-from reglament.demo.people import COMMISSION_MEMBER_USERNAMES, DEMO_OFFICIALS
-from reglament.demo.seed_data import COMMISSION_SEAT_BY_USERNAME
+from reglament.demo.people import DEMO_OFFICIALS
 from reglament.gateway.router import PrefixRouter
 from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
 from reglament.storage import stores
@@ -98,23 +94,6 @@ class InProcessSystem:
         driver = ExampleCaseDriver(self.stage, self.example_case)
         await driver.play_all_actions()
         return UUID(driver.application)
-
-    async def bodies(self, count: int) -> list[UUID]:
-        """Create more bodies with the same members, so that the sittings are spread over several calendars."""
-        return [await self._create_body() for _ in range(count)]
-
-    async def _create_body(self) -> UUID:
-        path, day = "/api/commission/v1/bodies", self.hands.at - timedelta(days=365)
-        kind = self.stage.published.edition.procedure.body.kind
-        body = (await self.stage.operator.command(path, {"kind": kind, "provider": PROVIDER}))["id"]
-        for handle in (*COMMISSION_MEMBER_USERNAMES, "secretary"):
-            seat = {
-                "account": self.stage.accounts[handle],
-                "seat": COMMISSION_SEAT_BY_USERNAME.get(handle, "member"),
-                "name": handle,
-            }
-            await self.stage.operator.command(f"{path}/{body}/appointments", {**seat, "since": str(day.date())})
-        return UUID(body)
 
     async def quiet(self) -> None:
         """Stop all background loops, so that only commands cause work."""
