@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.portal.test_acts import operator_browser
+from tests.portal.test_acts import NAMES, operator_browser
 from tests.portal.test_operator import HEALTHY_SYSTEM_RESPONSES
 
 
@@ -26,3 +26,13 @@ async def test_system_page_shows_the_last_backup(status: object, shown: str, hid
     operator, _ = operator_browser(**HEALTHY_SYSTEM_RESPONSES | {"backups": status})
     text = (await operator.get("/system", headers={"Accept-Language": "ru"})).text
     assert (shown in text, hidden in text) == (True, False)
+
+
+@pytest.mark.parametrize(("has_act", "headline"), [(True, "Нужно внимание: 1"), (False, "Настройка не закончена")])
+async def test_missing_backup_needs_attention_once_an_act_is_in_force(has_act: bool, headline: str) -> None:
+    procedure = {"code": "abai-2027/ideas", "short": NAMES, "provider_title": NAMES, "in_force": True, "interval": {}}
+    acts = [{"procedures": [procedure], "figures": []}] if has_act else []
+    operator, _ = operator_browser(**HEALTHY_SYSTEM_RESPONSES | {"acts": acts})
+    text = (await operator.get("/system", headers={"Accept-Language": "ru"})).text
+    assert f"<h1>{headline}</h1>" in text
+    assert text.count('id="backup"') == 1
