@@ -48,7 +48,7 @@ async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, 
     with TemporaryDirectory(prefix="reglament-check-") as temporary:
         home = Path(temporary)
         secret = _restore_installation_secret(backup, home / "keys")
-        with _open_temporary_postgres(home, prefix or "") as postgres:
+        with _open_temporary_postgres(home, prefix) as postgres:
             await restore_databases(postgres, backup, dumps)
             lost_events = await stores.prepare_databases(postgres, is_demo)
             for service in SERVICES:

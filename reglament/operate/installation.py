@@ -129,10 +129,12 @@ def restore(
     as_json: JsonOutputOption = False,
 ) -> None:
     """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
+    from reglament.foreground import stop_on_sigterm
     from reglament.storage import restore as restoring
 
     if check and service:
         raise typer.BadParameter("only a full backup can be checked; leave out --service", param_hint="--check")
+    stop_on_sigterm()  # What was restored so far is then deleted.
     if check:
         return _check_backup(source, key, as_json)
     if service is None:
@@ -151,9 +153,7 @@ def restore(
 
 def _check_backup(source: Path, key: Path | None, as_json: bool) -> None:
     from reglament.embedded.backup_check import check_backup
-    from reglament.foreground import stop_on_sigterm
 
-    stop_on_sigterm()  # The decrypted copy is then deleted.
     report = run_async_or_exit_on_error(check_backup(source, key), "Restoring into a temporary folder, and checking …")
     print_result(report, as_json, _format_backup_check)
     if not report["clean"]:

@@ -33,7 +33,7 @@ from reglament.storage.backup_encryption import (
     encrypt_to_file,
     parse_public_keys,
 )
-from reglament.storage.external_postgres import require_server_of_home
+from reglament.storage.external_postgres import require_server_of_home, should_ignore_postgres_host
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
@@ -62,7 +62,7 @@ async def create_backup(
     staging = folder / STAGING_FOLDER
     shutil.rmtree(staging, ignore_errors=True)
     try:
-        with open_postgres(home) as cluster:
+        with open_postgres(home, ignore_host=await should_ignore_postgres_host(home)) as cluster:
             await require_connection(cluster)
             if isinstance(cluster, Settings):
                 await require_server_of_home(home, cluster)

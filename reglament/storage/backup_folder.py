@@ -2,7 +2,9 @@
 
 import json
 import os
+import re
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from io import BytesIO
@@ -20,13 +22,16 @@ from reglament.storage.backup_encryption import (
 )
 from reglament.storage.backup_rotation import find_newest_backup
 
+DUMP_HEADER_BYTES = 200
+VAULT_NAME_PATTERN = re.compile(rb"\0(?P<prefix>\w*)reglament_vault")
+
 
 class BackupDescription(NamedTuple):
-    """What a full backup says about itself. `postgres_prefix` is None if its release did not record the prefix."""
+    """What a full backup says about itself."""
 
     is_demo: bool
     taken_at: datetime
-    postgres_prefix: str | None
+    postgres_prefix: str
 
 
 @dataclass(frozen=True)
@@ -84,11 +89,19 @@ class BackupFolder:
         try:
             is_demo = bool(json.loads(self.read_file("vault/installation.json"))["demonstration"])
             taken = json.loads(self.read_file(f"vault/{BACKUP_TIME_FILE}"))
-            return BackupDescription(is_demo, datetime.fromisoformat(taken["at"]), taken.get("postgres_prefix"))
+            prefix = taken["postgres_prefix"] if "postgres_prefix" in taken else self._read_prefix_from_dump()
+            return BackupDescription(is_demo, datetime.fromisoformat(taken["at"]), prefix)
         except (ValueError, KeyError, TypeError):
             raise BackupOrRestoreError(
                 f"installation.json or {BACKUP_TIME_FILE} in {self.path / 'vault'} is damaged; use another copy of the backup"
             ) from None
+
+    def _read_prefix_from_dump(self) -> str:
+        """Return the prefix of the database that the vault's dump names. Earlier releases recorded it nowhere else."""
+        with suppress(FileNotFoundError), self.locate_file("vault/vault.dump").open("rb") as dump:
+            if name := VAULT_NAME_PATTERN.search(dump.read(DUMP_HEADER_BYTES)):
+                return name["prefix"].decode()
+        return ""
 
     def restore_dump(self, name: str, dsn: str) -> None:
         """Load a dump into a database. Raises BackupOrRestoreError."""

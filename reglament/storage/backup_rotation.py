@@ -8,6 +8,8 @@ import fcntl
 import hmac
 import os
 import re
+import secrets
+import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
@@ -15,11 +17,17 @@ from pathlib import Path
 
 from reglament.storage.backup import STAGING_FOLDER, create_backup, list_backup_files, require_installation
 from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
+from reglament.storage.home_folder import write_owner_only_file
 
 FOLDER_NAME_FORMAT = "reglament-%Y%m%dT%H%M%SZ"
 FOLDER_NAME_PATTERN = re.compile(r"reglament-\d{8}T\d{6}Z")
 OWNER_FILE = "rotated-by"
 """Identifies the installation that may delete the backup. Without this file, the backup is kept for ever."""
+SERIES_KEY_FILE = "backup-series"
+OTHER_SERIES_WARNING = """\
+warning: {folder} also holds backups of another installation, or of this one before it was restored or moved.
+They are not rotated; delete them when nobody needs them. The newest is {newest}.
+"""
 
 
 async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to: Sequence[str] = ()) -> list[Path]:
@@ -28,7 +36,7 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
     Raises BackupOrRestoreError.
     """
     require_installation(home)
-    owner = hmac.digest((home / "secret").read_bytes(), b"backup rotation", "sha256").hex()
+    owner = _identify_owner(home)
     with _lock_folder(folder):
         new = folder / datetime.now(UTC).strftime(FOLDER_NAME_FORMAT)
         new.mkdir(mode=0o700)
@@ -40,7 +48,20 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
                 _delete_backup(new)
             raise
         delete_old_backups(new, keep)
+        if others := [backup for backup in _list_backups(folder) if _read_owner(backup) not in (None, owner.encode())]:
+            sys.stderr.write(OTHER_SERIES_WARNING.format(folder=folder, newest=others[0].name))
     return files
+
+
+def _identify_owner(home: Path) -> str:
+    """Return the text that marks this home's backups.
+
+    It differs for a restored installation, because the key is in no backup, and for a copy of the home at another path.
+    So a clone never deletes the backups of its original.
+    """
+    if not (key := home / SERIES_KEY_FILE).exists():
+        write_owner_only_file(key, secrets.token_hex(16))
+    return hmac.digest(key.read_bytes(), bytes(home.resolve()), "sha256").hex()
 
 
 def delete_old_backups(new: Path, keep: int) -> None:

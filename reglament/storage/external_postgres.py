@@ -1,9 +1,11 @@
 """Use a PostgreSQL server that the operator installed, for `reglament run` and `reglament stack`.
 
-The home folder remembers its server. A forgotten or mistyped variable then stops the start, instead of starting an
-empty installation or taking over the databases of another one.
+The home folder remembers its server, and the vault's database has a comment that identifies its installation. A
+forgotten or mistyped variable then stops the start, instead of starting an empty installation or taking over the
+databases of another one.
 """
 
+import hmac
 import os
 import sys
 from pathlib import Path
@@ -12,7 +14,7 @@ import asyncpg
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name, get_owner_role
-from deploy.postgres.requirements import check_postgres_requirements
+from deploy.postgres.requirements import CONNECTION_ERRORS, check_postgres_requirements
 from deploy.postgres.session import open_session
 from deploy.requirements import RequirementsNotMet, enforce_requirements
 from reglament.settings import Settings
@@ -23,6 +25,16 @@ from shared.environment import ConfigurationError
 
 SERVER_RECORD_FILE = "postgres-server"
 SELECT_DATABASE_OWNER_SQL = "select pg_get_userbyid(datdba)::text from pg_database where datname = $1"
+SELECT_DATABASE_COMMENT_SQL = "select shobj_description(oid, 'pg_database') from pg_database where datname = $1"
+WAS_LOGIN_CHECKED_SQL = "select coalesce(system_user ~ '^(scram-sha-256|md5|password):', false)"
+LOGIN_REFUSALS = (
+    asyncpg.InvalidAuthorizationSpecificationError,
+    asyncpg.InvalidCatalogNameError,
+    asyncpg.InsufficientPrivilegeError,
+    ConfigurationError,
+)
+INSTALLATION_COMMENT_PREFIX = "Reglament installation "
+OTHER_INSTALLATION_REMEDY = "set REGLAMENT_HOME to that installation's folder, or choose another POSTGRES_PREFIX"
 BUNDLED_DATABASES_WARNING = """\
 warning: POSTGRES_HOST is ignored, because {home} has its databases on the bundled PostgreSQL.
 To move them, take a backup and restore it into a new home folder (docs/operations/postgresql.md).
@@ -44,6 +56,29 @@ def find_external_postgres(home: Path) -> Settings | None:
     return given.model_copy(update={"secrets": home / SECRETS_FOLDER, "postgres_admin_password": given.admin_password})
 
 
+async def should_ignore_postgres_host(home: Path) -> bool:
+    """Return True, with the warning of `reglament run`, if the home uses the bundled server despite POSTGRES_HOST.
+
+    Under Docker, a home that once ran the bundled server may now serve the one in POSTGRES_HOST. Its passwords then
+    open that server. Raises RequirementsNotMet if the server that could tell is down.
+    """
+    bundled = EmbeddedPostgres(home)
+    if os.environ.get("POSTGRES_HOST", "") in ("", str(bundled.socket)) or not bundled.data.exists():
+        return False
+    server = read_postgres_settings(home)
+    try:
+        if not await _try_service_login(server):
+            return False
+    except CONNECTION_ERRORS as error:
+        if bundled.owner_pid is None:
+            raise RequirementsNotMet(
+                f"PostgreSQL, connection: the server in POSTGRES_HOST can't be reached ({error});"
+                f" to use the bundled server in {home}, unset POSTGRES_HOST"
+            ) from None
+    sys.stderr.write(BUNDLED_DATABASES_WARNING.format(home=home))
+    return True
+
+
 def read_postgres_settings(home: Path) -> Settings:
     """Read the PostgreSQL variables. Secrets come from the home folder, unless SECRETS names another folder."""
     return Settings.from_environment({**os.environ, "SECRETS": os.environ.get("SECRETS") or str(home / SECRETS_FOLDER)})
@@ -59,6 +94,13 @@ def record_server(home: Path, server: Settings) -> None:
     write_owner_only_file(home / SERVER_RECORD_FILE, _describe_server(server))
 
 
+async def claim_databases(home: Path, server: Settings) -> None:
+    """Record on both sides that the databases on this server belong to this home."""
+    record_server(home, server)
+    async with open_session(server.build_database_dsn("postgres")) as admin:
+        await admin.execute(f"comment on database {_get_vault_name(server)} is '{_build_installation_comment(home)}'")
+
+
 async def prepare_external_postgres(home: Path, server: Settings) -> None:
     """Check the server, and create the databases and roles that it lacks. Call this while the home is locked.
 
@@ -69,7 +111,7 @@ async def prepare_external_postgres(home: Path, server: Settings) -> None:
     await require_own_databases(home, server)
     await _require_expected_owners(server)
     await stores.create_databases(server, passwords)
-    record_server(home, server)
+    await claim_databases(home, server)
     if error := await _try_service_login(server):
         raise RequirementsNotMet(
             f"PostgreSQL, logins: the services cannot log in ({error}); in pg_hba.conf, allow every user to connect from"
@@ -86,32 +128,52 @@ async def require_usable_server(server: Settings) -> None:
 
 async def require_own_databases(home: Path, server: Settings) -> None:
     """Raise InstallationHomeUnusable if this installation's databases are missing, or the server has another's."""
-    recorded, current = _read_recorded_server(home), _describe_server(server)
+    recorded, current, name = _read_recorded_server(home), _describe_server(server), _get_vault_name(server)
     async with open_session(server.build_database_dsn("postgres")) as admin:
-        name = server.database_name_prefix + get_database_name("vault")
         has_databases = await admin.fetchval(SELECT_DATABASE_OWNER_SQL, name) is not None
     if recorded and not has_databases:
         raise InstallationHomeUnusable(
             f"the server at {current} has no database {name}; {home} last ran with {recorded}."
             " Correct the variables, or restore a backup into a new home folder"
         )
-    if has_databases and recorded != current and (error := await _try_service_login(server)):
-        raise InstallationHomeUnusable(
-            f"the server already has an installation, and the passwords in {home} do not open it ({error});"
-            " set REGLAMENT_HOME to that installation's folder, or choose another POSTGRES_PREFIX"
-        )
+    await _require_no_other_claim(home, server)
+    if has_databases and recorded != current:
+        await _require_passwords_of_home(home, server)
 
 
 async def require_server_of_home(home: Path, server: Settings) -> None:
-    """Raise InstallationHomeUnusable if the home last ran on another server, and its passwords do not open this one.
+    """Raise InstallationHomeUnusable if the databases on this server are known to be another installation's.
 
     A backup with the keys of one installation and the databases of another would look complete, but be useless.
     """
-    bundled, recorded = EmbeddedPostgres(home), _read_recorded_server(home)
-    if recorded:
+    if _read_recorded_server(home):
         await require_own_databases(home, server.model_copy(update={"secrets": home / SECRETS_FOLDER}))
-    elif bundled.data.exists() and server.postgres_host != str(bundled.socket) and await _try_service_login(server):
-        raise InstallationHomeUnusable(f"{home} has its databases on the bundled PostgreSQL; unset POSTGRES_HOST")
+    else:
+        await _require_no_other_claim(home, server)
+
+
+async def _require_no_other_claim(home: Path, server: Settings) -> None:
+    async with open_session(server.build_database_dsn("postgres")) as admin:
+        comment = await admin.fetchval(SELECT_DATABASE_COMMENT_SQL, _get_vault_name(server)) or ""
+    if comment.startswith(INSTALLATION_COMMENT_PREFIX) and comment != _build_installation_comment(home):
+        raise InstallationHomeUnusable(
+            f"the server already has an installation, which is not the one in {home}; {OTHER_INSTALLATION_REMEDY}"
+        )
+
+
+async def _require_passwords_of_home(home: Path, server: Settings) -> None:
+    """Raise InstallationHomeUnusable unless the server checks a service's password, and accepts the one in the home."""
+    if error := await _try_service_login(server):
+        raise InstallationHomeUnusable(
+            f"the server already has an installation, and the passwords in {home} do not open it ({error});"
+            f" {OTHER_INSTALLATION_REMEDY}"
+        )
+    async with open_session(server.build_database_dsn(get_database_name("intake"), "intake")) as service:
+        if not await service.fetchval(WAS_LOGIN_CHECKED_SQL):
+            raise InstallationHomeUnusable(
+                f"the server already has an installation, and checks no passwords, so it may not be the one in {home};"
+                " in pg_hba.conf, use the method scram-sha-256, or choose another POSTGRES_PREFIX"
+            )
 
 
 async def _require_expected_owners(server: Settings) -> None:
@@ -133,8 +195,16 @@ async def _try_service_login(server: Settings) -> Exception | None:
     try:
         async with open_session(server.build_database_dsn(get_database_name("intake"), "intake")):
             return None
-    except (asyncpg.PostgresError, ConfigurationError) as error:
+    except LOGIN_REFUSALS as error:
         return error
+
+
+def _get_vault_name(server: Settings) -> str:
+    return server.database_name_prefix + get_database_name("vault")
+
+
+def _build_installation_comment(home: Path) -> str:
+    return INSTALLATION_COMMENT_PREFIX + hmac.digest((home / "secret").read_bytes(), b"databases", "sha256").hex()
 
 
 def _describe_server(server: Settings) -> str:

@@ -13,13 +13,14 @@ from reglament.storage.home_folder import InstallationHomeUnusable
 
 
 @contextmanager
-def open_postgres(home: Path, new: bool = False) -> Iterator[PostgresCluster]:
+def open_postgres(home: Path, new: bool = False, *, ignore_host: bool = False) -> Iterator[PostgresCluster]:
     """Yield administrator access to PostgreSQL. Raises InstallationHomeUnusable, ConfigurationError or
     ServerStartFailed.
 
     If necessary, the embedded server is started for the duration of the `with` block. It is created if `new` is true.
+    With `ignore_host`, the embedded server is used whatever POSTGRES_HOST says.
     """
-    if os.environ.get("POSTGRES_HOST"):
+    if os.environ.get("POSTGRES_HOST") and not ignore_host:
         yield read_postgres_settings(home)
         return
     if not (home / "installation.json").exists():

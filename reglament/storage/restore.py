@@ -20,7 +20,12 @@ from reglament.storage import stores
 from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, record_backup
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
-from reglament.storage.external_postgres import record_server, require_own_databases, require_usable_server
+from reglament.storage.external_postgres import (
+    claim_databases,
+    require_own_databases,
+    require_usable_server,
+    should_ignore_postgres_host,
+)
 from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
@@ -50,8 +55,9 @@ async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = 
         with open_postgres(staging, new=True) as cluster:
             if isinstance(cluster, Settings):
                 await require_usable_server(cluster)
-                record_server(staging, cluster)
             await restore_databases(cluster, backup, files)
+            if isinstance(cluster, Settings):
+                await claim_databases(staging, cluster)
         write_owner_only_file(staging / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
         staging.rename(home)
     finally:
@@ -72,9 +78,10 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
     backup.require_intact_files([file])
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation; restore all services into it")
+    _require_backup_of_home(backup, home)
     if pid := find_home_owner(home):
         raise BackupOrRestoreError(f"{home} is in use by a running installation (process {pid}); stop it first")
-    with open_postgres(home, new=True) as postgres:
+    with open_postgres(home, new=True, ignore_host=await should_ignore_postgres_host(home)) as postgres:
         if isinstance(postgres, Settings):
             await require_usable_server(postgres)
             await require_own_databases(home, postgres)
@@ -85,6 +92,15 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
             async with open_session(postgres.build_database_dsn(get_database_name(neighbour))) as connection:
                 await connection.execute(RESET_DELIVERY_CHECKPOINTS_SQL, f"copy:{service}")
         return (await stores.prepare_databases(postgres, InstallationHome.open(home).demonstration))[service]
+
+
+def _require_backup_of_home(backup: BackupFolder, home: Path) -> None:
+    """Raise BackupOrRestoreError if the backup has another installation's secret. A partial backup has none."""
+    if (
+        backup.locate_file("vault/secret").exists()
+        and backup.read_file("vault/secret") != (home / "secret").read_bytes()
+    ):
+        raise BackupOrRestoreError(f"{backup.path} is a backup of another installation than the one in {home}")
 
 
 async def _require_stopped_installation(server: Settings) -> None:
@@ -108,7 +124,7 @@ async def _replace_database(postgres: PostgresCluster, service: str, backup: Bac
         await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=prefix + owner))
         try:
             backup.restore_dump(file, postgres.build_database_dsn(restored))
-        except BackupOrRestoreError:
+        except BaseException:
             await admin.execute(f"drop database {staging} with (force)")
             raise
         await repair_event_store_after_cluster_move(postgres.build_database_dsn(restored, owner), prefix + service)
@@ -162,7 +178,7 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
 def _require_same_prefix(backup: BackupFolder, cluster: PostgresCluster) -> None:
     """Raise BackupOrRestoreError if the dumps would give their tables to the roles of another prefix."""
     prefix = backup.read_description().postgres_prefix
-    if prefix not in (None, cluster.database_name_prefix):
+    if prefix != cluster.database_name_prefix:
         remedy = f"set POSTGRES_HOST and POSTGRES_PREFIX={prefix}" if prefix else "unset POSTGRES_PREFIX"
         raise BackupOrRestoreError(f"a backup restores only under the prefix with which it was taken; {remedy}")
 

@@ -1,15 +1,17 @@
 """Rotation deletes only this installation's old backups, and only after a new one is complete."""
 
+import shutil
 from pathlib import Path
 
 import pytest
 
 from reglament.storage import backup_rotation
-from reglament.storage.backup import list_backup_files
+from reglament.storage.backup import SECRET_FILES, list_backup_files
 from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
 from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.backup_rotation import OWNER_FILE, create_rotated_backup, delete_old_backups, find_newest_backup
 from reglament.storage.home import InstallationHome
+from reglament.storage.restore import restore_secrets
 
 
 def write_backup(folder: Path, day: int, owner: str | None = "ours") -> Path:
@@ -81,6 +83,28 @@ async def test_failed_backup_deletes_nothing_and_leaves_nothing(
     with pytest.raises(BackupOrRestoreError, match="the disk is full"):
         await create_rotated_backup(InstallationHome.open(tmp_path / "home").path, tmp_path / "series", keep=1)
     assert sorted((tmp_path / "series").iterdir()) == earlier
+
+
+@pytest.mark.parametrize("is_restored", [True, False], ids=["restored at the same path", "copied to another path"])
+async def test_clone_never_deletes_the_backups_of_its_original(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], is_restored: bool
+) -> None:
+    async def write_files(home: Path, folder: Path, encrypt_to: object) -> list[Path]:
+        (folder / "vault").mkdir()
+        return [shutil.copy(home / name, folder / "vault") for name in SECRET_FILES]
+
+    monkeypatch.setattr(backup_rotation, "create_backup", write_files)
+    home, series = InstallationHome.open(tmp_path / "home").path, tmp_path / "series"
+    await create_rotated_backup(home, series, keep=1)
+    original = next(series.iterdir()).rename(series / "reglament-20200101T213000Z")
+    if is_restored:
+        shutil.rmtree(home)
+        restore_secrets(BackupFolder(original), home)
+    else:
+        home = shutil.copytree(home, tmp_path / "copy")
+    await create_rotated_backup(home, series, keep=1)
+    assert (original / "vault" / "secret").exists()
+    assert f"The newest is {original.name}" in capsys.readouterr().err
 
 
 def test_restoring_a_series_names_its_newest_complete_backup(tmp_path: Path) -> None:

@@ -1,5 +1,6 @@
 """`reglament run` on the operator's own PostgreSQL: a mistake in the settings never starts a wrong installation."""
 
+import json
 from collections.abc import AsyncIterator
 from pathlib import Path
 
@@ -13,13 +14,21 @@ from reglament.settings import Settings
 from reglament.storage import stores
 from reglament.storage.backup import create_backup
 from reglament.storage.backup_encryption import BackupOrRestoreError
-from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres, record_server
+from reglament.storage.external_postgres import (
+    SERVER_RECORD_FILE,
+    find_external_postgres,
+    prepare_external_postgres,
+    record_server,
+    should_ignore_postgres_host,
+)
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.restore import restore_full_backup, restore_service
 
 PASSWORD = "p@ss/word"
-LOGIN_RULES = "local all postgres trust\nlocal all /^barred_ reject\nlocal all all scram-sha-256\n"
+LOGIN_RULES = (
+    "local all postgres trust\nlocal all /^barred_ reject\nlocal all /^lax_ trust\nlocal all all scram-sha-256\n"
+)
 
 
 @pytest.fixture(scope="module")
@@ -49,13 +58,22 @@ async def prepare(home: Path) -> Settings:
     return server
 
 
-def test_home_with_bundled_databases_keeps_them(
+async def test_home_with_bundled_databases_keeps_them(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     EmbeddedPostgres(tmp_path).data.mkdir(parents=True)
     monkeypatch.setenv("POSTGRES_HOST", "127.0.0.1")
     assert find_external_postgres(tmp_path) is None
-    assert "POSTGRES_HOST is ignored" in capsys.readouterr().err
+    assert await should_ignore_postgres_host(tmp_path)
+    assert capsys.readouterr().err.count("POSTGRES_HOST is ignored") == 2
+
+
+async def test_service_is_not_restored_from_another_installations_backup(tmp_path: Path) -> None:
+    InstallationHome.open(tmp_path / "backup" / "vault")
+    (tmp_path / "backup" / "services").mkdir()
+    (tmp_path / "backup" / "services" / "intake.dump").write_text("content")
+    with pytest.raises(BackupOrRestoreError, match="a backup of another installation"):
+        await restore_service(InstallationHome.open(tmp_path / "home").path, tmp_path / "backup", "intake")
 
 
 def test_forgotten_variable_does_not_start_an_empty_installation(tmp_path: Path) -> None:
@@ -111,14 +129,46 @@ class TestOnServer:
         with pytest.raises(InstallationHomeUnusable, match="has no database mistyped_reglament_vault"):
             await prepare(tmp_path / "first")
 
+    async def test_server_that_checks_no_passwords_is_not_taken_over(
+        self, tmp_path: Path, variables: pytest.MonkeyPatch
+    ) -> None:
+        variables.setenv("POSTGRES_PREFIX", "lax_")
+        server = await prepare(tmp_path / "first")
+        record_server(InstallationHome.open(tmp_path / "former").path, server)
+        for home in ("new", "former"):
+            with pytest.raises(InstallationHomeUnusable, match="which is not the one in"):
+                await prepare(tmp_path / home)
+        async with open_session(server.build_database_dsn("postgres")) as admin:
+            await admin.execute("comment on database lax_reglament_vault is null")  # as `process provision` leaves it
+        with pytest.raises(InstallationHomeUnusable, match="checks no passwords"):
+            await prepare(tmp_path / "new")
+        await prepare(tmp_path / "first")
+
+    async def test_home_with_bundled_databases_is_backed_up_from_the_server_that_it_uses(
+        self, tmp_path: Path, variables: pytest.MonkeyPatch
+    ) -> None:
+        variables.setenv("POSTGRES_PREFIX", "docker_")
+        await prepare(tmp_path / "docker")
+        (tmp_path / "docker" / SERVER_RECORD_FILE).unlink()
+        EmbeddedPostgres(tmp_path / "docker").data.mkdir(parents=True)
+        assert not await should_ignore_postgres_host(tmp_path / "docker")
+
+        with EmbeddedPostgres(home := InstallationHome.open(tmp_path / "bundled").path) as bundled:
+            await stores.prepare_databases(bundled, False)
+        await create_backup(home, tmp_path / "backup")
+        assert await restore_service(home, tmp_path / "backup", "scoring") == 0
+
+        variables.setenv("POSTGRES_HOST", str(tmp_path / "no socket"))
+        with pytest.raises(RequirementsNotMet, match=r"can't be reached .* unset POSTGRES_HOST"):
+            await create_backup(tmp_path / "docker", tmp_path / "backup")
+
     async def test_backup_never_joins_the_keys_and_databases_of_two_installations(
         self, tmp_path: Path, variables: pytest.MonkeyPatch
     ) -> None:
         variables.setenv("POSTGRES_PREFIX", "theirs_")
         await prepare(tmp_path / "theirs")
-        EmbeddedPostgres(InstallationHome.open(tmp_path / "bundled").path).data.mkdir(parents=True)
-        with pytest.raises(InstallationHomeUnusable, match="on the bundled PostgreSQL; unset POSTGRES_HOST"):
-            await create_backup(tmp_path / "bundled", tmp_path / "backup")
+        with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
+            await create_backup(InstallationHome.open(tmp_path / "never started").path, tmp_path / "backup")
         record_server(InstallationHome.open(tmp_path / "ours").path, Settings(postgres_prefix="ours_"))
         with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
             await create_backup(tmp_path / "ours", tmp_path / "backup")
@@ -127,6 +177,8 @@ class TestOnServer:
         variables.setenv("POSTGRES_PREFIX", "grants_")
         await stores.prepare_databases(server := await prepare(tmp_path / "old"), False)
         await create_backup(tmp_path / "old", tmp_path / "backup")
+        description = tmp_path / "backup" / "vault" / "taken.json"  # Earlier releases recorded only the time.
+        description.write_text(json.dumps({"at": json.loads(description.read_text())["at"]}))
         assert (await check_backup(tmp_path / "backup"))["clean"]
         variables.setenv("POSTGRES_PREFIX", "other_")
         with pytest.raises(BackupOrRestoreError, match="POSTGRES_PREFIX=grants_"):
