@@ -29,7 +29,6 @@ from services.portal.case_file import archive as case_file
 from services.portal.catalogue.pages import archive_page, catalogue_page, public_service_page
 from services.portal.command import command_form_page, download_document_to_sign, download_table_template
 from services.portal.competition import routes as competition
-from services.portal.cookie_cipher import CookieCipher
 from services.portal.cookies import HostCookiesMiddleware
 from services.portal.demonstration import pages as demonstration
 from services.portal.diagrams import pages as diagrams
@@ -54,6 +53,7 @@ from services.portal.selection import pages as selection
 from services.portal.session import clear_session, renew_session, serve_page_with_current_token
 from services.portal.sitting import routes as sitting
 from services.portal.static_files import STATIC_ROUTES
+from services.portal.text_cipher import TextCipher
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
 from shared.identity.source_address import SourceAddressMiddleware
 from shared.telemetry.http_client import TracedHttpClient
@@ -159,7 +159,7 @@ def create_portal_app(
         exception_handlers={500: _server_error_page},
     )
     portal.state.http, portal.state.seal, portal.state.encrypted = http, FormSigner(secret), encrypted
-    portal.state.trace_viewer, portal.state.cookie_cipher = trace_viewer, CookieCipher(secret)
+    portal.state.trace_viewer, portal.state.cipher = trace_viewer, TextCipher(secret)
     portal.state.diagrams = {}
     portal.add_middleware(SourceAddressMiddleware, key=secret)
     return portal

@@ -20,6 +20,7 @@ from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS, RelayedDownload
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help.links import find_help_section
 from services.portal.static_files import SCRIPT, STYLE_SHEET, read_minified
+from services.portal.text_cipher import TextCipher
 from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.languages import Language
 
@@ -64,8 +65,8 @@ NCALAYER_URL = "wss://127.0.0.1:13579"
 """The address of NCALayer, the signing program on the user's own machine. A demonstration simulates it."""
 PAGE_RESPONSE_HEADERS = {
     "Content-Security-Policy": "default-src 'none'; style-src 'self'; script-src 'self';"
-    f" img-src data:; connect-src 'self' {NCALAYER_URL}; frame-src 'self'; form-action 'self'; base-uri 'none';"
-    " frame-ancestors 'none'",
+    f" img-src 'self' data:; connect-src 'self' {NCALAYER_URL}; frame-src 'self'; form-action 'self';"
+    " base-uri 'none'; frame-ancestors 'none'",
     "Cache-Control": "private, no-store",
     "Referrer-Policy": "same-origin",
     "X-Content-Type-Options": "nosniff",
@@ -84,6 +85,7 @@ class PortalRequestContext:
     request: Request
     api: ApiClient
     signer: FormSigner
+    cipher: TextCipher
     language: Language
     cookies: dict[str, tuple[str, int | None] | None] = field(default_factory=dict)
 
@@ -100,7 +102,7 @@ class PortalRequestContext:
         cookie = request.cookies.get("session", "")
         token = cookie if ACCESS_TOKEN_PATTERN.fullmatch(cookie) else None
         api = ApiClient(state.http, _api_base_url(request), token, language, browser)
-        visit = cls(request, api, state.seal, language)
+        visit = cls(request, api, state.seal, state.cipher, language)
         if "lang" in request.query_params:
             visit.cookies["lang"] = language, SECONDS_PER_YEAR
         return visit
@@ -281,12 +283,12 @@ class PortalRequestContext:
 
     def set_encrypted_cookie(self, name: str, text: str, seconds: int | None = None) -> None:
         """Set a cookie whose text can name a person. Without `seconds`, it ends when the browser closes."""
-        self.cookies[name] = self.request.app.state.cookie_cipher.encrypt(self.account_id, text), seconds
+        self.cookies[name] = self.cipher.encrypt(self.account_id, text), seconds
 
     def read_encrypted_cookie(self, name: str) -> str:
         pending = self.cookies.get(name)
         cookie = pending[0] if pending else self.request.cookies.get(name, "")
-        return str(self.request.app.state.cookie_cipher.decrypt(self.account_id, cookie))
+        return self.cipher.decrypt(self.account_id, cookie)
 
     def apply_cookies(self, response: Response) -> None:
         secure = is_https_request(self.request.scope)

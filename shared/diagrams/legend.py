@@ -1,6 +1,7 @@
 """The legend of a diagram: only the symbols and marks that it uses."""
 
 from dataclasses import dataclass
+from functools import cache
 from typing import cast, get_args
 from xml.etree.ElementTree import Element
 
@@ -52,6 +53,7 @@ def build_mark_legend(diagram: Diagram, marks: Marks) -> list[LegendEntry]:
     return [_build_entry(s, translate(f"state-{s}", diagram.language)) for s in LEGEND_STATES if s in states]
 
 
+@cache
 def _build_entry(code: str, title: str) -> LegendEntry:
     svg = create_svg(SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX)
     svg.set("aria-hidden", "true")

@@ -13,7 +13,7 @@ FONT_FAMILIES = f"'{FONT_FAMILY}', 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 
 
 
 def render_svg(diagram: Diagram, marks: Marks | None = None, *, narrow: bool = False) -> str:
-    """Return the picture alone, ready to be inlined in a page. The page adds the legend and the list."""
+    """Return the picture alone, for an image or for a page's own HTML. The page adds the legend and the list."""
     layout = lay_out_diagram(diagram, marks, NARROW_WIDTH_PX if narrow else WIDE_WIDTH_PX)
     svg = create_titled_svg(diagram, layout.width, layout.height)
     draw_lanes(svg, layout, layout.height)

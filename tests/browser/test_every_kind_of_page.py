@@ -7,7 +7,7 @@ from uuid import uuid4
 import httpx
 import pytest
 from axe_playwright_python.async_playwright import Axe
-from playwright.async_api import Page
+from playwright.async_api import Page, Request
 
 from services.portal import main as portal
 from shared.texts.languages import LANGUAGES
@@ -21,15 +21,17 @@ AXE_OPTIONS = {
 FIND_OVERFLOW_JS = """() => {
   document.querySelectorAll('details').forEach(d => { d.open = true });
   const wide = [...document.querySelectorAll('body *')].filter(e => e.checkVisibility() && (
-    !e.matches('input, svg text')
-    && e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).display !== 'inline' && e.clientWidth
+    e.tagName !== 'INPUT' && e.scrollWidth > e.clientWidth + 1 && getComputedStyle(e).display !== 'inline' && e.clientWidth
     || e.getBoundingClientRect().right > innerWidth + 1));
   return wide.map(e => `${e.tagName} ${e.className}: ${e.textContent.trim().slice(0, 60)}`);
 }"""
-"""A script that lists the elements that are wider than their box or than the screen. An input may scroll its value.
-
-A diagram's text has no box of its own; `test_diagram_geometry.py` measures it against its shape.
-"""
+"""A script that lists the elements that are wider than their box or than the screen. An input may scroll its value."""
+LOAD_VISIBLE_DIAGRAMS_JS = """async () => {
+  const images = [...document.querySelectorAll('.diagram img')].filter(image => image.checkVisibility());
+  await Promise.all(images.map(image => { image.loading = 'eager'; return image.decode() }));
+  return images.filter(image => image.naturalHeight !== +image.getAttribute('height')).map(image => image.alt);
+}"""
+"""A script that fails if a diagram does not load, and lists those whose height is not the one that the page reserved."""
 
 
 PAGES_SHOWING_INPUT = {
@@ -47,7 +49,7 @@ PAGES_SHOWING_INPUT = {
 }
 NON_PAGE_ROUTE_SUFFIXES = (
     *("/live", "/documents/{digest}", "/paper", "/papers/{paper:int}", "/file", "/password/code", "/login/resume"),
-    *(".zip", ".xlsx", "/sheet.{kind}", ".{format}", ".css", ".js", ".webp"),
+    *(".zip", ".xlsx", "/sheet.{kind}", ".{format}", ".css", ".js", ".webp", ".svg"),
 )
 
 
@@ -88,16 +90,21 @@ async def test_page_is_small_shows_markup_as_text_fits_the_screen_and_is_accessi
 
 
 async def assert_page_is_small_and_loads_only_style_and_script(page: Page, sample_page: SamplePage) -> None:
-    resource_types: list[str] = []
-    page.on("request", lambda request: resource_types.append(request.resource_type))
+    requests: list[Request] = []
+    page.on("request", lambda request: requests.append(request))
     response = await page.goto(sample_page.address)
     assert response
     assert response.ok or sample_page.name in ("not-found", "no-such-case")
     assert page.url.endswith(sample_page.address)
-    assert int(response.headers["content-length"]) < 50_000
-    assert len(re.sub(rb"<svg.*?</svg>", b"", await response.body())) < 50_000  # Diagrams are long, but compress well.
-    allowed = ("image",) if sample_page.name == "help-guide" else ("eventsource", "fetch")
-    assert [kind for kind in resource_types if kind not in allowed] == ["document", "stylesheet", "script"]
+    assert len(await response.body()) < 50_000
+    is_picture = re.compile(r"/diagrams/(wide|narrow)\.svg|/help/\w+/[\w-]+\.webp").search
+    resource_types = [request.resource_type for request in requests if not is_picture(request.url)]
+    assert [kind for kind in resource_types if kind not in ("eventsource", "fetch")] == [
+        "document",
+        "stylesheet",
+        "script",
+    ]
+    assert await page.evaluate(LOAD_VISIBLE_DIAGRAMS_JS) == []
 
 
 async def assert_typed_markup_is_text(page: Page, sample_page: SamplePage) -> None:

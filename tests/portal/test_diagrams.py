@@ -1,5 +1,6 @@
 """What the portal marks on diagrams. Cases are simulated, and their diagrams come from a stub API."""
 
+import re
 from typing import Any
 
 import pytest
@@ -9,7 +10,6 @@ from reglament.demo.example_case_loading import load_example_case
 from services.intake.diagram.changes import build_edition_preview
 from services.intake.diagram.schemas import list_diagram_responses
 from services.portal.diagrams.changes import mark_changes
-from services.portal.diagrams.figure import render_figure
 from services.portal.diagrams.load import find_bottleneck, format_working_time
 from services.portal.diagrams.progress import CaseMarker
 from services.portal.formatting import PageFormatter
@@ -20,7 +20,6 @@ from shared.case.step_states import describe_case_path
 from shared.case.timeline import list_case_deadlines
 from shared.diagrams.build import build_diagram
 from shared.diagrams.marks import Mark
-from shared.diagrams.svg import render_svg
 from shared.procedure.editions import load_all_editions
 from tests.case.test_limits import GRANT, HARDSHIP, History, at, visit_home
 from tests.portal.test_pages import CASE_ID, fake_token, portal_browser, stub_api
@@ -94,25 +93,49 @@ class TestProgressOfCase:
         assert list(marks)[-1] == "notify"
         assert [mark.state for mark in marks.values()] == ["done"] * 6 + ["current"]
 
-    async def test_cached_figure_shows_each_cases_own_dates(self) -> None:
-        diagram = build_diagram(EDITIONS[HARDSHIP].edition, "directory", "en")
-        for day in ("11.11.2011", "28.04.2016"):
-            marks = {"register": Mark("done", (day,)), "send": Mark("current", ("Due by 29.04.2016",))}
-            assert render_svg(diagram, marks) in await render_figure(diagram, marks, with_contradictions=True)
 
-    @pytest.mark.parametrize("is_intake_down", [False, True])
-    async def test_page_fetches_the_cases_edition_once_and_opens_without_it(self, is_intake_down: bool) -> None:
+class TestPictureOfCase:
+    def stub_case(self, *, is_intake_down: bool = False):
         diagrams = [d.model_dump() for d in list_diagram_responses(EDITIONS[HARDSHIP].edition, "en")]
         state = build_state(History().build_case(), procedure=HARDSHIP, edition="old", number="SZK/1", way=[])
         state |= {"project": {"title": "Fire"}, "applicant": {}}
-        api, requests = stub_api(
-            **{CASE_ID: JSONResponse(state), "diagrams": 503 if is_intake_down else {"diagrams": diagrams}}
-        )
+        return stub_api(**{CASE_ID: JSONResponse(state), "diagrams": 503 if is_intake_down else {"diagrams": diagrams}})
+
+    async def list_images(self, browser) -> list[tuple[str, str, str]]:
+        page = (await browser.get(f"/cases/{CASE_ID}?lang=en")).raise_for_status().text
+        return re.findall(r'<img src="(/diagrams/[^"]+)" width="(\d+)" height="(\d+)"', page)
+
+    async def test_images_show_the_progress_at_the_size_that_the_page_reserved(self) -> None:
+        api, requests = self.stub_case()
         browser = portal_browser(api, session=fake_token(role="member"))
-        for _ in range(2):
-            page = (await browser.get(f"/cases/{CASE_ID}?lang=en")).raise_for_status().text
-            assert ('data-steps="send" data-state="current"' in page) != is_intake_down
-        assert sum(path.endswith("/diagrams") for _, path, _ in requests) == (2 if is_intake_down else 1)
+        wide, narrow = await self.list_images(browser)
+        assert await self.list_images(browser) == [wide, narrow]  # Otherwise the browser could not cache them.
+        assert int(narrow[1]) <= 360 < int(wide[1])
+        browser.cookies.clear()
+        browser.cookies.update({"session": fake_token(role="member"), "lang": "kk"})
+        for address, width, height in (wide, narrow):
+            image = await browser.get(address)
+            assert image.headers["content-type"] == "image/svg+xml"
+            assert f'width="{width}" height="{height}"' in image.text
+            assert 'data-steps="send" data-state="current"' in image.text
+        assert sum(path.endswith("/diagrams") for _, path, _ in requests) == 1
+
+    async def test_address_opens_only_unchanged_and_for_its_own_user(self) -> None:
+        api, _ = self.stub_case()
+        browser = portal_browser(api, session=fake_token(role="member"))
+        (address, _, _), _ = await self.list_images(browser)
+        assert (await portal_browser(api).get(address)).status_code == 404
+        for wrong in (
+            address[:-4],
+            address.replace("wide", "tall"),
+            "/diagrams/wide.svg",
+            "/diagrams/wide.svg?picture=ә",
+        ):
+            assert (await browser.get(wrong)).status_code == 404
+
+    async def test_page_opens_without_the_diagram_while_intake_is_down(self) -> None:
+        api, _ = self.stub_case(is_intake_down=True)
+        assert await self.list_images(portal_browser(api, session=fake_token(role="member"))) == []
 
 
 @pytest.mark.parametrize(("api_status", "status"), [(200, 200), (422, 404)])

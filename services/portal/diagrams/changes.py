@@ -1,9 +1,11 @@
 """Marks on the diagrams of an uploaded act what it changes, for the operator who is about to publish it."""
 
+import asyncio
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from services.portal.diagrams.figure import DIAGRAMS_ADAPTER, render_figure
+from services.portal.diagrams.editions import DIAGRAMS_ADAPTER
+from services.portal.diagrams.figure import render_inline_figure
 from services.portal.formatting import PageFormatter
 from services.portal.visit import PortalRequestContext
 from shared.diagrams.marks import Mark
@@ -14,13 +16,10 @@ async def render_previews(visit: PortalRequestContext, previews: Sequence[Mappin
     """Add to the preview of each procedure its `figures`, as pairs of a diagram and its HTML."""
     say, rendered = visit.build_formatter(), []
     for preview in previews:
-        figures = [
-            (
-                diagram,
-                await render_figure(diagram, mark_changes(say, diagram, preview["changes"]), with_contradictions=True),
-            )
-            for diagram in DIAGRAMS_ADAPTER.validate_python(preview["diagrams"])
-        ]
+        figures = []
+        for diagram in DIAGRAMS_ADAPTER.validate_python(preview["diagrams"]):
+            marks = mark_changes(say, diagram, preview["changes"])
+            figures.append((diagram, await asyncio.to_thread(render_inline_figure, diagram, marks)))
         rendered.append({**preview, "figures": figures})
     return rendered
 

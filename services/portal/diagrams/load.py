@@ -4,7 +4,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from services.portal.api_client import INTAKE_API_PATH
-from services.portal.diagrams.figure import fetch_diagrams, render_figure
+from services.portal.diagrams.editions import fetch_diagrams
+from services.portal.diagrams.figure import render_figure
+from services.portal.diagrams.pictures import Picture
 from services.portal.formatting import PageFormatter
 from services.portal.visit import PortalRequestContext
 from shared.diagrams.marks import Mark
@@ -32,9 +34,9 @@ async def fetch_service_load(
         line["is_bottleneck"] = line is bottleneck
     figure = None
     if diagrams := await fetch_diagrams(visit, procedure, report["edition"]):
-        figure = await render_figure(
-            diagrams[0], _mark_load(say, diagrams[0], report["actions"]), with_contradictions=False
-        )
+        marks = _mark_load(say, diagrams[0], report["actions"])
+        picture = Picture(procedure=procedure, edition=report["edition"], language=visit.language, marks=marks)
+        figure = await render_figure(visit, diagrams[0], picture)
     return {**report, "services": services, "figure": figure}
 
 

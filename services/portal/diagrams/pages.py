@@ -7,7 +7,9 @@ from markupsafe import Markup
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.diagrams.figure import fetch_diagrams, render_figure
+from services.portal.diagrams.editions import fetch_diagrams
+from services.portal.diagrams.figure import render_figure
+from services.portal.diagrams.pictures import Picture, serve_picture
 from services.portal.visit import PageRoute, PortalRequestContext
 from shared.diagrams.model import Diagram
 
@@ -15,8 +17,13 @@ from shared.diagrams.model import Diagram
 async def render_service_figures(
     visit: PortalRequestContext, service: Mapping[str, Any]
 ) -> list[tuple[Diagram, Markup]]:
-    diagrams = await fetch_diagrams(visit, service["code"], service["edition"])
-    return [(diagram, await render_figure(diagram, {}, with_contradictions=True)) for diagram in diagrams]
+    procedure, edition, figures = service["code"], service["edition"], []
+    for diagram in await fetch_diagrams(visit, procedure, edition):
+        picture = Picture(
+            procedure=procedure, edition=edition, kind=diagram.kind, language=visit.language, with_contradictions=True
+        )
+        figures.append((diagram, await render_figure(visit, diagram, picture)))
+    return figures
 
 
 async def download_diagram(visit: PortalRequestContext) -> Response:
@@ -30,4 +37,7 @@ async def download_diagram(visit: PortalRequestContext) -> Response:
         raise ApiError(404, {}) from None  # The address names an unknown diagram or format.
 
 
-ROUTES: tuple[PageRoute, ...] = (("/services/{act}/{procedure}/diagrams/{diagram}.{format}", download_diagram, ()),)
+ROUTES: tuple[PageRoute, ...] = (
+    ("/services/{act}/{procedure}/diagrams/{diagram}.{format}", download_diagram, ()),
+    ("/diagrams/{layout}.svg", serve_picture, ()),
+)

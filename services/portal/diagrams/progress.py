@@ -7,7 +7,9 @@ from typing import Any
 
 from markupsafe import Markup
 
-from services.portal.diagrams.figure import fetch_diagrams, render_figure
+from services.portal.diagrams.editions import fetch_diagrams
+from services.portal.diagrams.figure import render_figure
+from services.portal.diagrams.pictures import Picture
 from services.portal.formatting import PageFormatter
 from services.portal.visit import PortalRequestContext
 from shared.diagrams.marks import Mark
@@ -23,7 +25,8 @@ async def render_case_figure(visit: PortalRequestContext, state: Mapping[str, An
     if not (diagrams := await fetch_diagrams(visit, procedure, state["edition"])):
         return None
     marks = CaseMarker(state, diagrams[0], visit.build_formatter()).mark_nodes()
-    return await render_figure(diagrams[0], marks, with_contradictions=False)
+    picture = Picture(procedure=procedure, edition=state["edition"], language=visit.language, marks=marks)
+    return await render_figure(visit, diagrams[0], picture)
 
 
 @dataclass(frozen=True)

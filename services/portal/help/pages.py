@@ -26,10 +26,7 @@ async def guide_page(visit: PortalRequestContext) -> Response:
     chosen = visit.request.query_params.get("lang")
     if chosen in GUIDE_LANGUAGES and chosen != language:
         return visit.redirect(f"/help/{chosen}/{name}")
-    page = visit.render_page("help/guide.html", guide=load_guide(language, name), guide_language=language)
-    policy = page.headers["Content-Security-Policy"]  # No other page may load a picture.
-    page.headers["Content-Security-Policy"] = policy.replace("img-src", "img-src 'self'")
-    return page
+    return visit.render_page("help/guide.html", guide=load_guide(language, name), guide_language=language)
 
 
 def serve_picture(request: Request) -> Response:

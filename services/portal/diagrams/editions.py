@@ -1,0 +1,27 @@
+"""Fetches the diagrams of a procedure's published edition."""
+
+from pydantic import TypeAdapter
+
+from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.outages import none_if_service_down
+from services.portal.visit import PortalRequestContext
+from shared.diagrams.model import Diagram
+
+DIAGRAMS_ADAPTER = TypeAdapter(tuple[Diagram, ...])
+MAX_CACHED_EDITIONS = 256
+
+
+async def fetch_diagrams(visit: PortalRequestContext, procedure: str, edition: str) -> tuple[Diagram, ...]:
+    """Return an edition's diagrams, the directory first. They are public and never change, so they are fetched once.
+
+    There are none while intake is down, so that the page opens without them.
+    """
+    cache: dict[tuple[str, str], tuple[Diagram, ...]] = visit.request.app.state.diagrams
+    if (key := (edition, visit.language)) not in cache:
+        call = visit.api.get(f"{INTAKE_API_PATH}/procedures/{procedure}/diagrams", edition=edition)
+        if (found := await none_if_service_down(none_if_forbidden_or_not_found(call))) is None:
+            return ()
+        if len(cache) >= MAX_CACHED_EDITIONS:
+            del cache[next(iter(cache))]
+        cache[key] = DIAGRAMS_ADAPTER.validate_python(found["diagrams"])
+    return cache[key]

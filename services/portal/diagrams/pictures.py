@@ -1,0 +1,62 @@
+"""A diagram's picture as an image of its own. Inside the page, it would be larger than all the rest.
+
+The image's address says what to draw, so drawing it needs no second reading of the case. That part of the address is
+encrypted, because the marks tell how a case stands.
+"""
+
+import asyncio
+from dataclasses import replace
+
+from pydantic import BaseModel, ValidationError
+from starlette.responses import Response
+
+from services.portal.api_client import ApiError
+from services.portal.diagrams.editions import fetch_diagrams
+from services.portal.visit import PAGE_RESPONSE_HEADERS, PortalRequestContext
+from shared.diagrams.marks import Mark
+from shared.diagrams.model import Diagram, DiagramKind
+from shared.diagrams.svg import render_svg
+from shared.texts.languages import Language
+
+LAYOUTS = ("wide", "narrow")
+PICTURE_HEADERS = PAGE_RESPONSE_HEADERS | {"Cache-Control": "private, max-age=3600"}
+
+
+class Picture(BaseModel):
+    """Which published diagram to draw, and what to mark on it."""
+
+    procedure: str
+    edition: str
+    kind: DiagramKind = "directory"
+    language: Language
+    marks: dict[str, Mark] = {}
+    with_contradictions: bool = False
+
+    def adapt_diagram(self, diagram: Diagram) -> Diagram:
+        """Return the diagram without the act's contradictions, unless this picture shows them."""
+        if self.with_contradictions:
+            return diagram
+        nodes = tuple(replace(node, contradictions=()) for node in diagram.nodes)
+        return replace(diagram, nodes=nodes, contradictions=())
+
+
+def build_picture_addresses(visit: PortalRequestContext, picture: Picture) -> dict[str, str]:
+    """Return the image's address for each layout."""
+    encrypted = visit.cipher.encrypt(visit.account_id, picture.model_dump_json(exclude_defaults=True))
+    return {layout: f"/diagrams/{layout}.svg?picture={encrypted}" for layout in LAYOUTS}
+
+
+async def serve_picture(visit: PortalRequestContext) -> Response:
+    """Draw the picture that one of this user's pages has asked for, in that page's language."""
+    layout, encrypted = visit.request.path_params["layout"], visit.request.query_params.get("picture", "")
+    try:
+        picture = Picture.model_validate_json(visit.cipher.decrypt(visit.account_id, encrypted))
+    except ValidationError:
+        raise ApiError(404, {}) from None
+    visit = replace(visit, language=picture.language, api=replace(visit.api, language=picture.language))
+    diagrams = await fetch_diagrams(visit, picture.procedure, picture.edition)
+    diagram = next((diagram for diagram in diagrams if diagram.kind == picture.kind), None)
+    if diagram is None or layout not in LAYOUTS:
+        raise ApiError(404, {})
+    svg = await asyncio.to_thread(render_svg, picture.adapt_diagram(diagram), picture.marks, narrow=layout == "narrow")
+    return Response(svg, headers=PICTURE_HEADERS, media_type="image/svg+xml")
