@@ -158,6 +158,20 @@ async def count_own_events(stores: Mapping[str, EventStore]) -> dict[str, int]:
     }
 
 
+def count_damage_by_kind(problems: list[str]) -> dict[str, int]:
+    """Count the problem descriptions by kind of damage."""
+    kinds = {
+        "lost": ("lacks", "is lost", "never acknowledged", "missing after version", "has not arrived", "is missing"),
+        "doubled": ("times",),
+        "out_of_order": ("earlier version", "is out of order"),
+        "stuck": ("holds back", "is parked", "is stuck"),
+    }
+    counts = {kind: sum(any(w in line for w in words) for line in problems) for kind, words in kinds.items()}
+    return counts | {
+        "otherwise": sum(not any(w in line for words in kinds.values() for w in words) for line in problems)
+    }
+
+
 async def _read_rows(store: EventStore, projection_name: str) -> list[str]:
     return [r["row"] for r in await store.pool.fetch(SELECT_READ_MODEL_SQL.format(projection_name))]
 

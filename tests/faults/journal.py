@@ -43,7 +43,7 @@ class Journal:
 
     def __init__(self, path: Path) -> None:
         self._file = path.open("a+")
-        self.retry_count = 0
+        self.retry_count = self.acknowledged_count = 0
 
     def __enter__(self) -> Self:
         return self
@@ -56,14 +56,20 @@ class Journal:
 
     def record_acknowledged(self, key: str, id: str, after: str) -> None:
         self._write({"key": key, "id": id, "after": after})
+        self.acknowledged_count += 1
+
+    def record_expected_refusal(self, key: str, code: str) -> None:
+        self._write({"key": key, "refused": code})
 
     def list_commands(self) -> list[SentCommand]:
-        """Return every command that was sent, with its response."""
+        """Return every command that was sent, with its response, except those that were refused as expected."""
         entries_by_key: dict[str, dict[str, Any]] = {}
         for line in self._read_lines():
             entries_by_key.setdefault(line["key"], {}).update(line)
         return [
-            SentCommand(k, c["route"], c["body"], c.get("id"), c.get("after", "")) for k, c in entries_by_key.items()
+            SentCommand(k, c["route"], c["body"], c.get("id"), c.get("after", ""))
+            for k, c in entries_by_key.items()
+            if "refused" not in c
         ]
 
     def _read_lines(self) -> Iterator[dict[str, Any]]:
@@ -98,7 +104,7 @@ class RetryingTransport(httpx.AsyncBaseTransport):
         response = await self._send_until_answered(request)
         if response.is_success:
             result = response.json()
-            self.journal.record_acknowledged(key, result["id"], result.get("after", ""))
+            self.journal.record_acknowledged(key, result.get("id", ""), result.get("after", ""))
             await self._maybe_resend(request, result)
         return response
 

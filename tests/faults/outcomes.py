@@ -32,19 +32,23 @@ EXPECTED_EVENTS: dict[str, dict[str, int]] = {
     },
 }
 """The integration events of each example case, counted by hand from its acts."""
-EXPECTED_VOTES = {"granted": 4, "refused-by-commission": 4, "declined": 5}
-EXPECTED_OUTCOMES = {"granted": "contract", "refused-by-commission": "refused"}
+EXPECTED_EVENTS["granted-and-paid"] = EXPECTED_EVENTS["granted"] | {"PaymentConfirmed": 1}
+EXPECTED_VOTES = {"granted": 4, "granted-and-paid": 4, "refused-by-commission": 4, "declined": 5}
+EXPECTED_OUTCOMES = {"granted": "contract", "granted-and-paid": "contract", "refused-by-commission": "refused"}
 COUNT_OWN_EVENTS_SQL = "select type, count(*) from events where subject = $1 and origin is null group by type"
 COUNT_VOTES_SQL = "select count(*), count(distinct (stream, data)) from events where type = 'sitting.voted'"
 
 
-async def find_deviations(stores: dict[str, EventStore], states: list[tuple[str, str, dict[str, Any]]]) -> list[str]:
+async def find_deviations(
+    stores: dict[str, EventStore], states: list[tuple[str, str, dict[str, Any]]], other_votes: int = 0
+) -> list[str]:
     """Describe how the cases differ from the expected results.
 
-    Each state is (example case, application, cabinet state).
+    Each state is (example case, application, cabinet state). `other_votes` were cast in other cases than these.
     """
     deviations = [line for case in states for line in [*check_outcome(*case), *await check_event_counts(stores, *case)]]
-    return deviations + await check_votes(stores["commission"], [name for name, _, _ in states])
+    votes = other_votes + sum(EXPECTED_VOTES.get(name, 0) for name, _, _ in states)
+    return deviations + await check_votes(stores["commission"], votes)
 
 
 def check_outcome(name: str, application: str, state: dict[str, Any]) -> list[str]:
@@ -61,8 +65,7 @@ async def check_event_counts(
     return [] if actual == EXPECTED_EVENTS[name] else [f"{name} {application} has the facts {actual}"]
 
 
-async def check_votes(store: EventStore, names: list[str]) -> list[str]:
+async def check_votes(store: EventStore, expected: int) -> list[str]:
     """Check that each member voted exactly once on each item."""
-    expected = sum(EXPECTED_VOTES.get(name, 0) for name in names)
     (actual,) = await store.pool.fetch(COUNT_VOTES_SQL)
     return [] if tuple(actual) == (expected, expected) else [f"votes {tuple(actual)}, not {expected}"]

@@ -94,8 +94,8 @@ class StackProcess:
             with suppress(ProcessLookupError):
                 os.kill(row.pid, signal.SIGKILL)
 
-    async def run_cli(self, *command: str) -> Any:
-        """Run a `reglament` command and assert that it succeeds. With `--json`, return its parsed output."""
+    async def run_cli(self, *command: str, exit_codes: tuple[int, ...] = (0,)) -> Any:
+        """Run a `reglament` command and assert its exit code. With `--json`, return its parsed output."""
         running = await asyncio.create_subprocess_exec(
             REGLAMENT_EXECUTABLE,
             *command,
@@ -104,7 +104,7 @@ class StackProcess:
             stderr=asyncio.subprocess.PIPE,
         )
         out, errors = await running.communicate()
-        assert running.returncode == 0, f"{command}: {out.decode()[-3000:]}{errors.decode()[-3000:]}"
+        assert running.returncode in exit_codes, f"{command}: {out.decode()[-3000:]}{errors.decode()[-3000:]}"
         return json.loads(out) if "--json" in command else None
 
     async def find_leftover_processes(self) -> set[ProcessIdentity]:

@@ -1,138 +1,117 @@
-"""A chaos test for a multi-process stack: clients run cases while its processes are killed at random."""
+"""A chaos test for a multi-process stack: its processes are killed at random while the workload runs."""
 
 import asyncio
 import random
 import time
 from collections import Counter
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
-from itertools import cycle, islice
-from typing import Any
-from unittest.mock import patch
 
-import httpx
-
-from reglament.client.client import Client
-from reglament.demo.example_case import parse_local_time
-from reglament.demo.example_case_loading import load_example_case
 from reglament.stack.control import ProcessStatus
 from reglament.storage.home import InstallationHome
-from shared.kernel.runtime.cancellation import cancel_and_wait
+from shared.kernel.store.event_store import EventStore
 from tests.faults import damage
-from tests.faults.in_process import PROCEDURE
 from tests.faults.journal import Journal, RetryingTransport
 from tests.faults.outcomes import find_deviations
+from tests.faults.plans import GRANT_PROCEDURE
 from tests.faults.stack import AdministratorAccess, StackProcess
-from tests.faults.story import RealTimeDriver, SharedStage
-from tests.faults.system_chaos import EXAMPLE_CASE_NAMES, open_nodes
+from tests.faults.system_chaos import open_nodes
+from tests.faults.workload import Workload, run_workload
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.webhooks import run_receiver
 
-CLIENT_COUNT = 4
 VICTIM_ROLES = ("worker", "worker", "worker", "api", "api", "api", "front", "database", "broker")
 """The process roles from which each victim is drawn. A repeated role is more likely."""
+MAX_SECONDS_BETWEEN_KILLS = 15
+MAX_RECOVERY_SECONDS = 2 * TEST_TIMEOUT_SECONDS
+"""A process may be killed again while it starts, and then has to wait out an outage of the database and of Kafka."""
 Operation = Callable[[StackProcess], Awaitable[None]]
 
 
 @dataclass
 class StackChaosRun:
-    """One chaos run. `recoveries` holds the seconds from each kill until the killed process works again."""
+    """One chaos run. `recoveries` holds the seconds from each kill until the killed process works again.
+
+    `failures` describes the processes that did not come back, and the operator's commands that failed.
+    """
 
     stack: StackProcess
-    journal: Journal
+    workload: Workload
     rng: random.Random
     kills: Counter[str] = field(default_factory=Counter)
     recoveries: list[float] = field(default_factory=list)
-    cases: list[tuple[str, RealTimeDriver]] = field(default_factory=list)
-    states: list[tuple[str, str, dict[str, Any]]] = field(default_factory=list)
-    unfinished: list[str] = field(default_factory=list)
+    failures: list[str] = field(default_factory=list)
     event_count: int = 0
-    finished: asyncio.Event = field(default_factory=asyncio.Event)
 
-    async def run(self, kills: int, operations: tuple[Operation, ...] = ()) -> None:
-        """Run cases and operator commands while killing processes.
+    async def run(self, kills: int, operations: tuple[Operation, ...] = (), commands_per_kill: int = 0) -> None:
+        """Run operator commands while killing processes. Then finish the cases and wait until all services catch up.
 
-        Then finish the cases and wait until all services catch up.
+        Each kill waits for `commands_per_kill` acknowledged commands, for a limited time. Otherwise a small machine
+        only restarts processes, and the kills interrupt no work. The first failure ends the killing, so that its cause
+        is near the end of the logs.
         """
-        with (
-            patch("reglament.client.client.PATIENCE", TEST_TIMEOUT_SECONDS),
-            patch("reglament.demo.scripted_case.PATIENCE", TEST_TIMEOUT_SECONDS),
-        ):
-            await self._run(kills, operations)
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._operate(operations))
+            while self.kills.total() < kills and not (self.failures or self.workload.failures):
+                await self._wait_for_commands(commands_per_kill)
+                if victim := await self._kill_random_process():
+                    tasks.create_task(self._measure_recovery(victim))
         await self.stack.wait_until_ready()
+        await self.workload.finish()
         await self._wait_until_idle()
 
-    async def _run(self, kills: int, operations: tuple[Operation, ...]) -> None:
-        transport = RetryingTransport(self.journal, self.rng)
-        async with httpx.AsyncClient(base_url=self.stack.url, transport=transport, timeout=20) as http:
-            operator = Client(http, InstallationHome.open(self.stack.home).issue_operator_token())
-            self.stage = SharedStage(http, operator, load_example_case(PROCEDURE, "granted")[0])
-            await self.stage.begin(parse_local_time("2019-11-25 09:00", "Asia/Almaty"))
-            clients = [asyncio.ensure_future(self._run_client(first)) for first in range(CLIENT_COUNT)]
-            await self._kill_randomly(kills, operations)
-            await asyncio.wait(clients, timeout=TEST_TIMEOUT_SECONDS)
-            self.unfinished = [
-                _describe_stuck_client(outcome) for outcome in await cancel_and_wait(*clients) if outcome is not None
-            ]
-            if not self.unfinished:
-                self.states = [
-                    (name, story.application, await story.fetch_case_state("")) for name, story in self.cases
-                ]
-
-    async def find_damage(self) -> list[str]:
-        """Describe everything that was lost, duplicated, altered, reordered, stuck, projected wrongly or ended
-        unexpectedly.
+    async def find_damage(self) -> dict[str, list[str]]:
+        """Describe, by area, everything that was lost, duplicated, altered, reordered, stuck, projected wrongly or
+        ended unexpectedly.
         """
-        problems = [str(difference) for difference in await self._run_verify()]
+        problems_by_area = await self.workload.find_damage()
+        report = await self.stack.run_cli("verify", "--json", exit_codes=(0, 1))
+        problems = [str(difference) for difference in report["differences"]]
         async with open_nodes(AdministratorAccess(self.stack.home)) as nodes:
             stores = {service: node.store for service, node in nodes.items()}
             self.event_count = sum((await damage.count_own_events(stores)).values())
-            problems += await damage.find_damage(stores, self.journal.list_commands())
-            return [
-                *problems,
-                *self.unfinished,
-                *([] if self.unfinished else await find_deviations(stores, self.states)),
-            ]
+            problems += await damage.find_damage(stores, self.workload.journal.list_commands())
+            problems += [] if self.workload.failures else await self._find_deviations(stores)
+        return {"processes": self.failures, "events": problems} | problems_by_area
 
-    async def _run_verify(self) -> list[Any]:
-        report: dict[str, Any] = await self.stack.run_cli("verify", "--json")
-        differences: list[Any] = report["differences"]
-        return differences
+    async def _find_deviations(self, stores: dict[str, EventStore]) -> list[str]:
+        drivers = self.workload.drivers
+        states = [(d.plan.name, d.application, d.state) for d in drivers if d.plan.procedure == GRANT_PROCEDURE]
+        other_votes = sum(d.plan.votes for d in drivers if d.plan.procedure != GRANT_PROCEDURE)
+        return await find_deviations(stores, states, other_votes)
 
-    async def _run_client(self, first: int) -> None:
-        """Play one case after another, cycling through the example cases."""
-        for name in islice(cycle(EXAMPLE_CASE_NAMES), first, None):
-            if self.finished.is_set():
-                return
-            story = RealTimeDriver(self.stage, load_example_case(PROCEDURE, name)[1])
-            self.cases.append((name, story))
-            await story.play_all_actions()
+    async def _wait_for_commands(self, count: int) -> None:
+        journal, deadline = self.workload.journal, time.monotonic() + MAX_SECONDS_BETWEEN_KILLS
+        wanted = journal.acknowledged_count + count
+        await asyncio.sleep(self.rng.uniform(0.5, 2.5))
+        while journal.acknowledged_count < wanted and time.monotonic() < deadline:
+            await asyncio.sleep(0.2)
 
-    async def _kill_randomly(self, kills: int, operations: tuple[Operation, ...]) -> None:
-        async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(self._operate(operations))
-            while sum(self.kills.values()) < kills:
-                await asyncio.sleep(self.rng.uniform(0.5, 2.5))
-                role = self.rng.choice(VICTIM_ROLES)
-                victims = [row for row in self.stack.list_processes() if row.role == role and row.pid]
-                if victims:
-                    victim = self.rng.choice(victims)
-                    await self.stack.kill(victim)
-                    self.kills[f"{victim.service} {role}"] += 1
-                    tasks.create_task(self._measure_recovery(victim))
-        self.finished.set()
+    async def _kill_random_process(self) -> ProcessStatus | None:
+        role = self.rng.choice(VICTIM_ROLES)
+        if not (victims := [row for row in self.stack.list_processes() if row.role == role and row.pid]):
+            return None
+        victim = self.rng.choice(victims)
+        await self.stack.kill(victim)
+        self.kills[f"{victim.service} {role}"] += 1
+        return victim
 
     async def _operate(self, operations: tuple[Operation, ...]) -> None:
-        for operation in operations:
-            await operation(self.stack)
+        try:
+            for operation in operations:
+                await operation(self.stack)
+        except AssertionError as error:
+            self.failures.append(f"an operator's command failed: {error}")
 
     async def _measure_recovery(self, victim: ProcessStatus) -> None:
         """Record how long the victim takes to work again, or to be removed by scaling down."""
         started_at = time.monotonic()
-        async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
-            while any(
-                r.name == victim.name and (r.pid == victim.pid or not r.ready) for r in self.stack.list_processes()
-            ):
-                await asyncio.sleep(0.05)
+        while any(r.name == victim.name and (r.pid == victim.pid or not r.ready) for r in self.stack.list_processes()):
+            if time.monotonic() > started_at + MAX_RECOVERY_SECONDS:
+                self.failures.append(f"{victim.name} is stuck after it was killed")
+                break
+            await asyncio.sleep(0.1)
         self.recoveries.append(time.monotonic() - started_at)
 
     async def _wait_until_idle(self) -> None:
@@ -146,22 +125,13 @@ class StackChaosRun:
                 await asyncio.sleep(0.3)
 
 
-def _describe_stuck_client(outcome: BaseException) -> str:
-    return f"a client is stuck: {type(outcome).__name__} {outcome}"
-
-
-def count_damage_by_kind(problems: list[str]) -> dict[str, int]:
-    """Count the problem descriptions by kind of damage."""
-    kinds = {
-        "lost": ("lacks", "is lost", "never acknowledged", "missing after version", "has not arrived", "is missing"),
-        "doubled": ("times",),
-        "out_of_order": ("earlier version",),
-        "stuck": ("holds back", "is parked", "is stuck"),
-    }
-    counts = {kind: sum(any(w in line for w in words) for line in problems) for kind, words in kinds.items()}
-    return counts | {
-        "otherwise": sum(not any(w in line for words in kinds.values() for w in words) for line in problems)
-    }
+@asynccontextmanager
+async def start_chaos_run(stack: StackProcess, journal: Journal, rng: random.Random) -> AsyncIterator[StackChaosRun]:
+    """Wait for the stack, and keep the workload running on it during the `async with` block."""
+    await stack.wait_until_ready()
+    token, transport = InstallationHome.open(stack.home).issue_operator_token(), RetryingTransport(journal, rng)
+    async with run_receiver() as receiver, run_workload(stack.url, token, transport, receiver) as workload:
+        yield StackChaosRun(stack, workload, rng)
 
 
 async def rolling_restart(stack: StackProcess, *services: str) -> None:

@@ -53,13 +53,10 @@ class RealTimeDriver(ExampleCaseDriver):
     stage: SharedStage
 
     async def play_all_actions(self) -> dict[str, Any]:
-        state: dict[str, Any] = {}
         for act in self.example_case.acts:
             now = self._format_local_time(await self.stage.now())
-            state = await self.wait_for_automatic_steps(
-                await self.get_action_method(act.do)(act.model_copy(update={"at": now, "receipt": None}))
-            )
-        return state
+            await self.perform_action_now(act.model_copy(update={"at": now, "receipt": None}))
+        return self.state
 
     async def fetch_case_state(self, after: str) -> dict[str, Any]:
         while True:

@@ -12,7 +12,7 @@ import pytest
 
 from tests.faults.journal import Journal
 from tests.faults.stack import StackProcess
-from tests.faults.stack_chaos import Operation, StackChaosRun, keep_down, rolling_restart, scale_workers
+from tests.faults.stack_chaos import Operation, keep_down, rolling_restart, scale_workers, start_chaos_run
 
 pytestmark = [pytest.mark.alone, pytest.mark.exhaustive]  # `make test` kills the embedded system, in test_killed.py
 
@@ -30,14 +30,11 @@ async def test_random_stack_kills_lose_no_command_and_every_case_ends_as_expecte
     seed = int(os.environ.get("FAULTS_SEED") or time.time())
     print(f"FAULTS_SEED={seed}")
     with StackProcess(tmp_path / "home") as stack, Journal(tmp_path / "journal") as journal:
-        chaos_run = StackChaosRun(stack, journal, random.Random(seed))
-        print(f"ready after {await stack.wait_until_ready():.0f} s")
-        await chaos_run.run(KILL_COUNT, OPERATIONS)
-        problems = await chaos_run.find_damage()
-        print(
-            f"killed {dict(chaos_run.kills)}, the longest recovery {max(chaos_run.recoveries):.1f} s;"
-            f" {len(chaos_run.cases)} cases"
-        )
+        async with start_chaos_run(stack, journal, random.Random(seed)) as chaos_run:
+            await chaos_run.run(KILL_COUNT, OPERATIONS)
+            problems_by_area = await chaos_run.find_damage()
+        print(f"killed {dict(chaos_run.kills)}, the longest recovery {max(chaos_run.recoveries):.1f} s")
+        print(chaos_run.workload.count_work())
         await stack.run_cli("down")
         assert await stack.find_leftover_processes() == set()
-    assert problems == []
+    assert {area: problems for area, problems in problems_by_area.items() if problems} == {}
