@@ -2,6 +2,7 @@
 
 import argparse
 import asyncio
+import os
 from base64 import b64decode
 from dataclasses import dataclass
 
@@ -40,6 +41,14 @@ SCREENSHOTS_BY_PERSON = {
 }
 
 
+async def require_russian_date_fields(page: Page) -> None:
+    """Exit unless date fields start with the day. They follow the browser's own language, and Chromium has no Kazakh."""
+    await page.set_content("<input type=date>")
+    devtools = await page.context.new_cdp_session(page)
+    if "гггг" not in str(await devtools.send("Accessibility.getFullAXTree")):
+        raise SystemExit("Set CHROMIUM to a full browser with Russian (Debian: chromium and chromium-l10n).")
+
+
 async def log_in(page: Page, person: str) -> None:
     """Press the person's button in the demonstration. For a person of the office, wait until the office is filled."""
     await page.goto("/demonstration/examples" if person == "operator" else "/demonstration")
@@ -60,8 +69,10 @@ async def take_screenshot(page: Page, screenshot: Screenshot, language: str) -> 
 
 
 async def regenerate_screenshots(url: str) -> None:
-    async with launch_chromium() as browser:
+    os.environ["LANGUAGE"] = "ru"
+    async with launch_chromium("--lang=ru") as browser:
         page = await browser.new_page(base_url=url)
+        await require_russian_date_fields(page)
         for person, screenshots in SCREENSHOTS_BY_PERSON.items():
             await log_in(page, person)
             for screenshot in screenshots:
