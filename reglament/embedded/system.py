@@ -14,6 +14,7 @@ from deploy.kafka.feeds import create_feed_topics
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.provision import PostgresCluster
 from reglament.demo.certificate_authority import build_signature_verifier
+from reglament.embedded.local_reads import LocalReadsTransport
 from reglament.gateway.cors import add_cors
 from reglament.gateway.router import PrefixRouter
 from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app
@@ -119,10 +120,8 @@ class EmbeddedSystem:
             for node in self.nodes.values()
             for path, app in build_service_apps(node, self.home, notary).items()
         }
-        own = dict.fromkeys(
-            NON_PORTAL_PATH_PREFIXES,
-            build_health_and_demo_app(clock, self.home, self.check_readiness, self.home.issue_operator_token),
-        )
-        http = portal.create_http_client()
+        own_app = build_health_and_demo_app(clock, self.home, self.check_readiness, self.home.issue_operator_token)
+        own = dict.fromkeys(NON_PORTAL_PATH_PREFIXES, own_app)
+        http = portal.create_http_client(transport=LocalReadsTransport(PrefixRouter(api_apps, own_app)))
         self._close_callbacks.append(http.aclose)
         return PrefixRouter(add_cors({**api_apps, **own}), build_portal_app(http, self.home.portal_form_signing_key))

@@ -4,6 +4,7 @@ import base64
 from collections.abc import Awaitable, Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Any, TypeVar
 from urllib.parse import quote
 
@@ -18,6 +19,8 @@ INTAKE_API_PATH = "/api/intake/v1"
 CASE_HANDLING_SERVICES = ("intake", "expertise", "commission", "notification")
 """The services that handle cases. Each lists an application's available commands under the same path."""
 ALL_SERVICES = (*CASE_HANDLING_SERVICES, "scoring")
+
+JSON_MEDIA_TYPE = "application/json"
 
 _is_call_optional = ContextVar("is_call_optional", default=False)
 
@@ -76,7 +79,8 @@ class _TokenClaims(BaseModel):
     grants: list[dict[str, str]] = []
 
 
-def read_token_claims(token: str | None) -> dict[str, Any]:
+@lru_cache(1_000)
+def read_token_claims(token: str | None) -> Mapping[str, Any]:
     """Decode a token's claims without verifying them. That is enough to build the menu; the API verifies the token."""
     try:
         part = (token or "").split(".")[1]
@@ -123,7 +127,8 @@ class ApiClient:
         return self.base_url.replace("http", "ws", 1) + path
 
     async def get(self, path: str, **params: Any) -> Any:
-        return (await self.send_request("GET", path, params={k: v for k, v in params.items() if v} or None)).json()
+        query = {name: value for name, value in params.items() if value} or None
+        return (await self.send_request("GET", path, {"Accept": JSON_MEDIA_TYPE}, params=query)).json()
 
     async def get_all_pages(self, path: str, **params: Any) -> list[dict[str, Any]]:
         """Fetch all pages of a list and return their items."""

@@ -135,12 +135,19 @@ KEEPALIVE_SECONDS = 3.0
 
 It is shorter than the API's own keep-alive timeout, so that no request uses a connection that the API is closing.
 """
+CONNECTION_LIMITS = httpx.Limits(keepalive_expiry=KEEPALIVE_SECONDS)
 
 
-def create_http_client(api_url: str = "") -> httpx.AsyncClient:
+def create_http_client(api_url: str = "", transport: httpx.AsyncBaseTransport | None = None) -> httpx.AsyncClient:
     """Create the HTTP client for the public API. Without `api_url`, the portal calls the host that serves its pages."""
-    limits = httpx.Limits(keepalive_expiry=KEEPALIVE_SECONDS)
-    return TracedHttpClient(passes_trace_on=True, base_url=api_url, timeout=30, trust_env=False, limits=limits)
+    return TracedHttpClient(
+        passes_trace_on=True,
+        base_url=api_url,
+        timeout=30,
+        trust_env=False,
+        limits=CONNECTION_LIMITS,
+        transport=transport,
+    )
 
 
 def create_portal_app(

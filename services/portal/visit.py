@@ -108,7 +108,7 @@ class PortalRequestContext:
         return visit
 
     @property
-    def token_claims(self) -> dict[str, Any]:
+    def token_claims(self) -> Mapping[str, Any]:
         return read_token_claims(self.api.token)
 
     @property

@@ -1,0 +1,29 @@
+"""Answers the portal's reads inside the process, because HTTP over a socket would take a third of a page's CPU time."""
+
+import asyncio
+
+import httpx
+from starlette.types import ASGIApp
+
+from services.portal.api_client import JSON_MEDIA_TYPE
+from services.portal.main import CONNECTION_LIMITS
+
+
+class LocalReadsTransport(httpx.AsyncHTTPTransport):
+    """Passes a request for JSON straight to the APIs' app, with all its middleware. Other requests use the socket.
+
+    Files must be streamed, which httpx cannot do inside a process, and a timeout must not cancel a command.
+    """
+
+    def __init__(self, apis: ASGIApp) -> None:
+        super().__init__(limits=CONNECTION_LIMITS, trust_env=False)
+        self._local = httpx.ASGITransport(apis, raise_app_exceptions=False)
+
+    async def handle_async_request(self, request: httpx.Request) -> httpx.Response:
+        if request.method != "GET" or request.headers.get("accept") != JSON_MEDIA_TYPE:
+            return await super().handle_async_request(request)
+        try:
+            async with asyncio.timeout(request.extensions["timeout"]["read"]):
+                return await self._local.handle_async_request(request)
+        except TimeoutError as error:
+            raise httpx.ReadTimeout("the API did not answer in time", request=request) from error
