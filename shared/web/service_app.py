@@ -25,6 +25,7 @@ from shared.web.openapi import customize_openapi
 from shared.web.refusal_log import RefusalQuota
 from shared.web.request_context import RequestContextMiddleware
 from shared.web.response_defaults import ResponseDefaultsMiddleware
+from shared.web.route_index import RouteIndex
 
 ReadinessCheck = Callable[[], Awaitable[dict[str, str]]]
 
@@ -63,6 +64,7 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
     app.state.secret, app.state.notary = secret, SignatureVerifier(EMPTY_TRUST_CONFIG)
     app.state.readiness, app.state.sockets = _always_ready, WebSocketTimingSettings()
     app.state.refusal_quota = RefusalQuota()
+    app.router.middleware_stack = RouteIndex(app.router)
     customize_openapi(app)
     add_exception_handlers(app)
     app.add_middleware(BodyLimitMiddleware, api=app)

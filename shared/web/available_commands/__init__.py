@@ -10,7 +10,6 @@ from collections.abc import Iterable
 from zoneinfo import ZoneInfo
 
 from fastapi import Request
-from fastapi.routing import iter_route_contexts
 
 from shared.case.case import Case
 from shared.case.refusals import OfficialBarredFromCase
@@ -18,8 +17,8 @@ from shared.eds.trust import SignaturePolicy
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.refusal import Refused
 from shared.texts.languages import choose_locale
-from shared.web.available_commands.dry_run import dry_run_command
-from shared.web.available_commands.form import apply_signature_policy, build_command_form
+from shared.web.available_commands.dry_run import try_candidate_commands
+from shared.web.available_commands.form import apply_signature_policy
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse, build_command_response
 from shared.web.portal_limits import PORTAL_SCOPE_KEY
@@ -43,14 +42,8 @@ async def filter_available_commands(
     """
     language = choose_locale(request.headers.get("accept-language"))
     zone = cases[0].calendar.zone if cases else zone
-    routes = {r.endpoint: r for r in iter_route_contexts(request.app.routes) if r.endpoint}
     commands: list[AvailableCommandResponse] = []
-    results: dict[str, DryRunSucceeded | Refused] = {}
-    for offer in offers:
-        route, form = routes[offer.endpoint], build_command_form(offer, language)
-        if not (offer.shares_dry_run and offer.name in results):
-            results[offer.name] = await dry_run_command(request, offer, route, form)
-        result = results[offer.name]
+    for offer, route, form, result in await try_candidate_commands(request, offers, language):
         is_shown_as_blocked = isinstance(result, OfficialBarredFromCase) or (
             isinstance(result, Refused)
             and (result.is_temporary or offer.explain_any_refusal)

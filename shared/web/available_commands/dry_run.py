@@ -1,30 +1,88 @@
 """Dry-run a candidate command by sending it to its own route, inside the process."""
 
-from collections.abc import Mapping
-from typing import Any
+import asyncio
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from typing import Any, NamedTuple
 
-from fastapi import Request
+from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
+from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
 
+from shared.identity.tokens import Caller
 from shared.kernel.commands.dry_run import DryRunSucceeded
-from shared.refusal import Refused
+from shared.refusal import Forbidden, Refused
+from shared.texts.languages import Language
+from shared.web.access import RoleGuard, get_optional_caller
 from shared.web.available_commands.example import build_example_from_schema, encode_request_body
-from shared.web.available_commands.form import get_request_body_media_type
+from shared.web.available_commands.form import JsonSchemaDict, build_command_form, get_request_body_media_type
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.idempotency import DRY_RUN_HEADER
+from shared.web.route_inspection import iter_dependencies
 
 FORWARDED_HEADERS = (b"authorization", b"accept-language")
-ASGI_SCOPE_KEYS_TO_DROP = ("starlette.exception_handlers", "route", "endpoint")
+ASGI_SCOPE_KEYS_TO_DROP = ("starlette.exception_handlers", "route", "endpoint", "fastapi")
 """ASGI scope entries that a dry-run request does not inherit from the real request.
 
 The exception handlers are dropped so that a command's error reaches the calling code as an exception, not as a
-response.
+response. FastAPI keeps the state of its routing under "fastapi", which concurrent dry runs must not share.
 """
+DryRunResult = DryRunSucceeded | Refused
 
 
-async def dry_run_command(
+class TriedCommand(NamedTuple):
+    offer: CandidateCommand
+    route: RouteContext
+    form: JsonSchemaDict
+    result: DryRunResult
+
+
+class _GuardedRoute(NamedTuple):
+    route: RouteContext
+    guards: list[RoleGuard]
+
+    def admits(self, caller: Caller) -> bool:
+        try:
+            for guard in self.guards:
+                guard.check_caller(caller)
+        except Forbidden:
+            return False
+        return True
+
+
+async def try_candidate_commands(
+    request: Request, offers: Iterable[CandidateCommand], language: Language
+) -> list[TriedCommand]:
+    """Dry-run the candidates, and leave out those whose routes are closed to the caller's roles.
+
+    The dry runs run concurrently, so that the event store answers their reads with one query.
+    """
+    routes, caller = _index_routes(request.app), await get_optional_caller(request)
+    admitted = [offer for offer in offers if caller is None or routes[offer.endpoint].admits(caller)]
+    candidates = [(offer, routes[offer.endpoint].route, build_command_form(offer, language)) for offer in admitted]
+    run_keys = [offer.name if offer.shares_dry_run else index for index, offer in enumerate(admitted)]
+    runs: dict[str | int, Awaitable[DryRunResult]] = {}
+    for key, candidate in zip(run_keys, candidates, strict=True):
+        if key not in runs:
+            runs[key] = _dry_run_command(request, *candidate)
+    results = dict(zip(runs, await asyncio.gather(*runs.values()), strict=True))
+    return [TriedCommand(*candidate, results[key]) for key, candidate in zip(run_keys, candidates, strict=True)]
+
+
+def _index_routes(app: FastAPI) -> Mapping[Callable[..., Any], _GuardedRoute]:
+    """Return the app's routes by their functions. The first call stores them in the app."""
+    if not hasattr(app.state, "routes_by_endpoint"):
+        app.state.routes_by_endpoint = {
+            r.endpoint: _GuardedRoute(r, [d for d in iter_dependencies(r.dependant) if isinstance(d, RoleGuard)])
+            for r in iter_route_contexts(app.routes)
+            if isinstance(r.original_route, APIRoute)
+        }
+    routes: Mapping[Callable[..., Any], _GuardedRoute] = app.state.routes_by_endpoint
+    return routes
+
+
+async def _dry_run_command(
     request: Request, offer: CandidateCommand, route: Any, form: Mapping[str, Any]
-) -> DryRunSucceeded | Refused:
+) -> DryRunResult:
     content, media_type = encode_request_body(
         {**build_example_from_schema(form), **offer.example}, form, get_request_body_media_type(offer)
     )
