@@ -20,7 +20,7 @@ from services.expertise.domain import EXAMINATION_STEP_KIND
 from services.expertise.schemas import ExpertExaminationListItem
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
-from shared.case.loading import build_case
+from shared.case.loading import build_case, find_case_edition
 from shared.case.progress import OpenStep, StepCompletion
 from shared.case.projections import is_case_event, load_context_without_decryption_keys
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
@@ -83,6 +83,8 @@ async def query_expert_examinations(
 def build_examination_read_model_row(
     subject: str, rows: list[EventRow], editions: dict[str, PublishedEdition]
 ) -> ReadModelRows:
+    if _lacks_examination(rows, editions):
+        return []
     case = build_case("expertise", subject, rows, None, editions)
     codes = [s.code for s in case.get_steps_of_kind(EXAMINATION_STEP_KIND)]
     open_step = next((o for o in case.progress.open_steps if o.step.code in codes), None)
@@ -104,6 +106,14 @@ def build_examination_read_model_row(
             "lead": experts_named.lead if experts_named else None,
         }
     ]
+
+
+def _lacks_examination(rows: list[EventRow], editions: dict[str, PublishedEdition]) -> bool:
+    """Return True if the case's procedure is known and has no examination. Most have none, and need no folding."""
+    published = find_case_edition(rows, editions)
+    return published is not None and all(
+        step.kind != EXAMINATION_STEP_KIND for _, step in published.edition.procedure.steps.values()
+    )
 
 
 def get_examination_state(case: Case, experts_named: ExpertsNamed | None, *, concluded: bool) -> str:

@@ -83,7 +83,15 @@ def compute_deadline(
     """
     if moment.tzinfo is None:
         raise ValueError(f"the moment {moment.isoformat()} has no offset; state it, for example {moment.isoformat()}Z")
-    start = _find_next_working_instant(moment.astimezone(UTC), calendar)
+    return _compute_office_deadline(moment.astimezone(UTC), term, calendar, tuple(pauses))
+
+
+@lru_cache(2_000)
+def _compute_office_deadline(
+    moment: datetime, term: Term, calendar: Calendar, pauses: tuple[TimeLimitPause, ...]
+) -> CalculatedDeadline:
+    """The result is cached, because every read model asks for a case's deadlines again after each of its events."""
+    start = _find_next_working_instant(moment, calendar)
     first = calendar.to_local_date(moment)
     if pauses or term.minutes or term.hours:
         at, because, provisional = _compute_time_limit_end(

@@ -8,7 +8,7 @@ from datetime import datetime
 from functools import cached_property, lru_cache
 from operator import itemgetter
 from types import MappingProxyType
-from typing import TypeVar
+from typing import Any, TypeVar
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -56,6 +56,7 @@ class Case:
         self.service, self.subject, self.registered = service, subject, registered
         self.events = {e.id: e for e in events}
         self.edition, self.digest, self.published = published.edition, published.digest, published
+        self.cached_time_limits: Sequence[Any] | None = None  # kept for `list_time_limits` until the next event
 
     @property
     def procedure(self) -> Procedure:
@@ -146,6 +147,7 @@ class Case:
         if isinstance(event, CaseFact):
             self.events[event_id] = CaseEvent(event_id, self.service, version, event.name(), event)
             self.__dict__.pop("progress", None)
+            self.cached_time_limits = None
 
     def copy_with_events(self, events: Iterable[CaseEvent]) -> "Case":
         """Return the case as it would be with only these events."""

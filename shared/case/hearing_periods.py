@@ -4,6 +4,7 @@ The periods are the applicant's, so they are counted from the real day of the an
 """
 
 from datetime import date, datetime, time, timedelta
+from functools import lru_cache
 from typing import NamedTuple
 
 from shared.calendar.calendar import Calendar
@@ -56,6 +57,7 @@ def calculate_last_day_to_announce(procedure: Procedure, calendar: Calendar, due
     return day
 
 
+@lru_cache(1_000)
 def _calculate_refusal_time(rule: HearingRule, calendar: Calendar, announced_on: date) -> datetime:
     return calculate_hearing_periods(rule, calendar, datetime.combine(announced_on, time(), calendar.zone)).refuse_from
 

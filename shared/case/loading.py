@@ -142,5 +142,11 @@ def get_loaded_case(work: UnitOfWork, application: UUID | str) -> Case:
     return case
 
 
+def find_case_edition(rows: Iterable[EventRow], editions: Mapping[str, PublishedEdition]) -> PublishedEdition | None:
+    """Return the edition that a case follows, without parsing its events. Return None if it is not known yet."""
+    registration = next((row for row in rows if row.type == AnyRegistered.name()), None)
+    return editions.get(_get_regulation_edition_digest(registration)) if registration else None
+
+
 def _get_regulation_edition_digest(row: EventRow) -> str:
     return str(from_json(row.data)["edition"])

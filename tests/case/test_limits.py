@@ -98,6 +98,15 @@ def test_limits_of_an_outcome_that_did_not_occur_are_not_missed() -> None:
     assert history.list_missed("12-31") == []
 
 
+def test_limits_follow_an_event_that_is_added_to_the_case() -> None:
+    history = visit_home("11-24")
+    case = history.build_case()
+    assert list_time_limits(case) == list_time_limits(history.build_case())
+    asked = history.do("inquire", "11-25", "asked")
+    case.add_event(asked.id, asked.version, asked.body)
+    assert [day(limit.due) for limit in list_time_limits(case) if limit.is_running] == ["12-24"]
+
+
 def test_total_limit_counts() -> None:
     history = History(GRANT, total_due="11-24")
     assert history.list_missed("11-25") == [("total", "11-24", None)]
