@@ -1,11 +1,10 @@
-"""Multiply the cases of a running installation in SQL: their events in every service, and their read model rows.
+"""Multiply the cases of an installation in SQL: their events in every service, and their read model rows.
 
 A copy has its own id, number and person, and shares names and sittings with its original. Its events lie before every
 checkpoint, so no subscription handles them. Copies make the tables as large as an office's, but cannot be opened.
 """
 
 import asyncio
-from dataclasses import dataclass
 
 import asyncpg
 
@@ -14,11 +13,11 @@ from deploy.postgres.provision import get_database_name
 from tests.journeys.installation import CASE_SERVICES
 
 LIST_CASES_SQL = """select subject as id, data::jsonb #>> '{applicant,person}' as person,
-  data::jsonb #>> '{applicant,mark}' as mark, data::jsonb ->> 'number' as number
-  from events where type = 'ApplicationRegistered' and data::jsonb ->> 'provider' = $1"""
+  coalesce(data::jsonb #>> '{applicant,mark}', subject) as mark, data::jsonb ->> 'number' as number
+  from events where type = 'ApplicationRegistered'"""
 CASES_AND_COPIES_SQL = (
     "unnest($1::text[], $2::text[], $3::text[], $4::text[]) original(id, person, mark, number),"
-    " generate_series($5::int, $6::int) copy"
+    " generate_series(1, $5::int) copy"
 )
 LIST_READ_MODEL_COLUMNS_SQL = """select table_name, array_agg(column_name::text order by ordinal_position) as names,
   array_agg(udt_name::text order by ordinal_position) as types
@@ -49,47 +48,34 @@ SELECT_ORIGINAL_EVENTS_SQL = (
 )
 
 
-@dataclass
-class CaseMultiplier:
+async def multiply_cases(postgres: EmbeddedPostgres, factor: int) -> None:
+    """Add copies until each case exists `factor` times."""
+    connection = await connect_to_service(postgres, "intake")
+    try:
+        originals = [list(column) for column in zip(*await connection.fetch(LIST_CASES_SQL), strict=True)]
+    finally:
+        await connection.close()
+    await asyncio.gather(*(_copy_cases(postgres, service, originals, factor - 1) for service in CASE_SERVICES))
+
+
+async def _copy_cases(postgres: EmbeddedPostgres, service: str, originals: list[list[str]], copy_count: int) -> None:
     """`originals` holds the ids, persons, pseudonyms and numbers of the real cases, as four parallel lists."""
-
-    postgres: EmbeddedPostgres
-    originals: list[list[str]]
-    copies_made: int = 0
-
-    @classmethod
-    async def find_cases(cls, postgres: EmbeddedPostgres, provider: str) -> "CaseMultiplier":
-        connection = await connect_to_service(postgres, "intake")
-        try:
-            rows = await connection.fetch(LIST_CASES_SQL, provider)
-        finally:
-            await connection.close()
-        return cls(postgres, [list(column) for column in zip(*rows, strict=True)])
-
-    async def grow_to(self, case_count: int) -> None:
-        """Add copies until there are this many cases. It must be a multiple of the number of real cases."""
-        first, self.copies_made = self.copies_made + 1, case_count // len(self.originals[0]) - 1
-        await asyncio.gather(*(self._copy_cases(service, first) for service in CASE_SERVICES))
-
-    async def _copy_cases(self, service: str, first_copy: int) -> None:
-        connection, params = (
-            await connect_to_service(self.postgres, service),
-            (*self.originals, first_copy, self.copies_made),
-        )
-        try:
-            await connection.execute(SELECT_ORIGINAL_EVENTS_SQL, self.originals[0])
-            await connection.execute(COPY_EVENTS_SQL, *params)
-            for table, names, types in await connection.fetch(LIST_READ_MODEL_COLUMNS_SQL):
-                columns = ", ".join(map(_copy_column, names, types))
-                await connection.execute(
-                    f"insert into views.{table} select {columns} from views.{table} v, {CASES_AND_COPIES_SQL}"
-                    " where v.subject = original.id",
-                    *params,
-                )
-            await connection.execute("vacuum analyze")
-            await connection.execute("checkpoint")
-        finally:
-            await connection.close()
+    connection = await connect_to_service(postgres, service)
+    try:
+        await connection.execute(SELECT_ORIGINAL_EVENTS_SQL, originals[0])
+        await connection.execute(COPY_EVENTS_SQL, *originals, copy_count)
+        for table, names, types in await connection.fetch(LIST_READ_MODEL_COLUMNS_SQL):
+            columns = ", ".join(map(_copy_column, names, types))
+            await connection.execute(
+                f"insert into views.{table} select {columns} from views.{table} v, {CASES_AND_COPIES_SQL}"
+                " where v.subject = original.id",
+                *originals,
+                copy_count,
+            )
+        await connection.execute("vacuum analyze")
+        await connection.execute("checkpoint")
+    finally:
+        await connection.close()
 
 
 def _copy_column(name: str, type_name: str) -> str:

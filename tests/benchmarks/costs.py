@@ -14,7 +14,7 @@ CaseRunner = Callable[[int, int], Awaitable[float]]
 """Function that takes the concurrency and the number of cases, runs them, and returns cases per second."""
 
 
-async def run_cases(case: Callable[[], Awaitable[None]], concurrency: int, count: int) -> float:
+async def run_cases(case: Callable[[], Awaitable[object]], concurrency: int, count: int) -> float:
     remaining = iter(range(count))
 
     async def clerk() -> None:

@@ -1,11 +1,12 @@
 """Benchmark: an office's pages as its cases grow a hundredfold, a year's report, and a large export."""
 
 import asyncio
+import subprocess
 import time
 from asyncio.subprocess import DEVNULL
 from collections import defaultdict
-from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import AsyncExitStack, asynccontextmanager
+from collections.abc import Awaitable, Callable
+from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -18,28 +19,23 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.demo.filling.office import load_demo_office
 from reglament.storage.home import InstallationHome
-from shared.identity.roles import Role
-from tests.benchmarks.case_copies import CaseMultiplier, connect_to_service
+from tests.benchmarks.case_copies import connect_to_service, multiply_cases
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, percentile
+from tests.benchmarks.office_pages import OFFICE_PAGES, OPERATOR, OfficePage, list_office_pages
 from tests.benchmarks.postgres import temporary_folder
-from tests.benchmarks.processes import start_process
+from tests.benchmarks.processes import CpuMeter, start_process
 from tests.benchmarks.releases import CHECKOUT
 
 REGISTER_API = "/api/intake/v1/register"
 DEMONSTRATION_API = "/api/demonstration/v1"
 FILLINGS_API = f"{DEMONSTRATION_API}/fillings"
-REAL_CASE_COUNT, QUICK_REAL_CASE_COUNT = 60, 20
-CASE_COUNTS, QUICK_CASE_COUNTS = (300, 3_000, 30_000), (100, 1_000)
-REQUESTS_PER_ROUND = 5
-AT_MOST_TWICE = Goal(2, 1.5, lower_is_better=True)
-OVERVIEW_TITLE = "the overview, which counts every case of its period"
+REAL_CASE_COUNT, QUICK_REAL_CASE_COUNT = 300, 100
+GROWTH_FACTOR, QUICK_GROWTH_FACTOR = 100, 5
+REQUESTS_PER_ROUND = 4
+WARM_UP_ROUNDS = 2
+PAGE_GROWTH_GOAL = Goal(1.5, 1.1, lower_is_better=True)
 PLAIN_AGGREGATE_SQL = """select outcome, count(*), count(*) filter (where late_after < $4), count(*) filter (where due < $4),
   sum(sum), sum(proposed) from views.register where provider = $1 and received_on between $2 and $3 group by outcome"""
-NEWEST_CASE_AT_STEP_SQL = (
-    "select subject from views.register where subject = any($1) and outcome = 'running'"
-    " order by array_position($2::text[], step), received_at desc limit 1"
-)
-COMMONEST_SURNAME_SQL = "select mode() within group (order by split_part(applicant, ' ', 1)) from views.applications"
 EXPORT_LIMIT_SQL = "select received_on - 1 from views.register order by received_on offset $1 limit 1"
 
 TimedCall = Callable[[], Awaitable[object]]
@@ -47,32 +43,22 @@ TimedCall = Callable[[], Awaitable[object]]
 
 @dataclass
 class RunningOffice:
-    """A filled demonstration in a process of its own, with a logged-in browser for three of its users."""
+    """A filled demonstration in a process of its own, with a logged-in browser for each visitor of the pages."""
 
     pid: int
-    cases: CaseMultiplier
+    meter: CpuMeter
     intake: "asyncpg.Connection[asyncpg.Record]"
-    head: httpx.AsyncClient
-    executor: httpx.AsyncClient
-    operator: httpx.AsyncClient
+    browsers: dict[str, httpx.AsyncClient]
 
-    async def list_pages(self) -> dict[str, TimedCall]:
-        new, awaiting = [
-            await self.intake.fetchval(NEWEST_CASE_AT_STEP_SQL, self.cases.originals[0], steps)
-            for steps in (["send"], ["convene", "sit"])
-        ]
-        search = {"sought": await self.intake.fetchval(COMMONEST_SURNAME_SQL)}
-        return {
-            "an executor's queue": partial(request, self.executor, "/work"),
-            "the head's queue": partial(request, self.head, "/work"),
-            "the register": partial(request, self.head, "/cases"),
-            "the register, overdue cases by deadline": partial(request, self.head, "/cases?late=now&sort=due"),
-            "a search for the commonest surname": partial(request, self.head, "/cases", search),
-            "a new case": partial(request, self.executor, f"/cases/{new}"),
-            "a case that awaits a sitting": partial(request, self.executor, f"/cases/{awaiting}"),
-            "the System page": partial(request, self.operator, "/system"),
-            OVERVIEW_TITLE: partial(request, self.head, "/overview"),
-        }
+    @property
+    def head(self) -> httpx.AsyncClient:
+        return self.browsers["office-head"]
+
+    async def measure_page(self, page: OfficePage) -> float:
+        """Return the CPU milliseconds that all the installation's processes spend on one visit."""
+        form = {"sought": page.sought} if page.sought else None
+        visit = partial(request, self.browsers[page.visitor], page.address, form)
+        return await self.meter.measure_calls([visit] * REQUESTS_PER_ROUND)
 
     def reset_peak_memory(self) -> None:
         Path(f"/proc/{self.pid}/clear_refs").write_text("5")
@@ -101,32 +87,14 @@ async def time_in_turns(calls: dict[str, TimedCall], rounds: int) -> dict[str, l
     return {name: values[1:] for name, values in timings.items()}
 
 
-@asynccontextmanager
-async def run_filled_office(case_count: int) -> AsyncIterator[RunningOffice]:
-    office = load_demo_office()
-    async with AsyncExitStack() as stack:
-        home = InstallationHome.open(stack.enter_context(temporary_folder()) / "home", demonstration=True)
-        home.mark_sample_case_played()
-        command, environment = ("reglament", "run", "--demo"), {"REGLAMENT_HOME": str(home.path), "PORT": "0"}
-        process = await stack.enter_async_context(
-            start_process(*command, release=CHECKOUT, stdout=DEVNULL, **environment)
-        )
-        while not (serving := home.read_running_server_info()):
-            assert process.returncode is None
-            await asyncio.sleep(0.05)
-        head, executor, operator = [
-            await stack.enter_async_context(httpx.AsyncClient(base_url=serving[0], timeout=600)) for _ in range(3)
-        ]
-        await fill_office(Client(operator, home.issue_operator_token()), case_count)
-        operator.cookies["session"] = home.issue_operator_token()
-        for user, role in ((head, Role.HEAD), (executor, Role.EXECUTOR)):
-            session = await user.post(f"{DEMONSTRATION_API}/people/{office.find_official(role)}/sessions")
-            user.cookies["session"] = session.raise_for_status().json()["token"]
-        postgres = EmbeddedPostgres(home.path)
-        intake = await connect_to_service(postgres, "intake")
-        stack.push_async_callback(intake.close)
-        cases = await CaseMultiplier.find_cases(postgres, office.provider)
-        yield RunningOffice(process.pid, cases, intake, head, executor, operator)
+async def start_demonstration(stack: AsyncExitStack, home: InstallationHome) -> tuple[int, str]:
+    """Run the installation until the stack closes. Return the id of its process and its URL."""
+    command, environment = ("reglament", "run", "--demo"), {"REGLAMENT_HOME": str(home.path), "PORT": "0"}
+    process = await stack.enter_async_context(start_process(*command, release=CHECKOUT, stdout=DEVNULL, **environment))
+    while not (serving := home.read_running_server_info()):
+        assert process.returncode is None
+        await asyncio.sleep(0.05)
+    return process.pid, serving[0]
 
 
 async def fill_office(operator: Client, case_count: int) -> None:
@@ -136,24 +104,43 @@ async def fill_office(operator: Client, case_count: int) -> None:
     assert state == "ended"
 
 
-async def measure_growth(office: RunningOffice, case_counts: tuple[int, ...], rounds: int) -> list[Metric]:
-    pages, timings = await office.list_pages(), dict[int, dict[str, list[float]]]()
-    for count in case_counts:
-        await office.cases.grow_to(count)
-        timings[count] = await time_in_turns(pages, rounds)
-    fewest, *more = case_counts
-    return [
-        Metric(
-            f"{name}, at {count:,} cases",
-            "ms",
-            Goal() if name == OVERVIEW_TITLE else AT_MOST_TWICE,
-            timings[fewest][name],
-            timings[count][name],
-            f"at {fewest} cases",
-        )
-        for name in pages
-        for count in more
-    ]
+async def create_filled_home(folder: Path, case_count: int) -> None:
+    home = InstallationHome.open(folder, demonstration=True)
+    home.mark_sample_case_played()
+    async with AsyncExitStack() as stack:
+        _, url = await start_demonstration(stack, home)
+        http = await stack.enter_async_context(httpx.AsyncClient(base_url=url, timeout=600))
+        await fill_office(Client(http, home.issue_operator_token()), case_count)
+
+
+async def open_office(stack: AsyncExitStack, folder: Path) -> RunningOffice:
+    home = InstallationHome.open(folder)
+    pid, url = await start_demonstration(stack, home)
+    browsers = {}
+    for visitor in dict.fromkeys(page.visitor for page in OFFICE_PAGES):
+        browser = browsers[visitor] = await stack.enter_async_context(httpx.AsyncClient(base_url=url, timeout=600))
+        if visitor == OPERATOR:
+            browser.cookies["session"] = home.issue_operator_token()
+        else:
+            session = await browser.post(f"{DEMONSTRATION_API}/people/{visitor}/sessions")
+            browser.cookies["session"] = session.raise_for_status().json()["token"]
+    intake = await connect_to_service(EmbeddedPostgres(home.path), "intake")
+    stack.push_async_callback(intake.close)
+    return RunningOffice(pid, await CpuMeter.calibrate(pid), intake, browsers)
+
+
+async def measure_growth(small: RunningOffice, large: RunningOffice, rounds: int, beside: str) -> list[Metric]:
+    """Open each page in both offices by turns, after rounds that warm up caches and query plans."""
+    lines = []
+    for page in await list_office_pages(small.intake, load_demo_office().provider):
+        line = Metric(page.title, "ms", Goal() if page.is_report else PAGE_GROWTH_GOAL, beside=beside)
+        sides = [(small, line.baseline_values), (large, line.product_values)]
+        for number in range(-WARM_UP_ROUNDS, rounds):
+            for office, values in sides[:: 1 if number % 2 else -1]:
+                milliseconds = await office.measure_page(page)
+                values += [milliseconds] if number >= 0 else []
+        lines.append(line)
+    return lines
 
 
 async def measure_report(office: RunningOffice, rounds: int) -> list[Metric]:
@@ -214,20 +201,34 @@ async def measure_export(office: RunningOffice, row_count: int) -> list[Metric]:
 
 
 async def measure(scale: RunOptions) -> Report:
-    real_count, counts = (QUICK_REAL_CASE_COUNT, QUICK_CASE_COUNTS) if scale.quick else (REAL_CASE_COUNT, CASE_COUNTS)
-    async with run_filled_office(real_count) as office:
-        lines = await measure_growth(office, counts, scale.rounds)
-        lines += await measure_report(office, scale.rounds)
-        lines += await measure_export(office, counts[-1] * 2 // 3)
+    real_count = scale.pick_int(REAL_CASE_COUNT, QUICK_REAL_CASE_COUNT)
+    factor = scale.pick_int(GROWTH_FACTOR, QUICK_GROWTH_FACTOR)
+    with temporary_folder() as folder:
+        await create_filled_home(folder / "small", real_count)
+        await asyncio.to_thread(subprocess.run, ["cp", "-a", folder / "small", folder / "large"], check=True)
+        with EmbeddedPostgres(folder / "large") as postgres:
+            await multiply_cases(postgres, factor)
+        return await compare_offices(folder / "small", folder / "large", real_count, real_count * factor, scale.rounds)
+
+
+async def compare_offices(
+    small_home: Path, large_home: Path, small_count: int, large_count: int, rounds: int
+) -> Report:
+    async with AsyncExitStack() as stack:
+        small, large = await open_office(stack, small_home), await open_office(stack, large_home)
+        lines = await measure_growth(small, large, rounds, f"at {small_count} cases")
+        lines += await measure_report(large, rounds)
+        lines += await measure_export(large, large_count * 2 // 3)
     return Report(
         "An office with many cases",
-        "For a page, the same page with the fewest cases. For the report, one SQL statement that counts and sums the "
+        f"For a page, the same page with {small_count} cases. For the report, one SQL statement that counts and sums the "
         "same rows by outcome only. For a request during the export, the same request without an export.",
-        f"`reglament run --demo`, filled with {real_count} real cases of one provider, which are then copied in SQL with "
-        "their events in every service. The times are a logged-in user's waits for whole pages.",
+        f"`reglament run --demo` with {large_count:,} cases in one office: the {small_count} real ones, and their copies "
+        "made in SQL with their events in every service. A page's figure is the CPU time of all processes, PostgreSQL "
+        "included, less what they use when idle. The other figures are waiting times.",
         lines,
         [
-            f"The report and the export run on {counts[-1]:,} cases, all received in one year.",
+            "All cases were received in one year. The second office, which has the complaints and calls, grows alike.",
             "Copies keep their original's name and state, so matches of a search and open tasks grow with the cases.",
         ],
     )

@@ -1,83 +1,88 @@
-"""Benchmark: the time of an official's portal pages, compared with the API calls that they make."""
+"""Benchmark: the CPU time of an executor's case page, compared with an earlier release."""
 
-import time
-from typing import Any
+import re
+from contextlib import AsyncExitStack
+from functools import partial
+from pathlib import Path
 
 import httpx
 
-from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
-from services.portal import main as portal
-from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, record_values
-from tests.benchmarks.postgres import temporary_folder
-from tests.browser.sample_pages import SamplePage, prepare_sample_pages
-from tests.journeys.conftest import run_installation
+from tests.benchmarks.framework import (
+    DEFAULT_BASELINE_NAME,
+    Goal,
+    Metric,
+    Report,
+    RoundRunner,
+    RunOptions,
+    record_values,
+)
+from tests.benchmarks.processes import CpuMeter
+from tests.benchmarks.releases import CHECKOUT, extract_release
+from tests.benchmarks.whole import Installation, start_installation
 
-PAGE_TITLES = {
-    "work": "the work queue",
-    "case": "a case",
-    "command": "a command's form",
-    "sitting": "a sitting",
-    "sitting-vote": "a vote",
+CASE_MAKER_BY_STAGE = {
+    "a new case": Installation.register_case,
+    "a case that awaits a sitting": Installation.admit_case,
+    "a decided case": Installation.run_case,
 }
-IIN_BY_HANDLE = {person.handle: person.number for person in DEMO_OFFICIALS}
+PICTURE_ADDRESS_PATTERN = re.compile(r'src="(/diagrams/wide\.svg[^"]+)"')
+WITHOUT_PICTURE = ", without the diagram's image"
 
 
-class TimedClient(httpx.AsyncClient):
-    """The portal's API client, with timing. `busy` sums the seconds during which at least one request was pending."""
+async def start_visitor(stack: AsyncExitStack, release: Path, case_count: int) -> RoundRunner:
+    """Run a release with some cases at each stage. Return a function that opens them all and gives the CPU per page."""
+    pid, installation = await start_installation(stack, 4, release)
+    cases = {
+        stage: [await make(installation) for _ in range(case_count)] for stage, make in CASE_MAKER_BY_STAGE.items()
+    }
+    browser = await stack.enter_async_context(
+        httpx.AsyncClient(
+            base_url=installation.http.base_url, cookies={"session": installation.executor.token}, timeout=60
+        )
+    )
 
-    busy = 0.0
-    _awaited = 0
-    _since = 0.0
+    meter = await CpuMeter.calibrate(pid)
 
-    async def request(self, *arguments: Any, **options: Any) -> httpx.Response:
-        self._since = self._since if self._awaited else time.perf_counter()
-        self._awaited += 1
-        try:
-            return await super().request(*arguments, **options)
-        finally:
-            self._awaited -= 1
-            self.busy += 0 if self._awaited else time.perf_counter() - self._since
+    pictures = list[str]()
+
+    async def open_case(case: str) -> None:
+        page = (await browser.get(f"/cases/{case}")).raise_for_status()
+        pictures.extend(PICTURE_ADDRESS_PATTERN.findall(page.text))
+
+    async def load_picture(address: str) -> None:
+        (await browser.get(address)).raise_for_status()
+
+    async def open_cases() -> dict[str, float]:
+        values = {}
+        for stage, ids in cases.items():
+            pictures.clear()
+            page_cost = await meter.measure_calls([partial(open_case, case) for case in ids])
+            assert release != CHECKOUT or len(pictures) == len(ids)
+            picture_cost = await meter.measure_calls([partial(load_picture, p) for p in pictures]) if pictures else 0
+            values |= {stage: page_cost + picture_cost, f"{stage}{WITHOUT_PICTURE}": page_cost}
+        return values
+
+    return open_cases
 
 
 async def measure(scale: RunOptions) -> Report:
-    lines = {name: Metric(title, "ms", Goal(2, 1.3, lower_is_better=True)) for name, title in PAGE_TITLES.items()}
-    slowest = Metric("the slowest page", "ms", Goal(300, 150, lower_is_better=True))
-    with temporary_folder() as folder:
-        async with (
-            run_installation("embedded", None, folder) as town,
-            TimedClient(base_url=town.url, timeout=60) as interface,
-        ):
-            page_locations = await prepare_sample_pages(town, {})
-            transport = httpx.ASGITransport(portal.create_portal_app(interface, b"a secret of the benchmarks"))
-            for number in range(-1, scale.rounds):
-                timings = {
-                    name: await measure_page(page_locations[name], transport, interface, scale) for name in PAGE_TITLES
-                }
-                if number < 0:
-                    continue  # The first round only warms up caches.
-                for name, (api_ms, total_ms) in timings.items():
-                    record_values([lines[name]], {lines[name].name: api_ms}, is_baseline=True)
-                    record_values([lines[name]], {lines[name].name: total_ms}, is_baseline=False)
-                slowest.product_values.append(max(total_ms for _, total_ms in timings.values()))
+    goal = Goal(0.65, 0.4, lower_is_better=True) if scale.beside == "dd443b40" else Goal()
+    beside = scale.beside or DEFAULT_BASELINE_NAME
+    lines = [Metric(stage, "ms", goal, beside=beside) for stage in CASE_MAKER_BY_STAGE]
+    lines += [Metric(f"{stage}{WITHOUT_PICTURE}", "ms", beside=beside) for stage in CASE_MAKER_BY_STAGE]
+    async with AsyncExitStack() as stack:
+        releases = [CHECKOUT, stack.enter_context(extract_release(scale.beside))] if scale.beside else [CHECKOUT]
+        sides = [(release, await start_visitor(stack, release, scale.pick_int(20, 6))) for release in releases]
+        for _, warm_up in sides:
+            await warm_up()
+        for number in range(scale.rounds):
+            for release, open_cases in sides[:: 1 if number % 2 else -1]:
+                record_values(lines, await open_cases(), is_baseline=release != CHECKOUT)
     return Report(
-        "Portal pages for an official",
-        "The time that the portal spends waiting for the API during the same requests.",
-        "A logged-in user requests the page. The time includes the API calls, building the form fields and "
-        "rendering the template.",
-        [*lines.values(), slowest],
-        ["The portal and the APIs run in one process, as with `make run`."],
+        "An official's case page",
+        "",
+        "An executor opens different cases of `reglament run`, one after another. The figure is the CPU time of all "
+        "processes for one page, PostgreSQL included, less what they use when idle. "
+        "Each release shows its whole page, and a browser loads today's diagram when the user scrolls to it.",
+        lines,
     )
-
-
-async def measure_page(
-    place: SamplePage, transport: httpx.ASGITransport, interface: TimedClient, scale: RunOptions
-) -> tuple[float, float]:
-    """Return the average milliseconds of one page visit: the time spent in API calls, and the total."""
-    visit_count = scale.pick_int(20, 3)
-    async with httpx.AsyncClient(base_url="http://pages", transport=transport, timeout=60) as browser:
-        login = await browser.post("/login", data={"number": IIN_BY_HANDLE[place.visitor], "password": DEMO_PASSWORD})
-        assert login.status_code == 303, login.text
-        started_at, busy = time.perf_counter(), interface.busy
-        for _ in range(visit_count):
-            (await browser.get(place.address)).raise_for_status()
-        return (interface.busy - busy) * 1000 / visit_count, (time.perf_counter() - started_at) * 1000 / visit_count

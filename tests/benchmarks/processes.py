@@ -5,14 +5,17 @@ import os
 import re
 import signal
 import sys
+import time
 from collections import Counter
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager, suppress
+from dataclasses import dataclass
 from pathlib import Path
 
 from deploy.child import exit_with_parent
 
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
+IDLE_SAMPLE_SECONDS = 5
 
 
 @asynccontextmanager
@@ -35,6 +38,35 @@ async def start_process(
         with suppress(ProcessLookupError):
             process.terminate()
         await process.communicate()
+
+
+@dataclass(frozen=True)
+class CpuMeter:
+    """Measures the CPU time that calls cost a process tree, without what the tree uses anyway.
+
+    On a busy machine a call takes long, and the polling of an idle installation would outweigh it.
+    """
+
+    pid: int
+    idle_milliseconds_per_second: float
+
+    @classmethod
+    async def calibrate(cls, pid: int) -> "CpuMeter":
+        """Take the lower of two samples, because work that follows the last command may still run in the first."""
+        samples = []
+        for _ in range(2):
+            before, started_at = read_cpu_milliseconds(pid), time.monotonic()
+            await asyncio.sleep(IDLE_SAMPLE_SECONDS)
+            samples.append((read_cpu_milliseconds(pid) - before) / (time.monotonic() - started_at))
+        return cls(pid, min(samples))
+
+    async def measure_calls(self, calls: Sequence[Callable[[], Awaitable[object]]]) -> float:
+        """Make the calls one after another, and return the average CPU milliseconds of one."""
+        before, started_at = read_cpu_milliseconds(self.pid), time.monotonic()
+        for call in calls:
+            await call()
+        idle_milliseconds = self.idle_milliseconds_per_second * (time.monotonic() - started_at)
+        return (read_cpu_milliseconds(self.pid) - before - idle_milliseconds) / len(calls)
 
 
 def list_process_tree(pid: int) -> list[int]:

@@ -100,9 +100,16 @@ class Installation:
         account = UUID(self.accounts[handle])
         return Client(self.http, make_access_token(self.home.private_key, account, role, provider=PROVIDER))
 
-    async def run_case(self) -> None:
-        case = (await self.clerk.command(f"{INTAKE_API}/applications", build_registration_json()))["id"]
+    async def register_case(self) -> str:
+        return str((await self.clerk.command(f"{INTAKE_API}/applications", build_registration_json()))["id"])
+
+    async def admit_case(self) -> str:
+        case = await self.register_case()
         await self.executor.command(f"{INTAKE_API}/applications/{case}/admission", {"at": minutes_ago(10)})
+        return case
+
+    async def run_case(self) -> str:
+        case = await self.admit_case()
         sitting_details = {"starts_at": minutes_ago(5), "place": "3-кабинет", "agenda": [case], "at": minutes_ago(8)}
         sitting = await self.executor.command(
             f"{COMMISSION_API}/sittings", {"body": next(self.bodies), **sitting_details}
@@ -117,6 +124,7 @@ class Installation:
         decided = await self.secretary.command(f"{path}/items/{case}/decision", reasons)
         state = await self.executor.get(f"{NOTIFICATION_API}/applications/{case}", after=decided["after"])
         assert any(step["step"] == "draw-protocol" for step in state["open"])
+        return case
 
 
 async def run_baseline_case(http: httpx.AsyncClient) -> None:
@@ -165,7 +173,11 @@ async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, re
 async def measure(scale: RunOptions) -> Report:
     lines = [Metric(f"{n} at once", "cases/s") for n in CONCURRENCY_LEVELS]
     lines += build_cost_metrics(
-        scale, DEFAULT_BASELINE_NAME, Goal(5, 3, lower_is_better=True), Goal(3, 2, lower_is_better=True)
+        scale,
+        DEFAULT_BASELINE_NAME,
+        Goal(5, 3, lower_is_better=True),
+        Goal(3, 2, lower_is_better=True),
+        earlier=Goal(1, 0.7, lower_is_better=True) if scale.beside == "dd443b40" else None,
     )
     count, bodies = scale.pick_int(100, 16), scale.pick_int(BODIES, 8)
     async with AsyncExitStack() as stack:
