@@ -21,6 +21,12 @@ def render_svg(diagram: Diagram, marks: Marks | None = None, *, narrow: bool = F
     return serialise_svg(svg)
 
 
+def measure_svg(diagram: Diagram, marks: Marks, *, narrow: bool) -> tuple[int, int]:
+    """Return the width and the height in pixels of the picture that `render_svg` draws."""
+    layout = lay_out_diagram(diagram, marks, NARROW_WIDTH_PX if narrow else WIDE_WIDTH_PX)
+    return round(layout.width), round(layout.height)
+
+
 def create_svg(width: float, height: float) -> Element:
     size = {"width": format_number(width), "height": format_number(height)}
     view = {"viewBox": f"0 0 {size['width']} {size['height']}", "font-family": FONT_FAMILIES}

@@ -9,12 +9,11 @@ from markupsafe import Markup
 
 from services.portal.diagrams.pictures import LAYOUTS, Picture, build_picture_addresses
 from services.portal.visit import TEMPLATES, TRANSLATIONS, PortalRequestContext
-from shared.diagrams.layout import NARROW_WIDTH_PX, WIDE_WIDTH_PX, lay_out_diagram
 from shared.diagrams.legend import build_mark_legend, build_symbol_legend
 from shared.diagrams.marks import Mark, Marks
 from shared.diagrams.model import Diagram
 from shared.diagrams.outline import build_outline
-from shared.diagrams.svg import render_svg
+from shared.diagrams.svg import measure_svg, render_svg
 
 IMAGE_HTML = Markup('<img src="{address}" width="{width}" height="{height}" alt="{title}" loading="lazy">')
 MAX_CACHED_SIZES = 1024
@@ -47,11 +46,7 @@ def render_inline_figure(diagram: Diagram, marks: Marks) -> Markup:
 @lru_cache(MAX_CACHED_SIZES)
 def _measure_pictures(diagram: Diagram, marks: tuple[tuple[str, Mark], ...]) -> dict[str, tuple[int, int]]:
     """Return the width and the height of the picture in each layout."""
-    sizes = {}
-    for layout, width in zip(LAYOUTS, (WIDE_WIDTH_PX, NARROW_WIDTH_PX), strict=True):
-        placed = lay_out_diagram(diagram, dict(marks), width)
-        sizes[layout] = round(placed.width), round(placed.height)
-    return sizes
+    return {layout: measure_svg(diagram, dict(marks), narrow=layout == "narrow") for layout in LAYOUTS}
 
 
 def _render_html(diagram: Diagram, marks: Marks, html_by_layout: Mapping[str, str]) -> Markup:
