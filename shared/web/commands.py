@@ -91,7 +91,8 @@ class BackdatableCommand(Command):
         Raises StatedTimeInFuture if the given time has not come yet.
         """
         if self.at is not None and self.at > work.now:
-            raise StatedTimeInFuture(stated=self.at.isoformat(), now=work.now.isoformat())
+            now = work.now.astimezone(self.at.tzinfo)  # The user compares the two times, so both have one offset.
+            raise StatedTimeInFuture(stated=self.at.isoformat(), now=now.isoformat(timespec="seconds"))
         return self.at or work.now
 
 

@@ -195,7 +195,8 @@ class TestBackdatingAndListing:
         await installation.set_clock("2019-12-04 09:00")
         path = f"{sitting.applications[0].item_path}/decision"
         ahead = {"reasons": "…", "at": format_karaganda_time("2019-12-04 09:30")}
-        await installation.send_refused("secretary", path, ahead, code="in-the-future", status=422)
+        problem = await installation.send_refused("secretary", path, ahead, code="in-the-future", status=422)
+        assert "09:0" in problem["detail"]  # The present time has the offset of the stated one, and is not in UTC.
         before = {"reasons": "…", "at": format_karaganda_time("2019-12-03 10:15")}
         await installation.send_refused("secretary", path, before, code="before-its-ground", status=422)
         await installation.send_ok("secretary", path, {"reasons": "…", "at": format_karaganda_time("2019-12-03 11:00")})
