@@ -26,7 +26,6 @@ from shared.contracts.result_mail import ResultCopyOrdered
 from shared.documents.result_copies import ResultCopier, ResultDocumentsLoader
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import ServiceNode
-from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.telemetry.service import use_service_name
@@ -66,9 +65,9 @@ def build_service_node(service: str, store: EventStore, vault: KeyVault, clock: 
     node = NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
     node.unencrypted_events = find_unencrypted_events()
     if loader := RESULT_LOADER_BY_SERVICE.get(service):
-        copier = ResultCopier(loader, secret, specimens=isinstance(clock, DemonstrationClock))
+        copier = ResultCopier(loader, secret, specimens=node.is_demonstration)
         node.reactions = {**node.reactions, ResultCopyOrdered.name(): copier.when_copy_is_ordered_then_publish_files}
-    if service == "intake" and isinstance(clock, DemonstrationClock):
+    if service == "intake" and node.is_demonstration:
         node.reactions = {**node.reactions, QuestionAsked.name(): when_question_is_asked_then_answer_as_demo_register}
     return node
 

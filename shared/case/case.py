@@ -236,8 +236,7 @@ class Case:
         It must not be in the future or before the steps that this step depends on. If the step is open, it must not be
         before the step's time limit starts.
         """
-        if at > now:
-            raise refusals.StatedTimeInFuture(stated=self.format_local_time(at), now=self.format_local_time(now))
+        self.require_time_not_in_future(at, now)
         action, definition = self.procedure.steps[step]
         open_step = self.progress.get_open_step(step)
         lower_bounds = [
@@ -406,6 +405,10 @@ class Case:
         done = self.progress.get_step_completion(awaited.step)
         outcome = pending_outcomes.get(awaited.step) or (done.outcome if done else None)
         return outcome is not None and awaited.outcome in (None, outcome)
+
+    def require_time_not_in_future(self, at: datetime, now: datetime) -> None:
+        if at > now:
+            raise refusals.StatedTimeInFuture(stated=self.format_local_time(at), now=self.format_local_time(now))
 
     def format_local_time(self, at: datetime) -> str:
         """Format an instant as ISO 8601 in the act's time zone, with the UTC offset."""

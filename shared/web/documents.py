@@ -20,7 +20,6 @@ from shared.documents.seal import (
     verify_pdf_system_signature,
 )
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
-from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.command_execution import get_service_node
@@ -115,4 +114,4 @@ async def _record_document_issued(work: UnitOfWork, digest: str, location: str) 
 
 def is_demo_installation(request: Request) -> bool:
     """Return True for a demo installation, whose documents are marked as specimens."""
-    return isinstance(get_service_node(request).clock, DemonstrationClock)
+    return get_service_node(request).is_demonstration

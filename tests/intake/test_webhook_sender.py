@@ -173,9 +173,9 @@ def test_retries_follow_the_schedule_until_the_agency_changes() -> None:
     progress, waits = DeliveryProgress("hook:treasury"), []
     for minute in range(7):
         now = NOW + timedelta(minutes=minute)
-        progress.record_failure("timeout", 1, now, webhook.WebhookTransport.max_retry_seconds)
+        progress.record_failure("timeout", 1, now, webhook.WebhookTransport.max_retry_delay_seconds)
         waits.append(progress.compute_seconds_until_retry(1, now))
     assert waits == [5, 30, 5 * 60, 30 * 60, 3600, 3600, 3600]
     assert progress.compute_seconds_until_retry(2, now) == 0
-    progress.record_failure("http-500", 2, now, webhook.WebhookTransport.max_retry_seconds)
+    progress.record_failure("http-500", 2, now, webhook.WebhookTransport.max_retry_delay_seconds)
     assert (progress.compute_seconds_until_retry(2, now), progress.failing_since) == (5, NOW)

@@ -19,7 +19,6 @@ from shared.case.annulment import require_not_disowned
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
 from shared.case.loading import load_case
-from shared.case.refusals import StatedTimeInFuture
 from shared.case.successors import find_cancellation
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
@@ -41,8 +40,7 @@ async def file_complaint(
     case = await _load_case(work, acting, application)
     channel, received_at = authorize_applicant_request(work, acting.caller, case, command.at)
     _require_case_takes_complaints(case)
-    if received_at > work.now:
-        raise StatedTimeInFuture(stated=case.format_local_time(received_at), now=case.format_local_time(work.now))
+    case.require_time_not_in_future(received_at, work.now)
     rule = _get_complaint_rule(case, received_at)
     grievance = choose_grievance(case, command.about, received_at, is_online=channel == "cabinet")
     if not (command.text or command.scans):

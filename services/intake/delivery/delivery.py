@@ -148,7 +148,9 @@ class Delivery:
                 raise
 
     def _record_failure(self, reason: str) -> None:
-        self.progress.record_failure(reason, self.agency.version, datetime.now(UTC), self.transport.max_retry_seconds)
+        self.progress.record_failure(
+            reason, self.agency.version, datetime.now(UTC), self.transport.max_retry_delay_seconds
+        )
         self._failed_counter.inc()
         self._update_failure_gauge(reason)
         self._needs_saving.set()

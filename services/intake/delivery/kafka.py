@@ -20,7 +20,7 @@ class KafkaTransport:
     cluster: KafkaCluster | None
     name: str = "kafka"
     max_batch_size: int = 500
-    max_retry_seconds: float = 30
+    max_retry_delay_seconds: float = 30
     """Short, because the installation's own Kafka needs no sparing, and the operator waits to see the topic fill."""
 
     def find_address(self, agency: Agency) -> str | None:

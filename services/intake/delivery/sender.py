@@ -43,7 +43,7 @@ class Transport(Protocol):
 
     name: str
     max_batch_size: int
-    max_retry_seconds: float
+    max_retry_delay_seconds: float
 
     def find_address(self, agency: Agency) -> str | None:
         """Return where the agency's events go, or None if it does not use this transport."""

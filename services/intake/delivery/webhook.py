@@ -41,7 +41,7 @@ class WebhookTransport:
     secret: bytes
     name: str = "hook"
     max_batch_size: int = 1
-    max_retry_seconds: float = math.inf
+    max_retry_delay_seconds: float = math.inf
 
     def find_address(self, agency: Agency) -> str | None:
         return agency.settings.hook

@@ -35,7 +35,6 @@ from shared.eds.evidence import MAX_OCSP_WAIT
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
-from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.refusal import NotFound, Refused
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import render_problem_text
@@ -95,7 +94,7 @@ async def store_pending_submission(
 
 async def run_submission_retry_loop(node: ServiceNode, secret: bytes, notary: SignatureVerifier) -> None:
     """Run the background loop that retries pending submissions and deletes expired drafts and their scans."""
-    press = DocumentIssuer(CommandSignatureRecorder(notary, secret), isinstance(node.clock, DemonstrationClock))
+    press = DocumentIssuer(CommandSignatureRecorder(notary, secret), node.is_demonstration)
     while True:
         await retry_pending_submissions(node, press)
         await draft_store.delete_expired_drafts(node.store.pool)

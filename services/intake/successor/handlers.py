@@ -23,7 +23,7 @@ from services.intake.successor.registration import build_successor_registration
 from shared.case.address import get_applicant_address
 from shared.case.case import Case
 from shared.case.payment_details import get_payment_details
-from shared.case.refusals import StatedTimeInFuture, StepTimeBeforePrerequisite
+from shared.case.refusals import StepTimeBeforePrerequisite
 from shared.case.successors import find_awaited_cancellation, find_cancellation
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.contracts.personal import Personal
@@ -56,8 +56,7 @@ async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, c
         return
     _require_cancellable_decision(case, on_complaint=True)
     assert ended
-    if at > work.now:
-        raise StatedTimeInFuture(stated=case.format_local_time(at), now=case.format_local_time(work.now))
+    case.require_time_not_in_future(at, work.now)
     await _cancel_and_register_again(work, case, reason, complaint, max(at, ended.at))
 
 
@@ -110,8 +109,7 @@ def _require_cancellable_decision(case: Case, *, on_complaint: bool) -> None:
 
 def _require_time_after_end(case: Case, at: datetime, now: datetime) -> None:
     assert case.progress.ended
-    if at > now:
-        raise StatedTimeInFuture(stated=case.format_local_time(at), now=case.format_local_time(now))
+    case.require_time_not_in_future(at, now)
     if at < (ended_at := case.progress.ended.at):
         raise StepTimeBeforePrerequisite(stated=case.format_local_time(at), ground=case.format_local_time(ended_at))
 

@@ -18,7 +18,7 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_se
 from services.portal.command import command_form_page, render_command_form
 from services.portal.forms import build_form_fields, build_request_body
 from services.portal.region import value_form
-from services.portal.region.value_form import Inputs, Values
+from services.portal.region.value_form import Inputs, Values, select_inputs_under
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 SUBJECT_INPUT = "values-of"
@@ -157,7 +157,7 @@ async def _render(
     if "takeover" not in subject and not forms[0].before["amendable"]:
         return visit.redirect(f"/acts/{subject['act']}")
     is_wrong = any(form.errors for form in forms)
-    is_complete = OPEN_BUTTON not in typed and all(_select_own_inputs(typed, code) for code in subject["codes"])
+    is_complete = OPEN_BUTTON not in typed and all(select_inputs_under(typed, code) for code in subject["codes"])
     checked = _compute_digest(subject, typed) if is_complete and not is_wrong else None
     signed = {**subject, "checked": checked, "version": forms[0].before["version"], "key": uuid4().hex}
     return visit.render_page(
@@ -182,7 +182,7 @@ async def _fetch_form(
     request = {"takeover": True, "since": takeover["since"]} if takeover else {}
     before = (await visit.api.send_request("POST", path, json=request)).json()
     original = value_form.to_inputs(before["values"], visit.language)
-    if not _select_own_inputs(typed, code):
+    if not select_inputs_under(typed, code):
         return ProcedureForm(code, before, before, value_form.fold_rows(original))
     opened = typed.get(OPEN_BUTTON, "").removeprefix(f"{code}/")
     form = ProcedureForm(code, before, before, value_form.unfold_row(_select_inputs(typed, code), original, opened))
@@ -198,13 +198,9 @@ async def _fetch_form(
     return form
 
 
-def _select_own_inputs(typed: Inputs, code: str) -> Inputs:
-    return {name.removeprefix(f"{code}/"): text for name, text in typed.items() if name.startswith(f"{code}/")}
-
-
 def _select_inputs(typed: Inputs, code: str) -> Inputs:
     """Return one procedure's inputs. The box that confirms everything else is shared by all."""
-    return _select_own_inputs(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
+    return select_inputs_under(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
 
 
 def _read_all_values(subject: Mapping[str, Any], typed: Inputs) -> dict[str, Values]:

@@ -70,29 +70,30 @@ def unfold_row(typed: Inputs, original: Inputs, key: str) -> Inputs:
     """Return the typed inputs with the original details of one folded row."""
     if typed.get(f"{key}/row") != FOLDED_ROW:
         return typed
-    details = _select_row(original, key).items()
+    details = select_inputs_under(original, key).items()
     return typed | {f"{key}/{name}": text for name, text in details if name == "row" or name not in FOLDED_ROW_INPUTS}
 
 
 def list_rows(inputs: Inputs, part: str) -> list[str]:
     """Return the keys of a list's rows, without a new row that was left empty."""
     keys = (name.removesuffix("/row") for name in inputs if name.startswith(f"{part}/") and name.endswith("/row"))
-    return [key for key in keys if not _is_unused_new_row(_select_row(inputs, key))]
+    return [key for key in keys if not _is_unused_new_row(select_inputs_under(inputs, key))]
 
 
 def to_values(inputs: Inputs) -> Values:
     values: Values = {"compared": "compared" in inputs}
     for part in LIST_PARTS:
-        rows = {key.removeprefix(f"{part}/"): _select_row(inputs, key) for key in list_rows(inputs, part)}
+        rows = {key.removeprefix(f"{part}/"): select_inputs_under(inputs, key) for key in list_rows(inputs, part)}
         values[part] = {code: None if "drop" in row else _read_row(part, row) for code, row in rows.items()}
     for part in SINGLE_PARTS:
-        if row := _select_row(inputs, part):
+        if row := select_inputs_under(inputs, part):
             is_set = part == "means" or row.get("amount") or row.get("term.count")
             values[part] = _read_row(part, row) if is_set else None
     return values
 
 
-def _select_row(inputs: Inputs, key: str) -> Inputs:
+def select_inputs_under(inputs: Inputs, key: str) -> Inputs:
+    """Return the inputs whose names start with `key/`, such as those of one row, without that prefix."""
     return {name.removeprefix(f"{key}/"): text for name, text in inputs.items() if name.startswith(f"{key}/")}
 
 
