@@ -62,6 +62,8 @@ class ServiceProxy:
     def __init__(self, upstreams: UpstreamUrls, connections: int = 512) -> None:
         self.upstreams = upstreams
         self._pool = httpcore.AsyncConnectionPool(max_connections=connections, keepalive_expiry=KEEPALIVE_SECONDS)
+        # A pool inspects all its connections at each request, so thousands of live pages would slow down the rest.
+        self._event_streams = httpcore.AsyncConnectionPool(max_connections=connections, max_keepalive_connections=0)
         self._probes = httpcore.AsyncConnectionPool(
             keepalive_expiry=KEEPALIVE_SECONDS
         )  # Probes must not queue behind requests.
@@ -98,11 +100,13 @@ class ServiceProxy:
 
     async def close(self) -> None:
         await self._pool.aclose()
+        await self._event_streams.aclose()
         await self._probes.aclose()
 
     async def _send_upstream(self, scope: Scope, headers: RawHttpHeaders, receive: Receive) -> httpcore.Response | None:
         """Send the request and return the response with its body unread. Return None if it could not be completed."""
         body = _stream_request_body(receive) if _has_body(scope) else None
+        pool = self._event_streams if (b"accept", EVENT_STREAM_CONTENT_TYPE) in headers else self._pool
         for url in self.upstreams.iter_urls_round_robin():
             request = httpcore.Request(
                 scope["method"],
@@ -112,7 +116,7 @@ class ServiceProxy:
                 extensions={"timeout": choose_timeouts(scope)},
             )
             try:
-                return await self._pool.handle_async_request(request)
+                return await pool.handle_async_request(request)
             except CONNECT_ERRORS:
                 continue
             except TRANSPORT_ERRORS:

@@ -2,12 +2,15 @@
 
 import asyncio
 from collections.abc import AsyncIterator
+from contextlib import AsyncExitStack
 
 import httpx
 import pytest
 from starlette.responses import StreamingResponse
 from starlette.types import Receive, Scope, Send
 
+from reglament.gateway.portal_proxy import PortalProxy
+from reglament.gateway.upstreams import UpstreamUrls
 from services.portal import main as portal
 from tests.stack.gateway_helpers import gateway_to_portal, make_client, running_app, send_response
 
@@ -78,3 +81,16 @@ class TestServerSentEvents:
                 assert await anext(live.aiter_text()) == "data: 1\n\n"
             async with asyncio.timeout(10):
                 await stream_app.disconnected.wait()
+
+    async def test_open_event_streams_take_no_connections_from_pages(self) -> None:
+        async def portal_app(scope: Scope, receive: Receive, send: Send) -> None:
+            await (
+                EventStreamApp()(scope, receive, send) if scope["path"] == "/live" else send_response(send, 200, b"")
+            )
+
+        async with running_app(portal_app) as upstream_url, AsyncExitStack() as stack:
+            proxy = PortalProxy(UpstreamUrls(upstream_url), connections=1)
+            stack.push_async_callback(proxy.close)
+            http = await stack.enter_async_context(make_client(await stack.enter_async_context(running_app(proxy))))
+            async with http.stream("GET", "/live", headers={"Accept": "text/event-stream"}):
+                assert (await http.get("/cases")).status_code == 200
