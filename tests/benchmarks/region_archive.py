@@ -1,0 +1,87 @@
+"""Part of the `region` benchmark: store many ended cases, by copying real ones in SQL, and measure the databases.
+
+A copy has all the rows and index entries of its original, but not the large texts that are read only when that case is
+opened: 100,000 whole copies would need over 30 GB. Its events lie before every checkpoint, so they are neither sent to
+Kafka nor folded again.
+"""
+
+import asyncio
+from collections import Counter
+
+from deploy.postgres.embedded import EmbeddedPostgres
+from tests.benchmarks.case_copies import ID_COLUMN_NAMES, LIST_READ_MODEL_COLUMNS_SQL, connect_to_service
+from tests.journeys.installation import CASE_SERVICES
+
+COPIES_PER_TRANSACTION = 100
+LIST_ENDED_CASES_SQL = "select array_agg(subject) from views.register where outcome <> 'running'"
+EVENT_COLUMNS = "tx, id, stream, version, subject, type, data, meta, at, origin"
+EMPTIED_COLUMNS = {("cabinet", "state"), ("cabinet", "messages"), ("docket", "shown")}
+COPIES_SQL = (
+    "(select copy, lpad(to_hex(copy * $3::bigint), 8, '0') as prefix from generate_series($1::int, $2::int) copy) c"
+)
+"""Each copy's ids start with its own prefix. The prefixes ascend, which keeps the writes to the indexes together."""
+PREFIX_COUNT = 2**32
+SELECT_ORIGINAL_EVENTS_SQL = """create temporary table original_events as
+  select id::text, stream, version, subject, type, at, origin from events where right(stream, 36) = any($1)"""
+COPY_EVENTS_SQL = f"""insert into events({EVENT_COLUMNS})
+  select '1', overlay(id placing prefix from 1)::uuid, overlay(stream placing prefix from length(stream) - 35), version,
+    overlay(subject placing prefix from 1), type, '{{}}', '{{}}', at, origin
+  from {COPIES_SQL}, original_events order by copy"""
+TABLE_BYTES_SQL = "select relname = 'documents', sum(pg_total_relation_size(relid)) from pg_stat_user_tables group by 1"
+
+
+async def store_copies(postgres: EmbeddedPostgres, case_count: int) -> int:
+    """Add at least this many copies of the ended cases, and return their number."""
+    intake = await connect_to_service(postgres, "intake")
+    try:
+        originals = await intake.fetchval(LIST_ENDED_CASES_SQL)
+    finally:
+        await intake.close()
+    copies = -(-case_count // len(originals))
+    await asyncio.gather(*(_copy_cases(postgres, service, originals, copies) for service in CASE_SERVICES))
+    return copies * len(originals)
+
+
+async def _copy_cases(postgres: EmbeddedPostgres, service: str, originals: list[str], copies: int) -> None:
+    connection = await connect_to_service(postgres, service)
+    try:
+        await connection.execute(SELECT_ORIGINAL_EVENTS_SQL, originals)
+        statements = [COPY_EVENTS_SQL]
+        for table, names, types in await connection.fetch(LIST_READ_MODEL_COLUMNS_SQL):
+            await connection.execute(
+                f"create temporary table original_{table} as select * from views.{table} where subject = any($1)",
+                originals,
+            )
+            columns = ", ".join(_copy_column(table, *column) for column in zip(names, types, strict=True))
+            statements.append(f"insert into views.{table} select {columns} from {COPIES_SQL}, original_{table} v")
+        for first in range(1, copies + 1, COPIES_PER_TRANSACTION):
+            last = min(copies, first + COPIES_PER_TRANSACTION - 1)
+            for statement in statements:
+                await connection.execute(statement, first, last, PREFIX_COUNT // (copies + 1))
+        await connection.execute("vacuum analyze")
+        await connection.execute("checkpoint")
+    finally:
+        await connection.close()
+
+
+def _copy_column(table: str, name: str, type_name: str) -> str:
+    if (table, name) in EMPTIED_COLUMNS:
+        return "'{}'"
+    if name == "subject" or (name in ID_COLUMN_NAMES and type_name == "uuid"):
+        return f"overlay(v.{name}::text placing prefix from 1)::{type_name}"
+    return "v.number || copy" if (name, type_name) == ("number", "text") else f'v."{name}"'
+
+
+async def measure_table_bytes(postgres: EmbeddedPostgres) -> Counter[str]:
+    """Compact the case services' tables, and return their bytes as `documents` and `records`, with the indexes."""
+    sizes = Counter[str]()
+    for service in CASE_SERVICES:
+        connection = await connect_to_service(postgres, service)
+        try:
+            for (table,) in await connection.fetch("select relid::regclass::text from pg_stat_user_tables"):
+                await connection.execute(f"vacuum full {table}")
+            for is_documents, size in await connection.fetch(TABLE_BYTES_SQL):
+                sizes["documents" if is_documents else "records"] += int(size)
+        finally:
+            await connection.close()
+    return sizes

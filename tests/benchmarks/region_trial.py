@@ -1,0 +1,101 @@
+"""Part of the `region` benchmark: send requests at a given rate, and search for the highest rate that is served in time."""
+
+import asyncio
+import math
+import sys
+import time
+from collections import Counter, defaultdict
+from collections.abc import Awaitable, Callable, Iterator
+from dataclasses import dataclass, field
+from random import Random
+
+import httpx
+
+from tests.benchmarks.framework import percentile
+from tests.benchmarks.region_day import COMMAND_MIX, PAGE_MIX, RequestSender, WorkingDay
+
+PAGE_LIMIT_SECONDS = 1.0
+PERCENTILE = 0.99
+CABINET_TIMEOUT_SECONDS = 10.0
+HOPELESS_SHARE_OF_SLOW_PAGES = 0.03
+"""A trial ends early once this share of its planned requests were slow pages, so that no long backlog builds up."""
+RATE_PRECISION = 1.1
+
+
+@dataclass
+class Trial:
+    """Requests at one rate. Every time is counted from the moment at which its request was due, not sent."""
+
+    rate: float
+    seconds_by_kind: defaultdict[RequestSender, list[float]] = field(default_factory=lambda: defaultdict(list))
+    cabinet_seconds: list[float] = field(default_factory=list)
+    errors: Counter[str] = field(default_factory=Counter)
+    slow_pages: int = 0
+    duration_seconds: float = 0
+    cpu_milliseconds: Counter[str] = field(default_factory=Counter)
+    generator_cpu_milliseconds: float = 0
+
+    def list_seconds(self, *kinds: RequestSender) -> list[float]:
+        return [seconds for kind in kinds for seconds in self.seconds_by_kind[kind]]
+
+    @property
+    def page_percentile_seconds(self) -> float:
+        return percentile(self.list_seconds(*PAGE_MIX) or [math.inf], PERCENTILE)
+
+    @property
+    def has_passed(self) -> bool:
+        return not self.errors and self.page_percentile_seconds < PAGE_LIMIT_SECONDS
+
+    def describe(self) -> str:
+        errors = "".join(f", {count} × {error}" for error, count in self.errors.items())
+        return f"{self.rate:.1f}/s: {self.page_percentile_seconds:.2f} s{errors}"
+
+    async def time_request(self, day: WorkingDay, send: RequestSender, due_at: float) -> None:
+        try:
+            cabinet = await send(day)
+            self.seconds_by_kind[send].append(seconds := time.perf_counter() - due_at)
+            self.slow_pages += send in PAGE_MIX and seconds >= PAGE_LIMIT_SECONDS
+            if cabinet:
+                await asyncio.wait_for(cabinet.target_reached.wait(), CABINET_TIMEOUT_SECONDS)
+                self.cabinet_seconds.append(time.perf_counter() - due_at)
+        except httpx.HTTPStatusError as error:
+            self.errors[f"{send.__name__} got {error.response.status_code}"] += 1
+        except (httpx.TransportError, TimeoutError, IndexError) as error:  # IndexError: the earlier commands are stuck.
+            self.errors[f"{send.__name__} raised {type(error).__name__}"] += 1
+
+
+def _deal_requests(random: Random) -> Iterator[RequestSender]:
+    """Yield the kinds of request in random order, but in their exact shares."""
+    deck = [send for send, (share, _) in (PAGE_MIX | COMMAND_MIX).items() for _ in range(share)]
+    while True:
+        yield from random.sample(deck, len(deck))
+
+
+async def run_trial(day: WorkingDay, rate: float, seconds: float) -> Trial:
+    """Send requests at random moments, whether or not the earlier ones have been answered."""
+    trial, random = Trial(rate), Random(rate)
+    offsets = sorted(random.uniform(0, seconds) for _ in range(round(rate * seconds)))
+    cpu_before, own_cpu_before, started_at = day.stack.read_cpu_milliseconds(), time.process_time(), time.perf_counter()
+    async with asyncio.TaskGroup() as requests:
+        for offset, send in zip(offsets, _deal_requests(random), strict=False):
+            await asyncio.sleep(max(0.0, started_at + offset - time.perf_counter()))
+            if trial.slow_pages > HOPELESS_SHARE_OF_SLOW_PAGES * len(offsets):
+                break
+            requests.create_task(trial.time_request(day, send, started_at + offset))
+        else:
+            await asyncio.sleep(max(0.0, started_at + seconds - time.perf_counter()))
+    trial.duration_seconds = time.perf_counter() - started_at
+    trial.generator_cpu_milliseconds = 1000 * (time.process_time() - own_cpu_before)
+    trial.cpu_milliseconds = day.stack.read_cpu_milliseconds() - cpu_before
+    return trial
+
+
+async def search_rates(run: Callable[[float], Awaitable[Trial]], first_rate: float, max_trials: int) -> list[Trial]:
+    """Double or halve the rate until one trial has passed and one has failed, then bisect. Return all trials."""
+    trials, rate, passed, failed = list[Trial](), first_rate, 0.0, math.inf
+    while len(trials) < max_trials and failed > passed * RATE_PRECISION:
+        trials.append(trial := await run(rate))
+        print(f"  {trial.describe()}", file=sys.stderr, flush=True)
+        passed, failed = (rate, failed) if trial.has_passed else (passed, rate)
+        rate = 2 * passed if failed == math.inf else (passed + failed) / 2
+    return trials
