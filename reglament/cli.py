@@ -26,6 +26,7 @@ from reglament.operate import (
     processes,
 )
 from reglament.output import JsonOutputOption
+from shared.progress import show_progress, track_progress
 
 app = typer.Typer(
     no_args_is_help=True,
@@ -67,7 +68,8 @@ def main() -> None:
         if isinstance(stream, TextIOWrapper):
             stream.reconfigure(errors="backslashreplace")  # some terminals lack Kazakh letters
     try:
-        app()
+        with show_progress():
+            app()
     except Exception as error:
         from shared.operator_files import InvalidRegulation  # Slow to import, and most commands do not need it.
 
@@ -102,12 +104,14 @@ def run(
     mode: Annotated[str, typer.Option(help="embedded, or kafka (one process, events go via Kafka).")] = "embedded",
 ) -> None:
     """Start all services on 127.0.0.1:8000 and serve until Ctrl-C. Set PORT to use another port."""
-    from reglament.embedded import running
+    with track_progress("Loading Reglament"):
+        from reglament.embedded import running
 
     raise typer.Exit(running.run_embedded_installation(demo, mode))
 
 
 @app.command()
+@track_progress("Running the demo")
 def demo(
     procedure: Annotated[str, typer.Option(help="Code of the procedure to run.")] = "karaganda-2019/new-business-ideas",
     channel: Annotated[str, typer.Option(help="How the application is filed: paper or portal.")] = "paper",

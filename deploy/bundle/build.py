@@ -20,6 +20,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory, TemporaryFile
 
 from deploy.kafka.jars import KafkaUnavailable, fetch_jars
+from shared.progress import show_progress, track_progress
 
 CHECKOUT = Path(__file__).parents[2]
 INSTALLER = Path(__file__).with_name("install.sh")
@@ -81,7 +82,8 @@ def _collect_wheels(content: Path, version: str, python_version: str) -> None:
     wheels, lock = content / "wheels", CHECKOUT / "requirements.lock"
     download = ["pip", "download", "--quiet", "--disable-pip-version-check", "--no-deps", "--only-binary=:all:"]
     download += ["--python-version", python_version, "--require-hashes", "-r", str(lock), "--dest", str(wheels)]
-    _run_python_module(download, f"The locked wheels for Python {python_version} could not be downloaded.")
+    with track_progress(f"Downloading the wheels for Python {python_version}"):
+        _run_python_module(download, f"The locked wheels for Python {python_version} could not be downloaded.")
     _run_python_module(
         ["hatchling", "build", "-t", "wheel", "-d", str(wheels)], "Reglament's wheel could not be built."
     )
@@ -116,9 +118,10 @@ def main() -> None:
     parser.add_argument("--python-version", choices=PYTHON_VERSIONS, default=sysconfig.get_python_version())
     parser.add_argument("--folder", type=Path, default=CHECKOUT / "build")
     arguments = parser.parse_args()
-    sys.stderr.write(f"Collecting Kafka's jars and the wheels for Python {arguments.python_version} …\n")
     try:
-        sys.stdout.write(f"{build_bundle(arguments.folder, arguments.python_version)}\n")
+        with show_progress(), track_progress("Building the bundle", is_logged=True):
+            bundle = build_bundle(arguments.folder, arguments.python_version)
+        sys.stdout.write(f"{bundle}\n")
     except (BundleBuildFailed, KafkaUnavailable, OSError) as error:
         sys.exit(str(error))
 

@@ -62,21 +62,46 @@ lock_folder() {
     flock -n 9 || fail "Another bundle is being installed into $folder."
 }
 
+# Run a command. After two seconds, show its title and the time on a terminal, until it ends.
+with_progress() {
+    title=$1
+    shift
+    [ -t 2 ] && [ "${TERM:-}" != dumb ] || { "$@"; return; }
+    (
+        seconds=2
+        sleep 2
+        while kill -0 $$; do
+            printf '\r\033[K%s  %d:%02d' "$title" $((seconds / 60)) $((seconds % 60)) >&3
+            seconds=$((seconds + 1))
+            sleep 1
+        done
+    ) 3>&2 >/dev/null 2>&1 9<&- &
+    clock=$! status=0
+    messages=$("$@" 2>&1) || status=$?
+    kill "$clock"
+    printf '\r\033[K' >&2
+    [ -z "$messages" ] || echo "$messages" >&2
+    return "$status"
+}
+
+unpack_archive() { tail -n "+$archive_line" "$0" | tar -x --no-same-owner -C "$target"; }
+
 install_release() {
     rm -rf "$target"
     trap '[ -e "$target/installed" ] || rm -rf "$target"' EXIT
     trap 'exit 130' HUP INT TERM
     echo "Installing Reglament $release into $folder …"
-    "$python" -I -m venv "$target" &&
-        tail -n "+$archive_line" "$0" | tar -x --no-same-owner -C "$target" &&
-        PIP_CONFIG_FILE=/dev/null "$target/bin/python" -I -m pip --isolated --disable-pip-version-check --quiet install \
+    with_progress "Step 1 of 5: creating the environment" "$python" -I -m venv "$target" &&
+        with_progress "Step 2 of 5: unpacking" unpack_archive &&
+        with_progress "Step 3 of 5: installing the packages" \
+            env PIP_CONFIG_FILE=/dev/null "$target/bin/python" -I -m pip --isolated --disable-pip-version-check --quiet install \
             --no-index --no-cache-dir --no-deps --find-links "$target/wheels" --require-hashes -r "$target/requirements.lock" &&
         package=$("$target/bin/python" -I -c 'import sysconfig; print(sysconfig.get_path("purelib"))') &&
         mv "$target/kafka" "$package/deploy/kafka/libs" &&
         cp -R "$package/deploy/systemd" "$package/deploy/prometheus" "$target" &&
         rm -r "$target/wheels" &&
-        "$target/bin/python" -I -c 'import reglament.embedded.running' &&
-        sync -f "$target" && touch "$target/installed" ||
+        with_progress "Step 4 of 5: checking" "$target/bin/python" -I -c 'import reglament.embedded.running' &&
+        with_progress "Step 5 of 5: writing to the disk" sync -f "$target" && touch "$target/installed" ||
         fail "The installation failed for the reason above. Nothing in $folder was changed."
 }
 

@@ -9,6 +9,7 @@ from deploy.kafka.addresses import find_free_ports, generate_cluster_id
 from deploy.kafka.broker_process import BrokerProcess, PortTaken
 from deploy.kafka.jars import fetch_jars, find_java, get_kafka_cache_dir, lock_jar_cache
 from deploy.kafka.jvm import get_jvm_class_data_archive_path
+from shared.progress import track_progress
 
 _MAX_START_ATTEMPTS = 5
 
@@ -50,6 +51,7 @@ class LocalKafkaBroker:
     def is_running(self) -> bool:
         return self._node.is_running
 
+    @track_progress("Starting Kafka")
     def start(self) -> None:
         """Start the broker and wait until it serves, which takes a second or two. The first start also downloads the
         jars.

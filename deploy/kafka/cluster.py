@@ -11,6 +11,7 @@ from deploy.kafka.addresses import find_free_ports, generate_cluster_id
 from deploy.kafka.agency_listener import AgencyListener
 from deploy.kafka.broker import prepare_broker_files
 from deploy.kafka.broker_process import BrokerProcess, PortTaken
+from shared.progress import track_progress
 
 ADMIN_USER = "admin"
 _MAX_START_ATTEMPTS = 5
@@ -65,6 +66,7 @@ class BrokerCluster:
         """True if all brokers are running."""
         return all(node.is_running for node in self._nodes)
 
+    @track_progress("Starting Kafka")
     def start(self) -> None:
         """Start all brokers and wait until they serve. This takes two to four seconds, and longer the first time.
 

@@ -7,12 +7,12 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from deploy.xdg import get_cache_dir
+from shared.progress import track_progress
 
 KAFKA_DEPLOY_DIR = Path(__file__).resolve().parent
 _CHECKSUM_FILE_TEXT = (KAFKA_DEPLOY_DIR / "SHA256SUMS").read_text()
@@ -81,11 +81,11 @@ def find_java() -> str:
     return program
 
 
+@track_progress("Downloading Kafka (30 MB, only once)", is_logged=True)
 def _download_jars(destination: Path) -> None:
     maven = shutil.which("mvn")
     if maven is None:
         raise KafkaUnavailable("Downloading Kafka needs Maven (Debian: maven); there is no mvn on the PATH.")
-    print(f"Fetching the Kafka broker ({len(_SHA256_BY_JAR)} jars, 30 MB) …", file=sys.stderr, flush=True)  # noqa: T201
     download_dir = destination / "fresh"
     shutil.rmtree(destination, ignore_errors=True)
     goal = ["dependency:copy-dependencies", "-DincludeScope=runtime", f"-DoutputDirectory={download_dir}"]

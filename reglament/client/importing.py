@@ -2,17 +2,14 @@
 
 import asyncio
 import hashlib
-from collections.abc import Callable
 from contextlib import suppress
-from functools import partial
 from pathlib import Path
 from uuid import uuid4
 
 import httpx
-from rich.console import Console
-from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeRemainingColumn
 
 from reglament.client.client import Answered, Client
+from shared.progress import Progress, track_progress
 
 EVERY = 0.5
 """Seconds between two polls for the progress of an import."""
@@ -23,24 +20,22 @@ async def imported(client: Client, path: str, table: Path) -> httpx.Response:
 
     Retry with the same idempotency key until the API accepts or finally refuses it.
     """
-    columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn(), TimeRemainingColumn())
     headers = {
         "Authorization": f"Bearer {client.token}",
         "Accept-Language": client.language,
         "Idempotency-Key": str(uuid4()),
     }
-    with Progress(*columns, console=Console(stderr=True), transient=True) as progress:
-        bar = progress.add_task("sending", total=None)
+    with track_progress("Sending the table", unit="rows") as progress:
         while True:
-            response = await _upload_with_progress(client, path, table, headers, partial(progress.update, bar))
+            response = await _upload_with_progress(client, path, table, headers, progress)
             if "Retry-After" not in response.headers:
                 return response
-            progress.update(bar, description=response.json()["title"], total=None)
+            progress.title, progress.done, progress.total = response.json()["title"], 0, None
             await asyncio.sleep(float(response.headers["Retry-After"]))
 
 
 async def _upload_with_progress(
-    client: Client, path: str, table: Path, headers: dict[str, str], show: Callable[..., None]
+    client: Client, path: str, table: Path, headers: dict[str, str], progress: Progress
 ) -> httpx.Response:
     """Make one attempt to upload the spreadsheet, and poll for the progress of the import until the response
     arrives.
@@ -57,7 +52,7 @@ async def _upload_with_progress(
                     t for t in await client.get(path) if t["file"] == file_digest and t["id"] not in earlier_ids
                 )
                 if upload := next(matching, None):
-                    show(description=upload["stage"], total=upload["rows"] or None, completed=upload["done"])
+                    progress.title, progress.done, progress.total = upload["title"], upload["done"], upload["rows"]
         return await sending
 
 

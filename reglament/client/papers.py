@@ -5,6 +5,7 @@ from pathlib import Path
 
 from reglament.client.client import Client
 from reglament.client.connection import application
+from shared.progress import track_progress
 
 SERVICES = ("intake", "expertise", "commission", "notification")
 """The services that generate documents. Each service lists only the documents that it generated."""
@@ -13,10 +14,13 @@ SERVICES = ("intake", "expertise", "commission", "notification")
 async def fetch(client: Client, number: str, folder: Path) -> list[Path]:
     """Download every document of the application that the user may read, and return the paths. Raises UnknownNumber."""
     application_id, written = await application(client, number), list[Path]()
-    for service in SERVICES:
-        for document in await client.get(f"/api/{service}/v1/applications/{application_id}/papers"):
+    paths = (f"/api/{service}/v1/applications/{application_id}/papers" for service in SERVICES)
+    documents = [document for path in paths for document in await client.get(path)]
+    with track_progress("Rendering", len(documents), "documents") as progress:
+        for document in documents:
             name, content = await client.file(document["href"])
             written.append(_write_under_unused_name(folder / name, content, written))
+            progress.done += 1
     return written
 
 

@@ -4,11 +4,13 @@ import asyncio
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from itertools import product
 from time import monotonic
 from typing import Any
 
 from reglament.client.client import Client
 from shared.contracts.topics import READERS, SERVICES
+from shared.progress import track_progress
 
 CHECKS = ("streams", "effects", "reactions", "views", "papers")
 AGAIN = 0.5
@@ -45,14 +47,20 @@ class Verification:
 
     async def run(self) -> dict[str, Any]:
         """Run all checks and return the report. Raises Answered or an httpx error if a service cannot be queried."""
-        for service in SERVICES:
-            for check in CHECKS:
+        checks, copies = list(product(SERVICES, CHECKS)), [(s, r) for s in SERVICES for r in READERS[s]]
+        with track_progress("Checking", len(checks) + len(copies), "checks") as progress:
+            for service, check in checks:
+                progress.title = f"Checking {service}: {check}"
                 async for page in self.client.pages(f"/api/{service}/v1/checks/{check}"):
                     for wrong in page["differences"]:
                         self._report_difference(service, **wrong)
-        for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
-            await self._compare_event_copies(source, reader)
-        await self._wait_for_events_in_transit()
+                progress.done += 1
+            for source, reader in copies:
+                progress.title = f"Comparing {reader} with {source}"
+                await self._compare_event_copies(source, reader)
+                progress.done += 1
+        with track_progress("Waiting for events in transit"):
+            await self._wait_for_events_in_transit()
         for part in self.unsettled.values():
             for place, (service, what) in part.items():
                 self._report_difference(service, "copy", "{}@{}".format(*place), what)

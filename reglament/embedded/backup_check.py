@@ -30,6 +30,7 @@ from shared.kernel.checks.signed_documents import find_missing_documents
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.rebuild import ensure_read_model_built
+from shared.progress import track_progress
 
 ROWS_PER_PAGE = 5000
 COUNT_EVENTS_SQL = "select count(*) from events"
@@ -89,7 +90,9 @@ async def _check_service(
         vault = await stores.open_encryption_key_vault(postgres, service)
         opened.push_async_callback(vault.close)
         node = build_service_node(service, store, vault, SystemClock(), secret)
-        problems = [problem async for problem in _find_problems(node)]
+        with track_progress(f"Checking {service}", len(SERVICES), "services") as progress:
+            progress.done = SERVICES.index(service)
+            problems = [problem async for problem in _find_problems(node)]
         async with store.pool.acquire() as connection:
             return await connection.fetchval(COUNT_EVENTS_SQL, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS), problems
 

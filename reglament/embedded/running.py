@@ -5,8 +5,7 @@ import json
 import os
 import sys
 import tempfile
-from collections.abc import Awaitable, Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Awaitable, Callable
 from functools import partial
 from pathlib import Path
 from typing import Any, cast
@@ -39,6 +38,7 @@ from reglament.storage.home_folder import InstallationHomeUnusable, find_data_fo
 from services.notification.settings import check_mail_settings
 from shared.environment import ConfigurationError
 from shared.procedure.editions import InvalidRegulation, PublishedEdition
+from shared.progress import track_progress
 from shared.telemetry.log import log_failure
 
 EXPECTED_ERRORS = (
@@ -70,23 +70,23 @@ def run_embedded_installation(demonstration: bool, mode: str) -> int:
     console = Console()
 
     async def run_after_server_starts(url: str) -> None:
-        started()
         notify_service_manager()
         if home.demonstration and not home.has_played_sample_case:
             console.print(f"Open [bold]{url}/[/]\n", highlight=False)
             console.print("Playing a sample grant case, from the counter to a GOST-signed contract:")
-            await _play_initial_example_case(url, home, console)
+            with track_progress("Playing the sample case"):
+                await _play_initial_example_case(url, home, console)
         _print_welcome(console, url, home, await told_if_needed(url, home))
         await asyncio.Event().wait()
 
     try:
         # A wrong file or setting must stop the start before anything is created or migrated.
-        validate_operator_files_and_warn()
-        check_mail_settings()
+        with track_progress("Checking the settings"):
+            validate_operator_files_and_warn()
+            check_mail_settings()
         chosen, is_new = _parse_run_mode(mode), not os.access(find_data_folder() / "installation.json", os.F_OK)
         home = InstallationHome.open(None, demonstration)
-        with _startup_spinner(console) as started:
-            serve_installation(home, chosen, read_port(), run_after_server_starts)
+        serve_installation(home, chosen, read_port(), run_after_server_starts)
     except KeyboardInterrupt:
         pass
     except PortUnavailable as error:
@@ -114,7 +114,7 @@ def run_demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, 
         if url:
             result = asyncio.run(_run_demo_at_url(url, show(url, InstallationHome.open(None, demonstration=True))))
         else:
-            result = _run_demo_in_separate_data_folder(_parse_run_mode(mode), show, console)
+            result = _run_demo_in_separate_data_folder(_parse_run_mode(mode), show)
     except KeyboardInterrupt:
         return 130
     except EXPECTED_ERRORS as error:
@@ -132,11 +132,11 @@ def run_filling(cases: int, mode: str, as_json: bool, url: str | None) -> int:
     console = Console(stderr=as_json, quiet=as_json)
     try:
         if url:
-            filling = asyncio.run(_run_demo_at_url(url, fill_office_and_wait(url, cases, console)))
+            filling = asyncio.run(_run_demo_at_url(url, fill_office_and_wait(url, cases)))
         elif os.environ.get("REGLAMENT_HOME"):
             validate_operator_files_and_warn()
             filling = _run_demo_in_separate_data_folder(
-                _parse_run_mode(mode), lambda address, _: fill_office_and_wait(address, cases, console), console
+                _parse_run_mode(mode), lambda address, _: fill_office_and_wait(address, cases)
             )
         else:
             raise NotServing("--fill needs the --url of a running demo, or a data folder in REGLAMENT_HOME")
@@ -183,19 +183,17 @@ async def _run_demo_at_url(url: str, demo: Awaitable[dict[str, Any]]) -> dict[st
         raise NotServing(f"cannot connect to {url}: {error}") from None
 
 
-def _run_demo_in_separate_data_folder(mode: RunMode, show: DemoRunner, console: Console) -> dict[str, Any]:
+def _run_demo_in_separate_data_folder(mode: RunMode, show: DemoRunner) -> dict[str, Any]:
     result: dict[str, Any] = {}
     with tempfile.TemporaryDirectory(prefix="reglament-", ignore_cleanup_errors=True) as temp_folder:
         configured_home = os.environ.get("REGLAMENT_HOME")
         home = InstallationHome.open(Path(configured_home or temp_folder), demonstration=True)
-        with _startup_spinner(console) as started:
 
-            async def work(url: str) -> None:
-                started()
-                result.update(await show(url, home))
-                home.mark_sample_case_played()  # The next start on this folder must not play another sample case.
+        async def work(url: str) -> None:
+            result.update(await show(url, home))
+            home.mark_sample_case_played()  # The next start on this folder must not play another sample case.
 
-            serve_installation(home, mode, read_port(0), work, is_temporary=not configured_home)
+        serve_installation(home, mode, read_port(0), work, is_temporary=not configured_home)
     return result
 
 
@@ -209,17 +207,6 @@ async def _run_and_print_evaluation(
         console.print(f"{row['number']:<4} {row['points']}/{row['max']}  {row['criterion']}", highlight=False)
     console.print(f"     {result['sheet']['total']}/{result['sheet']['max']}")
     return result
-
-
-@contextmanager
-def _startup_spinner(console: Console) -> Iterator[Callable[[], None]]:
-    """Show a spinner during startup, and yield the function that stops it."""
-    status = console.status("Starting PostgreSQL and the services …")
-    status.start()
-    try:
-        yield status.stop
-    finally:
-        status.stop()
 
 
 async def _play_initial_example_case(url: str, home: InstallationHome, console: Console) -> None:

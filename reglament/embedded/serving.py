@@ -26,6 +26,7 @@ from reglament.storage.external_postgres import find_external_postgres, prepare_
 from reglament.storage.home import InstallationHome
 from reglament.storage.log_files import LogRotator
 from shared.kernel.runtime.disk_space import HOME_DISK
+from shared.progress import track_progress
 from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import log, log_to_file
 from shared.transport.cluster import KafkaCluster
@@ -52,7 +53,8 @@ def serve_installation(
     raise_open_file_limit()
     if owner := find_home_owner(home.path):
         raise PostgresAlreadyRunning(home.path, owner)
-    with bind_port(port) as listener, ExitStack() as servers:
+    with ExitStack() as progress, bind_port(port) as listener, ExitStack() as servers:
+        progress.enter_context(track_progress("Starting the services", is_logged=not is_temporary))
         postgres = _start_postgres(home.path, is_temporary, servers)
         external_bootstrap = os.environ.get("KAFKA_BOOTSTRAP") if mode == "kafka" else None
         broker = (
@@ -65,9 +67,10 @@ def serve_installation(
         servers.enter_context(export_spans(os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT")))
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             own_servers = [s for s in (postgres, broker) if isinstance(s, EmbeddedPostgres | LocalKafkaBroker)]
-            runner.run(_serve_embedded_system(system, listener, work, own_servers))
+            runner.run(_serve_embedded_system(system, listener, work, own_servers, progress))
 
 
+@track_progress("Starting PostgreSQL")
 def _start_postgres(home: Path, is_temporary: bool, servers: ExitStack) -> PostgresCluster:
     """Start the bundled server, or prepare the operator's own. A temporary installation always gets the bundled one."""
     if not is_temporary and (external := find_external_postgres(home)):
@@ -85,7 +88,9 @@ async def _serve_embedded_system(
     listener: socket.socket,
     work: TaskToRunWhileServing,
     servers: Sequence[EmbeddedPostgres | LocalKafkaBroker],
+    progress: ExitStack,
 ) -> None:
+    """Serve while `work` runs. `progress` shows the start at first, and in the end the stop."""
     url = f"http://127.0.0.1:{listener.getsockname()[1]}"
     watchdog = asyncio.ensure_future(_restart_dead_servers(servers, LogRotator(system.home.path)))
     try:
@@ -95,6 +100,7 @@ async def _serve_embedded_system(
         tune_interpreter_after_startup()
         async with serve_app(app, listener) as server:
             system.home.save_running_server_info(url)
+            progress.close()
             work_task = asyncio.ensure_future(work(url))
             await asyncio.wait({work_task, server, watchdog}, return_when=asyncio.FIRST_COMPLETED)
             for task in (work_task, watchdog):
@@ -106,6 +112,7 @@ async def _serve_embedded_system(
         raise
     finally:
         ignore_stop_signals()
+        progress.enter_context(track_progress("Stopping the services"))
         watchdog.cancel()
         system.home.delete_running_server_info()
         await system.stop()

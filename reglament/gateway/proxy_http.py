@@ -45,7 +45,7 @@ CONNECT_ERRORS = (httpcore.ConnectError, httpcore.ConnectTimeout)
 TRANSPORT_ERRORS = (httpcore.NetworkError, httpcore.ProtocolError, httpcore.TimeoutException)
 DEFAULT_TIMEOUTS_SECONDS = {"connect": 2.0, "pool": 5.0, "write": 30.0, "read": 60.0}
 CONSISTENCY_CHECK_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": CONSISTENCY_CHECK_TIMEOUT_SECONDS}
-TABLE_IMPORT_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 3600.0}
+IMPORT_AND_REBUILD_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 3600.0}
 DOWNLOAD_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 600.0}
 DOWNLOAD_PATH_PATTERN = re.compile(r"\.(xlsx|pdf|zip)$|/(papers|pay-lists|documents)/|/(archive|paper|papers)$")
 # Shorter than the services' keep-alive, so that a request rarely uses a connection that was just closed.
@@ -126,12 +126,12 @@ class ServiceProxy:
 
 
 def choose_timeouts(scope: Scope) -> dict[str, float]:
-    """Return the proxy's timeouts for a request. Consistency checks, spreadsheet imports and downloads get longer timeouts.
+    """Return the proxy's timeouts for a request. Consistency checks, rebuilds, imports and downloads get longer ones.
 
-    An operator's consistency check may scan a whole event store, and an imported spreadsheet may have 100,000 rows.
+    A check or a rebuild may scan a whole event store, and an imported spreadsheet may have 100,000 rows.
     """
-    if scope["path"].endswith("/imports"):
-        return TABLE_IMPORT_TIMEOUTS_SECONDS
+    if scope["path"].endswith(("/imports", "/rebuild")):
+        return IMPORT_AND_REBUILD_TIMEOUTS_SECONDS
     if DOWNLOAD_PATH_PATTERN.search(scope["path"]):
         return DOWNLOAD_TIMEOUTS_SECONDS
     return CONSISTENCY_CHECK_TIMEOUTS_SECONDS if "/checks/" in scope["path"] else DEFAULT_TIMEOUTS_SECONDS

@@ -12,6 +12,7 @@ from typing import Annotated, Literal
 import typer
 
 from reglament.output import JsonOutputOption
+from shared.progress import track_progress
 
 FolderArgument = Annotated[Path | None, typer.Argument(help="Folder of one act or of several. Default: all acts.")]
 LanguageOption = Annotated[str, typer.Option(help="Output language: kk, ru or en.")]
@@ -55,6 +56,7 @@ def due(
 
 
 @app.command()
+@track_progress("Checking the acts")
 def lint(
     folder: FolderArgument = None,
     covering: Annotated[
@@ -98,13 +100,15 @@ def draw(
 
     Exit code 2: the procedure cannot be read, or it has no portal steps for an interaction diagram.
     """
-    from reglament.law.draw import write_diagram
-    from reglament.law.input import load_input_or_exit
+    with track_progress("Loading Reglament"):
+        from reglament.law.draw import write_diagram
+        from reglament.law.input import load_input_or_exit
 
     load_input_or_exit(lambda: write_diagram(code, kind, file_format, lang, output), as_json=False)
 
 
 @app.command("score")
+@track_progress("Calculating the sheet")
 def score_evaluation_sheet(
     sheet: Annotated[str, typer.Argument(help="Part of the sheet, such as state-institutions or state-enterprises.")],
     facts: Annotated[Path, typer.Argument(metavar="FACTS.json", help="Reported facts; see facts.schema.json.")],
@@ -128,6 +132,7 @@ def score_evaluation_sheet(
 
 
 @procedures_app.command("list")
+@track_progress("Reading the acts")
 def list_procedures(as_json: JsonOutputOption = False) -> None:
     """List all available procedures, with the dates on which their acts are in force."""
     from reglament.law.procedures import run
@@ -136,6 +141,7 @@ def list_procedures(as_json: JsonOutputOption = False) -> None:
 
 
 @procedures_app.command("show")
+@track_progress("Reading the acts")
 def show_procedure(
     code: ProcedureArgument,
     lang: LanguageOption = "en",
@@ -150,6 +156,7 @@ def show_procedure(
 
 
 @procedures_app.command("diff")
+@track_progress("Reading the acts")
 def diff_procedures(old: ProcedureArgument, new: ProcedureArgument, as_json: JsonOutputOption = False) -> None:
     """Describe the changes between two editions of a procedure, and who is affected by each."""
     from reglament.law.procedures import run

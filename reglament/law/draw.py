@@ -16,6 +16,7 @@ from shared.diagrams.model import DiagramKind
 from shared.procedure.act import RegulationEdition
 from shared.procedure.act_checks import check_actors_are_known, check_step_offices
 from shared.procedure.editions import InvalidRegulation, add_line_number_to_fault, load_legal_act_display_names
+from shared.progress import track_progress
 from shared.texts.languages import Language
 
 PROCEDURE_CODE_PATTERN = re.compile(r"[a-z0-9-]+/[a-z0-9-]+")
@@ -95,6 +96,7 @@ def _load_edition(code: str) -> RegulationEdition:
     return edition.model_copy(update={"words": load_legal_act_display_names(path.parent)})
 
 
+@track_progress("Drawing the diagram")
 def _render_file(code: str, kind: DiagramKind, extension: DiagramFormat, language: Language) -> bytes:
     """Draw a procedure from its files. One that was only uploaded has none here, so its installation draws it."""
     try:

@@ -75,7 +75,7 @@ def add_account(
     )
     payload = {"number": number, "name": name, "password": password or None, "grants": grants, "email": email}
     print_result(
-        call_api(lambda client: _create_account(client, payload)),
+        call_api(lambda client: _create_account(client, payload), title=None),
         as_json,
         lambda account: "\n".join([account["id"], *([_format_one_time_code(account)] if "code" in account else [])]),
     )

@@ -11,6 +11,7 @@ import typer
 
 from reglament.operate.rest import call_api
 from reglament.output import JsonOutputOption, print_result
+from shared.progress import track_progress
 
 LEGAL_ACTS_API_PATH = "/api/intake/v1/acts"
 DATE_FORMATS = ["%Y-%m-%d", "%d.%m.%Y"]
@@ -131,13 +132,15 @@ def create_legal_act(
     days = {"adopted": adopted.date(), "registered": registered and registered.date(), "since": since.date()}
     name = {"kk": name_kk, "ru": name_ru, "en": name_en}
     more = {"zone": zone, "also": also or (), "units": "\n".join(unit or ())}
-    create_legal_act_from_existing(
-        folder, source, name=name, prefix=prefix, number=number, registered_as=registered_as, **more, **days
-    )
+    with track_progress("Copying the act"):
+        create_legal_act_from_existing(
+            folder, source, name=name, prefix=prefix, number=number, registered_as=registered_as, **more, **days
+        )
     typer.echo(NEXT_STEPS_MESSAGE.format(folder=folder))
 
 
 @app.command("publish")
+@track_progress("Packing the act")
 def publish_legal_act(
     act: Annotated[Path, typer.Argument(exists=True, help="The act's folder, or a ZIP archive of it.")],
     as_json: JsonOutputOption = False,
@@ -150,7 +153,7 @@ def publish_legal_act(
 
     archive = act.read_bytes() if act.is_file() else pack_act_archive(act)
     files = {"file": (f"{act.stem}.zip", archive, "application/zip")}
-    result = call_api(lambda client: client.command(LEGAL_ACTS_API_PATH, files=files), "Validating the act …")
+    result = call_api(lambda client: client.command(LEGAL_ACTS_API_PATH, files=files), "Validating the act")
     print_result(
         result,
         as_json,

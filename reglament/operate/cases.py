@@ -42,7 +42,7 @@ def watch_case(number: ApplicationNumberArgument, as_json: JsonOutputOption = Fa
             show(state)
             show.open_steps(state)
 
-    run_async_or_exit_on_error(watch.watch(number, on_case_state))
+    run_async_or_exit_on_error(watch.watch(number, on_case_state), title=None)
 
 
 @app.command()

@@ -10,6 +10,7 @@ import typer
 from reglament.operate.eds import describe_time_stamp
 from reglament.operate.rest import call_api
 from reglament.output import print_lines
+from shared.progress import track_progress
 
 if TYPE_CHECKING:
     from shared.eds.verification import VerifiedSignature
@@ -56,6 +57,7 @@ def download_render_or_verify_document(
             _download_documents(" ".join(of), output)
 
 
+@track_progress("Rendering the document")
 def _write_sample_document(procedure: str, kind: str, output: Path) -> None:
     from reglament.law.input import load_input_or_exit
     from reglament.law.sample_document import render_sample_document
@@ -70,11 +72,12 @@ def _download_documents(number: str, output: Path) -> None:
     from reglament.client.papers import fetch
 
     try:
-        print_lines(map(str, call_api(lambda client: fetch(client, number, output), "Rendering the documents …")))
+        print_lines(map(str, call_api(lambda client: fetch(client, number, output), "Rendering the documents")))
     except OSError as error:
         raise typer.BadParameter(f"{error.filename} can't be written: {error.strerror}") from None
 
 
+@track_progress("Checking the document")
 def _verify_document(file: Path, issuer: str | None, list_files: list[Path]) -> None:
     from shared.documents.seal import PdfChangedAfterSigning, PdfSystemSignatureMissing, verify_pdf_system_signature
 

@@ -75,7 +75,7 @@ def download_archived_revocation_list(
     """Download a revocation list that confirmed a signature, but is too large to be embedded in the signed document."""
     if not re.fullmatch("[0-9a-f]{64}", sha256):
         raise typer.BadParameter("give the 64 hexadecimal digits that `reglament paper check` prints")
-    content = call_api(lambda client: _fetch_archived_list(client, sha256), "Downloading the list …")
+    content = call_api(lambda client: _fetch_archived_list(client, sha256), "Downloading the list")
     if content is None:
         raise typer.BadParameter("this installation has no revocation list with that digest")
     try:

@@ -37,7 +37,7 @@ def verify(
     async def run_verification(client: "Client") -> dict[str, Any]:
         return await Verification(client, print_difference, patience).run()
 
-    report = call_api(run_verification, "Checking every event store …", CONSISTENCY_CHECK_TIMEOUT_SECONDS)
+    report = call_api(run_verification, "Checking every event store", CONSISTENCY_CHECK_TIMEOUT_SECONDS)
     print_result(report, as_json, _format_verification_summary)
     if not report["clean"]:
         raise typer.Exit(EXIT_CHECK_FAILED)
@@ -67,7 +67,7 @@ def check(as_json: JsonOutputOption = False) -> None:
     """
     from reglament.requirements_check import check_requirements
 
-    requirements = run_async_or_exit_on_error(check_requirements(find_data_folder()), "Checking the servers …")
+    requirements = run_async_or_exit_on_error(check_requirements(find_data_folder()), "Checking the servers")
     lines = [f"{_get_requirement_symbol(need)} {need.server}, {need.name}: {need.says}" for need in requirements]
     print_result([asdict(need) for need in requirements], as_json, lambda _: "\n".join(lines))
     if not all(need.met for need in requirements):

@@ -12,6 +12,7 @@ from reglament.storage.home_folder import find_data_folder
 from shared.contracts.services import SERVICES, Service
 
 app = typer.Typer(no_args_is_help=True)
+REBUILD_TIMEOUT_SECONDS = 3600.0
 MISSING_EVENTS_WARNING = """
 It takes no commands: other services have {missing} of its events that the backup lacks. `reglament verify` lists them.
 Restore a later backup, or one that holds the complete event store."""
@@ -37,7 +38,8 @@ def rebuild(
     as_json: JsonOutputOption = False,
 ) -> None:
     """Rebuild a read model from its service's events. The old one stays in use until the new one is ready."""
-    result = call_api(lambda client: client.command(f"/api/{service}/v1/views/{view}/rebuild"), "Rebuilding …")
+    path = f"/api/{service}/v1/views/{view}/rebuild"
+    result = call_api(lambda client: client.command(path), f"Rebuilding {view} of {service}", REBUILD_TIMEOUT_SECONDS)
     print_result(result, as_json, lambda t: f"{t['view']}: {t['rows']} rows")
 
 
@@ -57,7 +59,8 @@ def login(
     run_async_or_exit_on_error(
         log_in(
             url, number, password, lambda: typer.prompt("Code from the authenticator app, or a recovery code", err=True)
-        )
+        ),
+        title=None,
     )
     print_result({"url": url}, as_json, lambda t: f"Logged in at {t['url']}.")
 
@@ -81,7 +84,7 @@ def create_backup_key(
 
     from reglament.storage.backup_encryption import create_key_file
 
-    public_key = run_async_or_exit_on_error(asyncio.to_thread(create_key_file, file))
+    public_key = run_async_or_exit_on_error(asyncio.to_thread(create_key_file, file), "Creating the key")
     print_result({"file": str(file), "public_key": public_key}, as_json, lambda t: BACKUP_KEY_ADVICE.format(**t))
 
 
@@ -113,7 +116,7 @@ def backup(
         create_rotated_backup(find_data_folder(), to, keep, encrypt_to or ())
         if keep
         else create_backup(find_data_folder(), to, tuple(service or SERVICES), encrypt_to or ()),
-        "Backing up; writes are paused …",
+        "Backing up",
     )
     print_result([str(f) for f in files], as_json, "\n".join)
 
@@ -138,12 +141,10 @@ def restore(
     if check:
         return _check_backup(source, key, as_json)
     if service is None:
-        names = run_async_or_exit_on_error(
-            restoring.restore_full_backup(find_data_folder(), source, key), "Restoring …"
-        )
+        names = run_async_or_exit_on_error(restoring.restore_full_backup(find_data_folder(), source, key), "Restoring")
         return print_result(names, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
     missing = run_async_or_exit_on_error(
-        restoring.restore_service(find_data_folder(), source, service, key), "Restoring …"
+        restoring.restore_service(find_data_folder(), source, service, key), "Restoring"
     )
     result = {"restored": service, "missing": missing}
     return print_result(
@@ -154,7 +155,7 @@ def restore(
 def _check_backup(source: Path, key: Path | None, as_json: bool) -> None:
     from reglament.embedded.backup_check import check_backup
 
-    report = run_async_or_exit_on_error(check_backup(source, key), "Restoring into a temporary folder, and checking …")
+    report = run_async_or_exit_on_error(check_backup(source, key), "Restoring into a temporary folder")
     print_result(report, as_json, _format_backup_check)
     if not report["clean"]:
         raise typer.Exit(EXIT_CHECK_FAILED)

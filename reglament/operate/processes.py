@@ -10,6 +10,7 @@ from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, Up
 from reglament.output import JsonOutputOption, print_result
 from reglament.storage.home_folder import find_data_folder
 from shared.contracts.services import SERVICES
+from shared.progress import track_progress
 
 if TYPE_CHECKING:
     from reglament.stack.control import ProcessStatus, StackState
@@ -30,7 +31,8 @@ def stack(
 
     Runs a demo unless DEMO=0. Set PORT to use another port.
     """
-    from reglament.stack import start as stacks
+    with track_progress("Loading Reglament"):
+        from reglament.stack import start as stacks
 
     if brokers not in (1, 3):
         raise typer.BadParameter("1 or 3", param_hint="--brokers")
@@ -39,6 +41,7 @@ def stack(
 
 
 @app.command()
+@track_progress("Writing the secrets")
 def secrets(as_json: JsonOutputOption = False) -> None:
     """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. By default they set up a demo; set
     DEMO=0 for a real installation.
@@ -133,6 +136,7 @@ def _send_supervisor_request(**fields: Any) -> None:
     send_supervisor_request(find_data_folder(), SupervisorRequest(**fields))
 
 
+@track_progress("Waiting for the processes")
 def _wait_for_stack_state(condition: "Callable[[StackState], bool]") -> None:
     deadline = time.monotonic() + SUPERVISOR_TIMEOUT_SECONDS
     while not condition(_read_stack_state_or_exit()):

@@ -9,26 +9,30 @@ from typing import TYPE_CHECKING, TypeVar
 
 import typer
 
+from shared.progress import track_progress
+
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
 ResultT = TypeVar("ResultT")
+DEFAULT_PROGRESS_TITLE = "Waiting for the installation"
 
 
-def run_async_or_exit_on_error(work: Awaitable[ResultT], spinner_text: str = "") -> ResultT:
-    """Run an awaitable, with an optional spinner. On an expected error, print its message and exit with code 2."""
+def run_async_or_exit_on_error(work: Awaitable[ResultT], title: str | None = DEFAULT_PROGRESS_TITLE) -> ResultT:
+    """Run an awaitable. On an expected error, print its message and exit with code 2.
+
+    `title` names the work in the line of progress. Pass None if the work prompts the user or has no end.
+    """
     import asyncio
-
-    from rich.console import Console
 
     from reglament.operate.expected_errors import EXPECTED_ERRORS
 
-    async def await_with_spinner() -> ResultT:
+    async def await_work() -> ResultT:
         return await work
 
     try:
-        with Console(stderr=True).status(spinner_text) if spinner_text else nullcontext():
-            return asyncio.run(await_with_spinner())
+        with track_progress(title) if title else nullcontext():
+            return asyncio.run(await_work())
     except EXPECTED_ERRORS as error:
         typer.echo(_format_error(error), err=True)
         raise typer.Exit(2) from None
@@ -41,7 +45,9 @@ def _format_error(error: Exception) -> str:
 
 
 def call_api(
-    request: "Callable[[Client], Awaitable[ResultT]]", spinner_text: str = "", timeout_seconds: float | None = None
+    request: "Callable[[Client], Awaitable[ResultT]]",
+    title: str | None = DEFAULT_PROGRESS_TITLE,
+    timeout_seconds: float | None = None,
 ) -> ResultT:
     """Run `request` with a client of the current installation. `timeout_seconds` overrides the read timeout."""
     from reglament.client.connection import connected
@@ -50,4 +56,4 @@ def call_api(
         async with connected(timeout_seconds) as client:
             return await request(client)
 
-    return run_async_or_exit_on_error(connect_and_call_api(), spinner_text)
+    return run_async_or_exit_on_error(connect_and_call_api(), title)

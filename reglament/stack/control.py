@@ -14,6 +14,7 @@ from uuid import uuid4
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from reglament.storage.home_folder import write_owner_only_file
+from shared.progress import track_progress
 
 SUPERVISOR_STATE_FILE = "stack.json"
 SUPERVISOR_REQUESTS_FOLDER = "requests"
@@ -144,9 +145,13 @@ def stop_stack(home: Path, seconds: float = 90) -> None:
         state.supervisor: state.begun
     }
     deadline = time.monotonic() + seconds
-    while remaining := [
-        pid for pid, started in start_times.items() if started is not None and get_process_start_time(pid) == started
-    ]:
-        if time.monotonic() > deadline:
-            raise TimeoutError(f"processes still running: {', '.join(map(str, remaining))}")
-        time.sleep(0.05)
+    with track_progress("Stopping the stack", len(start_times), "processes") as progress:
+        while remaining := [
+            pid
+            for pid, started in start_times.items()
+            if started is not None and get_process_start_time(pid) == started
+        ]:
+            if time.monotonic() > deadline:
+                raise TimeoutError(f"processes still running: {', '.join(map(str, remaining))}")
+            progress.done = len(start_times) - len(remaining)
+            time.sleep(0.05)

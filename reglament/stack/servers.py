@@ -16,6 +16,7 @@ from reglament.stack.control import ProcessStatus
 from reglament.stack.kafka_variables import build_kafka_variables
 from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres
 from reglament.storage.passwords import write_secret
+from shared.progress import track_progress
 from shared.telemetry.log import log
 
 # The administrator needs no password, because only this user can reach the socket. Services use passwords.
@@ -58,6 +59,7 @@ class LocalServers:
             **build_kafka_variables(self.brokers.ports),
         }
 
+    @track_progress("Starting PostgreSQL")
     def start(self) -> None:
         """Start PostgreSQL and the brokers.
 
@@ -73,6 +75,7 @@ class LocalServers:
         self.brokers.start()
         self._ports = self.brokers.ports
 
+    @track_progress("Stopping Kafka and PostgreSQL")
     def stop(self) -> None:
         self.brokers.stop(BROKER_STOP_TIMEOUT_SECONDS)
         self._home_lock.close()

@@ -48,6 +48,7 @@ from shared.eds.trust import load_trust_config
 from shared.environment import ConfigurationError
 from shared.kernel.runtime.disk_space import HOME_DISK
 from shared.procedure.editions import InvalidRegulation
+from shared.progress import track_progress
 from shared.telemetry.log import log_to_file
 from shared.web.connection_capacity import raise_open_file_limit
 
@@ -126,6 +127,7 @@ def _open_data_folder() -> InstallationHome:
     return InstallationHome.open(None, os.environ.get("DEMO") != "0")
 
 
+@track_progress("Starting the stack", is_logged=True)
 def _start_stack(
     home: InstallationHome,
     url: str,
@@ -159,11 +161,20 @@ def _start_stack(
     )
     exit_stack.callback(supervisor.stop)
     exit_stack.callback(ignore_stop_signals)
-    while not supervisor.is_ready:
-        _run_supervisor_iteration(servers, supervisor)
-        if name := supervisor.find_failing_process(MAX_STARTUP_FAILURES):
-            raise ServerStartFailed(f"{name} fails to start", home.path / "logs" / f"{name}.log")
+    _wait_for_processes(home, servers, supervisor)
     return servers, supervisor
+
+
+def _wait_for_processes(home: InstallationHome, servers: LocalServers, supervisor: Supervisor) -> None:
+    """Supervise until every process is ready. After an upgrade, migrations and read models can make that take long."""
+    with track_progress("Starting the services", unit="processes") as progress:
+        while not supervisor.is_ready:
+            readiness = supervisor.readiness_by_process
+            progress.title = f"Starting {next(name for name, is_ready in readiness.items() if not is_ready)}"
+            progress.done, progress.total = sum(readiness.values()), len(readiness)
+            _run_supervisor_iteration(servers, supervisor)
+            if name := supervisor.find_failing_process(MAX_STARTUP_FAILURES):
+                raise ServerStartFailed(f"{name} fails to start", home.path / "logs" / f"{name}.log")
 
 
 def build_compose_variables(home: InstallationHome) -> dict[str, str]:

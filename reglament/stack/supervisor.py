@@ -20,6 +20,7 @@ from reglament.stack.control import (
 )
 from reglament.stack.spawning import ForkedProcess, is_ready_on_port, spawn_service_process
 from reglament.storage.home_folder import write_owner_only_file
+from shared.progress import track_progress
 from shared.telemetry.log import log
 
 SUPERVISOR_LOOP_INTERVAL_SECONDS = 0.05
@@ -85,7 +86,12 @@ class Supervisor:
 
     @property
     def is_ready(self) -> bool:
-        return all(m.child.phase in (ProcessPhase.READY, ProcessPhase.DONE) for m in self._replicas)
+        return all(self.readiness_by_process.values())
+
+    @property
+    def readiness_by_process(self) -> dict[str, bool]:
+        """Whether each process serves, or as a one-time job has finished."""
+        return {m.child.name: m.child.phase in (ProcessPhase.READY, ProcessPhase.DONE) for m in self._replicas}
 
     def find_failing_process(self, min_failures: int) -> str | None:
         """Return the name of a process that has failed this many times in quick succession, or None."""
@@ -105,6 +111,7 @@ class Supervisor:
         with contextlib.suppress(OSError):  # The disk is full: try again on the next tick.
             self._write_state_files()
 
+    @track_progress("Stopping the services")
     def stop(self) -> None:
         """Stop the gateway first, then the APIs, then the workers."""
         for role in ("front", "api", "worker", "provision", "topics"):

@@ -38,6 +38,7 @@ from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
+from shared.progress import track_progress
 
 SECRET_FILES = ("installation.json", "secret", "signing-key.pem")
 BACKUP_TIME_FILE = "taken.json"
@@ -69,9 +70,8 @@ async def create_backup(
             async with _block_writes(cluster, services):
                 taken_at = datetime.now(UTC)
                 names = [*services, *(_list_demo_clock_databases(home) if is_full else ())]
-                files = [_dump_database(cluster, name, staging / "services", keys) for name in names]
+                files = _dump_databases(cluster, [*names, "vault"] if is_full else names, staging, keys)
                 if is_full:
-                    files.append(_dump_database(cluster, "vault", staging / "vault", keys))
                     _write_vault_files(home, staging / "vault", keys, taken_at, cluster.database_name_prefix)
             _replace_old_backup_files(staging, folder)
             for unencrypted in list_backup_files(folder) if keys else ():
@@ -155,6 +155,20 @@ async def _block_writes(cluster: PostgresCluster, services: tuple[str, ...]) -> 
             )
             await connection.execute(LOCK_EVENTS_SQL)
         yield
+
+
+def _dump_databases(
+    cluster: PostgresCluster, names: Sequence[str], staging: Path, public_keys: Sequence[Recipient]
+) -> list[Path]:
+    files = []
+    with track_progress("Backing up", len(names), "databases") as progress:
+        for name in names:
+            progress.title = f"Writes are paused: saving {name}"
+            files.append(
+                _dump_database(cluster, name, staging / ("vault" if name == "vault" else "services"), public_keys)
+            )
+            progress.done += 1
+    return files
 
 
 def _dump_database(cluster: PostgresCluster, name: str, folder: Path, public_keys: Sequence[Recipient]) -> Path:

@@ -31,6 +31,7 @@ from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
 from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
+from shared.progress import track_progress
 from shared.texts.bundled_yaml import load_bundled_yaml
 
 # Deleting these checkpoints makes the services deliver their events to the restored service again.
@@ -164,8 +165,11 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
     _require_same_prefix(backup, cluster)
     async with _drop_databases_on_failure(cluster):
         await stores.create_databases(cluster)
-        for name, file in files.items():
-            backup.restore_dump(file, cluster.build_database_dsn(get_database_name(name)))
+        with track_progress("Restoring", len(files), "databases") as progress:
+            for name, file in files.items():
+                progress.title = f"Restoring {name}"
+                backup.restore_dump(file, cluster.build_database_dsn(get_database_name(name)))
+                progress.done += 1
         for service in SERVICES:
             await repair_event_store_after_cluster_move(
                 cluster.build_database_dsn(get_database_name(service), get_owner_role(service)),

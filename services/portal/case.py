@@ -37,9 +37,8 @@ async def case_page(visit: PortalRequestContext) -> Response:
         fetch_conversation(visit, application),
     )
     barred = [c for c in commands if c["blocked"] and c["blocked"].get("barred")]
-    commands = [c for c in commands if c not in barred]
-    hearing_commands = [c for c in commands if c["name"] in HEARING_COMMANDS]
-    commands = [c for c in commands if c not in hearing_commands]
+    hearing_commands = [c for c in commands if c["name"] in HEARING_COMMANDS and c not in barred]
+    commands = [c for c in commands if c not in barred and c not in hearing_commands]
     step_commands, other_commands = [c for c in commands if c["step"]], [c for c in commands if not c["step"]]
     complaints = await fetch_complaints(visit, person["application"], other_commands)
     other_commands = [c for c in other_commands if c["name"] not in COMPLAINT_COMMANDS]
@@ -57,6 +56,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
         mistakes=group_mistake_commands(other_commands),
         opinions=opinions,
         contract=await _fetch_signed_contract(visit, state),
+        granting=await _fetch_unfinished_granting(visit, application, state),
         verdict=verdict,
         papers=papers,
         channels=channels,
@@ -76,6 +76,14 @@ async def _fetch_verdict(visit: PortalRequestContext, application: str) -> Any:
     if not {"head", "executor", "chancellery", "auditor"} & set(visit.roles):
         return None
     return await _none_if_unavailable(visit.api.get(f"/api/commission/v1/applications/{application}/verdict"))
+
+
+async def _fetch_unfinished_granting(visit: PortalRequestContext, application: str, state: dict[str, Any]) -> Any:
+    """Return how far the granting to an approved list of people has got, or None unless it is under way."""
+    if not (visit.is_official and state.get("people")):
+        return None
+    granting = await _none_if_unavailable(visit.api.get(f"/api/commission/v1/lists/{application}/granting"))
+    return granting if granting and granting["is_under_way"] else None
 
 
 async def _fetch_signed_contract(visit: PortalRequestContext, state: dict[str, Any]) -> Any:

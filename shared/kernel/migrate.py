@@ -14,6 +14,7 @@ from shared.kernel.postgres.collation import enforce_code_point_collation
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.postgres.watchdog import open_watched_connection
+from shared.progress import track_progress
 
 KERNEL_MIGRATIONS_DIR = Path(__file__).parent / "migrations"
 TRY_MIGRATION_LOCK_SQL = "select pg_try_advisory_lock(7162001)"
@@ -54,9 +55,10 @@ async def migrate(dsn: str, service: str, *folders: Path) -> list[str]:
             if applied_digests.get(name, digest) != digest:
                 raise AppliedMigrationWasEdited(name)
             if name not in applied_digests:
-                await _apply_migration(
-                    connection, DATABASE_ROLE_PLACEHOLDER_PATTERN.sub(f'"{service}"', sql), name, digest
-                )
+                with track_progress(f"Migrating {service}: {name}"):
+                    await _apply_migration(
+                        connection, DATABASE_ROLE_PLACEHOLDER_PATTERN.sub(f'"{service}"', sql), name, digest
+                    )
                 applied.append(name)
         async with connection.transaction():
             if await enforce_code_point_collation(connection, "public"):

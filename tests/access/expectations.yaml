@@ -419,6 +419,7 @@ commission:
   POST /confirmations/{confirmation}/rejection: executor head
 
   GET /lists/{application}/pay-list.xlsx: account-readers
+  GET /lists/{application}/granting: payment-readers
   GET /lists/{application}/unbanked: payment-readers
   POST /lists/{application}/payment: officials
   POST /lists/{application}/sent-back: executor

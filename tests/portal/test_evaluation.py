@@ -106,6 +106,16 @@ class TestTableImport:
         }}},
     }  # fmt: skip
 
+    @pytest.mark.parametrize(("stage", "is_running"), [("taking", True), ("done", False)])
+    async def test_only_a_running_import_has_a_bar_and_reloads_the_page(self, stage, is_running):
+        upload = {"stage": stage, "title": "Загружается", "done": 300, "rows": 900, "at": "2023-02-01T10:00:00+06:00"}
+        api, _ = stub_api(commands=[self.COMMAND], sent=[upload])
+        page = await portal_browser(api, session=fake_token(role="evaluator")).get(f"{EVALUATION_PATH}/import-table")
+        assert "Загружается" in page.text
+        assert ('<progress value="300" max="900">' in page.text, 'http-equiv="refresh"' in page.text) == (
+            is_running,
+        ) * 2
+
     @pytest.mark.parametrize(
         ("again", "expected"),
         [

@@ -34,5 +34,5 @@ def test_demo_command_marks_the_sample_case_as_played(tmp_path: Path, monkeypatc
     monkeypatch.setattr(
         running, "serve_installation", lambda _home, _mode, _port, work, **_: asyncio.run(work("http://here"))
     )
-    running._run_demo_in_separate_data_folder("embedded", show, Console(file=StringIO()))
+    running._run_demo_in_separate_data_folder("embedded", show)
     assert InstallationHome.open(tmp_path / "home", demonstration=True).has_played_sample_case

@@ -47,10 +47,16 @@ class TestWhenTheServiceAnswers:
         assert echo.scopes[0]["raw_path"] == b"/api/intake/v1/a%2Fb/%D0%B6"
         assert echo.scopes[0]["query_string"] == b"number=KRG%2F1&x=+"
 
-    def test_only_store_checks_imports_and_downloads_get_a_long_timeout(self) -> None:
-        paths = ("checks/effects", "evaluations/1/imports", "applications", "evaluations/1/sheet.xlsx")
+    def test_only_store_checks_rebuilds_imports_and_downloads_get_a_long_timeout(self) -> None:
+        paths = (
+            "checks/effects",
+            "evaluations/1/imports",
+            "applications",
+            "evaluations/1/sheet.xlsx",
+            "views/a/rebuild",
+        )
         seconds = [choose_timeouts({"path": f"/api/intake/v1/{path}"})["read"] for path in paths]
-        assert seconds == [600, 3600, 60, 600]
+        assert seconds == [600, 3600, 60, 600, 3600]
 
     async def test_unknown_api_path_is_not_forwarded(self) -> None:
         echo = RecordingApp()

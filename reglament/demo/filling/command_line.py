@@ -3,17 +3,15 @@
 import asyncio
 from typing import Any
 
-from rich.console import Console
-from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
-
 from reglament.client.client import Answered, Client
 from reglament.client.connection import PATIENCE, NotServing, opened
+from shared.progress import track_progress
 
 FILLINGS_PATH = "/api/demonstration/v1/fillings"
 POLL_SECONDS = 0.5
 
 
-async def fill_office_and_wait(url: str, cases: int, console: Console) -> dict[str, Any]:
+async def fill_office_and_wait(url: str, cases: int) -> dict[str, Any]:
     """Return the filling once it has ended or failed. Raises Answered, or NotServing if `url` is not a demo."""
     async with opened(url, PATIENCE) as http:
         client = Client(http)
@@ -23,13 +21,11 @@ async def fill_office_and_wait(url: str, cases: int, console: Console) -> dict[s
             if error.status in (404, 405):
                 raise NotServing(f"{url} is not a demo installation; start one with `reglament run --demo`") from None
             raise
-        columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn(), TimeElapsedColumn())
-        with Progress(*columns, console=console, transient=True) as progress:
-            bar = progress.add_task(filling["day"], total=cases)
+        with track_progress("Filling the office", cases, "cases") as progress:
             while filling["state"] == "filling":
                 await asyncio.sleep(POLL_SECONDS)
                 filling = await client.get(f"{FILLINGS_PATH}/{filling['id']}")
-                progress.update(bar, description=filling["day"], completed=filling["done"])
+                progress.title, progress.done = f"Filling the office: {filling['day']}", filling["done"]
     return filling
 
 

@@ -11,6 +11,7 @@ from services.commission.people import handlers
 from services.commission.people.bank_table import build_bank_table_response
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.pay_list import load_paid_list_batches
+from services.commission.people.progress import GrantingProgressResponse, load_granting_progress
 from services.commission.people.schemas import UnbankedPeopleResponse, build_unbanked_people_response
 from shared.case.loading import load_case
 from shared.case.read_access import CasePart, CaseScope, require_reader
@@ -64,6 +65,16 @@ async def download_pay_list(
     require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
     await log_data_access(request, caller, [application])
     return build_bank_table_response(await load_paid_list_batches(work, case), language, f"pay-list-{application}.xlsx")
+
+
+@router.get("/granting", summary="How far the granting of the benefit to the approved list has got")
+async def get_granting_progress(
+    application: UUID, request: Request, caller: OfficialOrAuditorCaller
+) -> GrantingProgressResponse:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    case = await load_case(work, application)
+    require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    return await load_granting_progress(work, case)
 
 
 @router.get("/unbanked", summary="The people for whom the list gives no bank account")

@@ -88,3 +88,4 @@ demo-law-today:
   kk: Бүгінгі заң бойынша бас тарту алдындағы тыңдау, шағым және балл бойынша конкурс. Акт ойдан шығарылған.
   ru: Заслушивание перед отказом, жалоба и конкурс по баллам, как требует сегодняшний закон. Акт вымышлен.
   en: A hearing before a refusal, a complaint and a competition by points, under today's law. The act is invented.
+demo-steps-done: {kk: "Орындалған әрекеттер", ru: "Выполнено действий", en: "Actions done"}

@@ -16,6 +16,7 @@ from shared.kernel.postgres.collation import enforce_code_point_collation
 from shared.kernel.projections.fold import compute_rows_in_worker, start_projection_worker_pool, to_picklable_events
 from shared.kernel.projections.projection import Projector
 from shared.kernel.runtime.cancellation import cancel_and_wait
+from shared.progress import Progress, track_progress
 
 SELECT_PROJECTION_FINGERPRINT_SQL = "select form from views where name = $1"
 TRY_REBUILD_LOCK_SQL = "select pg_try_advisory_lock(7162003, hashtext($1))"
@@ -75,7 +76,8 @@ async def _build_and_swap_read_model(projector: Projector) -> int:
     await store.pool.execute(projection.table_ddl.format(table=shadow_table, name=name))
     await enforce_code_point_collation(store.pool, "views_next", name)
     await store.pool.execute(DELETE_HELD_BACK_EVENTS_SQL, shadow_table)
-    count = await _fill_shadow_table(projector, shadow_table)
+    with track_progress(f"Building the read model {name}", unit="rows") as progress:
+        count = await _fill_shadow_table(projector, shadow_table, progress)
     # without statistics, queries are planned as if the table were empty until autovacuum runs
     await store.pool.execute(f"analyze {shadow_table}")
     async with store.pool.acquire() as connection, connection.transaction():
@@ -89,12 +91,12 @@ async def _build_and_swap_read_model(projector: Projector) -> int:
     return count
 
 
-async def _fill_shadow_table(projector: Projector, shadow_table: str) -> int:
+async def _fill_shadow_table(projector: Projector, shadow_table: str, progress: Progress) -> int:
     """Compute all rows of the read model, write them to the temporary (shadow) table and return their number.
 
     Several chunks are read, computed and written at the same time. Large read models are computed in worker processes.
     """
-    count, last, cores = 0, "", len(os.sched_getaffinity(0))
+    last, cores = "", len(os.sched_getaffinity(0))
     query_slots, tasks = asyncio.Semaphore(MAX_CONCURRENT_QUERIES), deque[asyncio.Task[int]]()
     workers: ProcessPoolExecutor | None = None
     try:
@@ -104,16 +106,16 @@ async def _fill_shadow_table(projector: Projector, shadow_table: str) -> int:
                 asyncio.create_task(_rebuild_read_model_chunk(projector, shadow_table, subjects, query_slots, workers))
             )
             if len(tasks) > (cores + 1 if workers else 2):
-                count += await tasks.popleft()
-            if count > MIN_ROWS_FOR_WORKER_PROCESSES and cores > 1 and not workers:
+                progress.done += await tasks.popleft()
+            if progress.done > MIN_ROWS_FOR_WORKER_PROCESSES and cores > 1 and not workers:
                 workers = start_projection_worker_pool(cores)
         while tasks:
-            count += await tasks.popleft()
+            progress.done += await tasks.popleft()
     finally:
         await cancel_and_wait(*tasks)
         if workers:
             workers.shutdown(wait=False, cancel_futures=True)
-    return count
+    return progress.done
 
 
 async def _rebuild_read_model_chunk(

@@ -13,7 +13,6 @@ import pytest
 import pytest_asyncio
 from openpyxl import load_workbook
 from playwright.async_api import Browser, expect
-from rich.console import Console
 
 from reglament.client.client import Client
 from reglament.demo.filling import runner, schemas
@@ -117,7 +116,7 @@ async def assert_progress_page_is_accessible(browser: Browser, installation: Ins
 @pytest_asyncio.fixture(loop_scope="session")
 async def filling(installation: Installation, cases: int) -> Json:
     """The filling, after the command line has asked for it once more."""
-    return await fill_office_and_wait(installation.url, cases, Console(quiet=True))
+    return await fill_office_and_wait(installation.url, cases)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

@@ -1,0 +1,85 @@
+"""Tests of the line that shows a command's long work."""
+
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, redirect_stderr, redirect_stdout
+from io import StringIO
+
+import pytest
+import typer
+
+from shared import progress
+from shared.progress import ERASE_LINE, Progress, ProgressDisplay, format_progress, show_progress, track_progress
+
+
+class Terminal(StringIO):
+    def isatty(self) -> bool:
+        return True
+
+
+def redraw_after(seconds: float) -> None:
+    assert progress._display
+    progress._display.redraw(time.monotonic() + seconds)
+
+
+@pytest.fixture(autouse=True)
+def no_drawing_thread(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(ProgressDisplay, "_redraw_until_idle", lambda _: None)
+    monkeypatch.setenv("TERM", "xterm")
+
+
+@contextmanager
+def show_on(stream: StringIO) -> Iterator[StringIO]:
+    """Send both standard streams to `stream`, as a terminal or `2>&1` does."""
+    with redirect_stdout(stream), redirect_stderr(stream), show_progress():
+        yield stream
+
+
+@pytest.mark.parametrize(
+    ("work", "columns", "line"),
+    [
+        (Progress("Saving"), 80, "Saving  1:05"),
+        (Progress("Saving", unit="rows", done=12000), 80, "Saving  12,000 rows  1:05"),
+        (Progress("Saving", 4, "files", 1), 80, "Saving  [###---------]  1 of 4 files  1:05"),
+        (Progress("Saving", 4, "files", 1), None, "Saving  1 of 4 files  1:05"),
+        (Progress("Saving the files", 4, "files", 1), 30, "Saving...  1 of 4 files  1:05"),
+    ],
+)
+def test_line_has_a_bar_only_for_a_known_total_and_fits_the_terminal(
+    work: Progress, columns: int | None, line: str
+) -> None:
+    assert format_progress(work, 65.7, columns) == line
+
+
+def test_terminal_shows_the_innermost_work_after_two_seconds_and_is_left_clean() -> None:
+    with show_on(Terminal()) as terminal, track_progress("Starting"):
+        redraw_after(0)
+        assert terminal.getvalue() == ""
+        with track_progress("Migrating"):
+            redraw_after(2)
+        redraw_after(3)
+    assert [line.partition("  0:")[0] for line in terminal.getvalue().split(ERASE_LINE)] == [
+        "",
+        "Migrating",
+        "Starting",
+        "",
+    ]
+
+
+def test_output_replaces_the_line_and_an_unfinished_line_is_not_overwritten() -> None:
+    with show_on(Terminal()) as terminal, track_progress("Checking"):
+        redraw_after(2)
+        typer.echo("a difference")
+        redraw_after(0)
+        sys.stderr.write("Continue? ")
+        redraw_after(60)
+    assert terminal.getvalue().split(ERASE_LINE)[2:] == ["a difference\nContinue? "]
+
+
+@pytest.mark.parametrize(("is_logged", "titles"), [(False, []), (True, ["Migrating", "Migrating"])])
+def test_pipe_gets_an_occasional_plain_line_only_for_logged_work(is_logged: bool, titles: list[str]) -> None:
+    with show_on(StringIO()) as log, track_progress("Starting", is_logged=is_logged), track_progress("Migrating"):
+        for seconds in (3, 16, 20, 32):
+            redraw_after(seconds)
+    assert [line.partition("  0:")[0] for line in log.getvalue().splitlines()] == titles
