@@ -15,7 +15,32 @@ from shared.telemetry.log_file import LogFileHandler
 from shared.telemetry.service import current_service
 from shared.telemetry.tracing import current_traceparent
 
+KAFKA_REPEAT_INTERVAL_SECONDS = 10.0
+
 _LOGGER = logging.getLogger("reglament")
+
+
+class KafkaRepeatFilter(logging.Filter):
+    """Lets each line of the Kafka client through once per interval.
+
+    While a broker is down, the client logs every attempt to reach it. That is hundreds of lines a second, which would
+    push everything else out of the rotated logs.
+    """
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._interval_start = 0.0
+        self._seen: set[tuple[str | None, str]] = set()
+
+    def filter(self, record: logging.LogRecord) -> bool:
+        if not record.name.startswith("aiokafka"):
+            return True
+        if abs(record.created - self._interval_start) >= KAFKA_REPEAT_INTERVAL_SECONDS:
+            self._interval_start, self._seen = record.created, set()
+        line = current_service(), f"{record.msg} {record.args}"
+        is_new = line not in self._seen
+        self._seen.add(line)
+        return is_new
 
 
 class JsonLinesFormatter(logging.Formatter):
@@ -53,6 +78,7 @@ def _find_log_file_handler() -> LogFileHandler | None:
 def _install_handler(handler: logging.Handler, level: int) -> None:
     """Make this the only handler. Libraries log only warnings, because their info lines contain URLs."""
     handler.setFormatter(JsonLinesFormatter())
+    handler.filters = [KafkaRepeatFilter()]
     if logging.root.handlers != [handler]:
         logging.basicConfig(handlers=[handler], level=logging.WARNING, force=True)
     _LOGGER.setLevel(level)
