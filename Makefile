@@ -68,7 +68,7 @@ browser: prerequisites $(VENV)/.installed-test ## download Chromium for the brow
 	@$(BIN)/python -m tests.browser.chromium
 
 torture: $(VENV)/.installed-test ## kill the processes of a stack KILLS=200 times and check that no data is lost
-	@$(BIN)/python -m tests.faults.torture --kills $(or $(KILLS),200)
+	@$(BIN)/python -m tests.faults.torture --kills $(or $(KILLS),200) $(ARGS)
 
 fuzz: $(VENV)/.installed-test ## fuzz the parsing of signatures for MINUTES=60 (ARGS="--seed 1 --corpus FOLDER")
 	@$(BIN)/python -m tests.eds.fuzz --minutes $(or $(MINUTES),60) $(ARGS)

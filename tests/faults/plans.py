@@ -134,10 +134,8 @@ def _list_grant_plans() -> list[Plan]:
     plans = []
     for name, expected in expected_by_name.items():
         example = load_example_case(PROCEDURE, name.removesuffix("-and-paid"))[1]
-        register, payment = (
-            _parse_act(REGISTER | {"amount": CONTRACT_TENGE}),
-            [_parse_act(PAY)] * len(expected.transfers),
-        )
+        register = _parse_act(REGISTER | {"amount": CONTRACT_TENGE})
+        payment = [_parse_act(PAY)] if expected.transfers else []
         script = example.model_copy(update={"acts": (register, *example.acts[1:], *payment)})
         plans.append(Plan(name, GRANT_PROCEDURE, script, (expected,), EXPECTED_VOTES.get(name, 0)))
     return plans

@@ -33,7 +33,6 @@ from tests.support.waiting import run_in_background
 
 LONG_RUN_KILLS = 100
 """From this many kills on, server outages last a full minute and every service is restarted."""
-COMMANDS_PER_KILL = 10
 MAX_SECONDS_BESIDE_KILLS = 1800
 """How long a run may take beside the killing itself: to start, to finish its cases and to check them."""
 
@@ -49,7 +48,9 @@ def list_operations(kills: int) -> tuple[Operation, ...]:
     )
 
 
-async def run_torture(kills: int, brokers: int, seed: int, folder: Path) -> tuple[dict[str, Any], list[str]]:
+async def run_torture(
+    kills: int, commands_per_kill: int, brokers: int, seed: int, folder: Path
+) -> tuple[dict[str, Any], list[str]]:
     started_at = time.monotonic()
     with StackProcess(folder / "home", brokers) as stack, Journal(folder / "journal") as journal:
         async with (
@@ -57,7 +58,7 @@ async def run_torture(kills: int, brokers: int, seed: int, folder: Path) -> tupl
             start_chaos_run(stack, journal, random.Random(seed)) as chaos_run,
             run_in_background(print_progress(chaos_run, started_at)),
         ):
-            await chaos_run.run(kills, list_operations(kills), COMMANDS_PER_KILL)
+            await chaos_run.run(kills, list_operations(kills), commands_per_kill)
             problems_by_area = await chaos_run.find_damage()
         await stack.run_cli("down")
         problems_by_area["processes"] += [
@@ -90,6 +91,9 @@ async def print_progress(chaos_run: StackChaosRun, started_at: float) -> None:
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.faults.torture")
     parser.add_argument("--kills", type=int, default=200)
+    parser.add_argument(
+        "--commands-per-kill", type=int, default=10, help="fewer make the run shorter and its work less"
+    )
     parser.add_argument("--brokers", type=int, default=3, choices=(1, 3))
     parser.add_argument("--seed", type=int, default=int(time.time()))
     arguments = parser.parse_args()
@@ -97,7 +101,7 @@ def main() -> int:
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     folder = Path(tempfile.mkdtemp(prefix="torture-"))
     print(f"Seed {arguments.seed}. Unless the run ends without damage, {folder} is kept.", file=sys.stderr)
-    summary, problems = asyncio.run(run_torture(arguments.kills, arguments.brokers, arguments.seed, folder))
+    summary, problems = asyncio.run(run_torture(**vars(arguments), folder=folder))
     if problems:
         (folder / "damage.txt").write_text("\n".join([*problems, json.dumps(summary), ""]))
         print(*problems, f"The databases and logs are in {folder}.", sep="\n", file=sys.stderr)

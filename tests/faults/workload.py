@@ -57,7 +57,8 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 from tests.support.webhooks import WebhookReceiver
 
 COMMISSION_API = "/api/commission/v1"
-START = datetime.fromisoformat("2026-03-02T09:00+05:00")
+START = datetime.fromisoformat("2026-03-02T23:30+05:00")
+"""Each sitting moves the clock by ten minutes, so even a short run passes midnight, as every long one does."""
 CLIENT_COUNT = 6
 EXECUTOR_COUNT = 2
 """So many requests for a pay list are sent at the same moment, and compete for the same sums."""
