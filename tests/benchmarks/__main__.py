@@ -29,6 +29,7 @@ BENCHMARK_NAMES = (
     "sockets",
     "growth",
     "sweep",
+    "protocol",
     "people",
     "diagrams",
 )

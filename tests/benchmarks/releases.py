@@ -5,9 +5,17 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from tests.benchmarks.framework import Goal
 from tests.benchmarks.postgres import temporary_folder
 
 CHECKOUT = Path(__file__).parents[2]
+GOALS_RELEASE_COMMIT = "dd443b40"
+"""The release against which the goals for protocols and lists were set."""
+
+
+def build_release_goal(beside: str, at_most: float, aim: float) -> Goal:
+    """Return the goal for a cost's ratio to the release `beside`. It is empty for any other release than the goals' own."""
+    return Goal(at_most, aim, lower_is_better=True) if beside == GOALS_RELEASE_COMMIT else Goal()
 
 
 @contextmanager
