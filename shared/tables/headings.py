@@ -38,13 +38,21 @@ class SheetHeadings:
             if column.required and (column.part_of in split if column.part_of else column.code not in split)
         ]
 
+    @cached_property
+    def required_codes(self) -> frozenset[str]:
+        return frozenset(column.code for column in self.required_columns)
+
     def missing_columns(self) -> list[ColumnDefinition]:
         """Return the required columns that the header row lacks."""
         return [column for column in self.required_columns if column not in self.columns.values()]
 
     def get_column_position(self, code: str) -> int:
         """Return a column's zero-based position, or 0 if the sheet does not have it."""
-        return next((position for position, column in self.columns.items() if column.code == code), 0)
+        return self._first_position_by_code.get(code, 0)
+
+    @cached_property
+    def _first_position_by_code(self) -> dict[str, int]:
+        return {column.code: position for position, column in reversed(list(self.columns.items()))}
 
     @cached_property
     def _heading_by_column_letter(self) -> dict[str, str]:

@@ -31,6 +31,7 @@ _DITTO_MARK_PATTERN = re.compile(
     rf"[{_DASHES}.]*{_DITTO_SIGN}[{_DASHES}.]*|[{_DASHES}]+(?:[/\\|=']|[IІl1]{{2}})[{_DASHES}]+"
 )
 _EMBEDDED_DITTO_PATTERN = re.compile(rf"[{_DASHES}] ?{_DITTO_SIGN} ?[{_DASHES}]|〃|^(?:то же|там же),", re.IGNORECASE)
+_DIGIT_PATTERN = re.compile("[0-9]")
 _MAX_PLACEHOLDER_LENGTH = 30
 
 
@@ -60,7 +61,7 @@ def is_ditto(text: str, *, may_be_name: bool = False) -> bool:
     """Return whether the whole text says "the same as above". With `may_be_name`, doubtful words count as values."""
     if len(text) > _MAX_PLACEHOLDER_LENGTH:
         return False
-    key = _to_key(text)
+    key = "" if _DIGIT_PATTERN.search(text) else _to_key(text)  # None of the words has a digit, and folding is slow.
     return (
         key in _SAME
         or (key in _SHORT_SAME and not may_be_name)

@@ -55,7 +55,8 @@ class TableRowReader:
 
     def read_values(self, columns: Sequence[ColumnDefinition]) -> dict[str, Any]:
         """Return the parsed values of the non-empty cells in these columns, by column code."""
-        return {column.code: value[0] for column in columns if (value := self._read_cell(column))}
+        expected = (column for column in columns if column.code in self.cells or column.required)
+        return {column.code: value[0] for column in expected if (value := self._read_cell(column))}
 
     def build_model(
         self, adapter: TypeAdapter[RowModelT], values: Mapping[str, Any], columns: Sequence[ColumnDefinition]
@@ -99,7 +100,7 @@ class TableRowReader:
                 raise refusals.DittoMarkNotResolved
             if cell is not None:
                 return (self.headings.table.readers[column.reads](validate_cell(cell)),)
-            if column.required and column in self.headings.required_columns:
+            if column.code in self.headings.required_codes:
                 raise refusals.EmptyCell
         except Refused as refused:
             self.add_error(column.code, refused)

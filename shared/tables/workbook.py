@@ -3,12 +3,13 @@
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
+from xml.etree.ElementTree import Element, iterparse
 
-from openpyxl.reader.strings import read_string_table
 from openpyxl.reader.workbook import WorkbookParser
 from openpyxl.styles.stylesheet import Stylesheet
-from openpyxl.worksheet._read_only import ReadOnlyWorksheet
+from openpyxl.worksheet._reader import WorkSheetParser
+from openpyxl.xml.constants import SHEET_MAIN_NS
 
 from shared.tables.archive import (
     parse_xml_part,
@@ -18,12 +19,15 @@ from shared.tables.archive import (
 )
 from shared.tables.cells import CellValue
 from shared.tables.package import WorkbookArchive, WorkbookParts
-from shared.tables.refusals import ErrorInCell, FormulaInCell
+from shared.tables.refusals import ErrorInCell, FormulaInCell, TableFileDamaged
 from shared.tables.sheets import MAX_SHEET_NAME_LENGTH, TableRow, TableSheet, UnreadableCell, build_row
 
 _XLSX_CHARACTER_ESCAPE_PATTERN = re.compile(r"_x((?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})_")
 """Matches XLSX escapes for characters that XML cannot hold, such as `_x000D_`. Surrogate halves are not matched."""
 _UNREADABLE_CELL_BY_XLSX_TYPE = {"f": UnreadableCell(FormulaInCell), "e": UnreadableCell(ErrorInCell)}
+_NAMESPACE = f"{{{SHEET_MAIN_NS}}}"
+_ParsedCell = dict[str, Any]
+"""A cell as openpyxl's parser returns it: its `column`, `value`, `data_type` and `style_id`."""
 
 
 def read_sheets(file: Path) -> Iterator[TableSheet]:
@@ -31,64 +35,98 @@ def read_sheets(file: Path) -> Iterator[TableSheet]:
     with report_errors_as_damaged_file():
         archive = WorkbookArchive(file)
     with archive:
-        for sheet in _open_visible_sheets(archive, validate_workbook_archive(archive)):
-            content = scan_sheet_layout(file, sheet._worksheet_path)
+        parts = validate_workbook_archive(archive)
+        with report_errors_as_damaged_file():
+            reader = _WorkbookReader(archive, parts)
+        for name, part in reader.visible_sheets:
+            layout = scan_sheet_layout(file, part)
             yield TableSheet(
-                sheet.title[:MAX_SHEET_NAME_LENGTH], _iter_rows(sheet, content.hidden), content.rows, content.merged
+                name[:MAX_SHEET_NAME_LENGTH], reader.iter_rows(part, layout.hidden), layout.rows, layout.merged
             )
 
 
-def _open_visible_sheets(archive: WorkbookArchive, parts: WorkbookParts) -> list[Any]:
-    """Open the worksheets read-only. Formulas are not replaced by their cached results, so that they can be detected.
+class _WorkbookReader:
+    """Holds what a workbook's sheets share, and reads their rows.
 
     openpyxl's `load_workbook` is not used, because it expects fixed part names and skips a sheet that it cannot find.
     """
-    with report_errors_as_damaged_file():
+
+    def __init__(self, archive: WorkbookArchive, parts: WorkbookParts) -> None:
         parser: Any = WorkbookParser(archive, parts.workbook, keep_links=False)
         parser.parse()
-        workbook, strings = parser.wb, []
-        workbook._archive = archive
-        if parts.shared_strings:
-            with archive.open(parts.shared_strings) as stream:
-                strings = read_string_table(stream)
-        if parts.styles:
-            styles_tree: Any = parse_xml_part(archive, parts.styles)
-            styles: Any = Stylesheet.from_tree(styles_tree)
-            workbook._fonts, workbook._cell_styles = list(styles.fonts), styles.cell_styles
-            workbook._date_formats, workbook._timedelta_formats = styles.date_formats, styles.timedelta_formats
-        return [
-            ReadOnlyWorksheet(workbook, sheet.name, parts.worksheets[sheet.id], strings)
+        self._archive, self._strings, self._date_options = archive, list[str](), {"epoch": parser.wb.epoch}
+        self._is_struck_by_style = list[bool]()
+        """Whether each cell style has struck-through text. It is empty if no font has."""
+        self.visible_sheets: list[tuple[str, str]] = [
+            (sheet.name, parts.worksheets[sheet.id])
             for sheet in parser.sheets
             if sheet.state == "visible" and sheet.id not in parts.other_relationships
         ]
+        if parts.shared_strings:
+            with archive.open(parts.shared_strings) as stream:
+                self._strings = [_read_text(item).replace("x005F_", "") for item in _iter_elements(stream, "si")]
+        if parts.styles:
+            styles_tree: Any = parse_xml_part(archive, parts.styles)
+            styles: Any = Stylesheet.from_tree(styles_tree)
+            self._date_options |= {"date_formats": styles.date_formats, "timedelta_formats": styles.timedelta_formats}
+            if struck_fonts := {index for index, font in enumerate(styles.fonts) if font.strike}:
+                self._is_struck_by_style = [style.fontId in struck_fonts for style in styles.cell_styles]
 
+    def iter_rows(self, part: str, hidden: frozenset[int]) -> Iterator[TableRow]:
+        """Yield a sheet's rows, including the empty ones that the file leaves out."""
+        last_number = 0
+        with report_errors_as_damaged_file(), self._archive.open(part) as stream:
+            parser: Any = WorkSheetParser(stream, self._strings, **self._date_options)
+            for element in _iter_elements(stream, "row"):
+                number, cells = _parse_row(parser, element)
+                if number <= last_number:
+                    raise TableFileDamaged
+                yield from (TableRow(missing, ()) for missing in range(last_number + 1, number))
+                last_number, row = number, build_row(number, _arrange_values(cells))
+                yield row._replace(set_aside=True) if number in hidden or self._has_struck_cell(cells) else row
 
-def _iter_rows(sheet: Any, hidden: frozenset[int]) -> Iterator[TableRow]:
-    sheet.reset_dimensions()  # do not trust the dimensions that the file declares
-    rows = sheet.iter_rows()
-    number, has_strike_font = 0, any(font.strike for font in sheet.parent._fonts)
-    while (cells := _next_row(rows)) is not None:
-        number += 1
-        table_row = build_row(number, [_cell_value(cell) for cell in cells])
-        yield (
-            table_row._replace(set_aside=True)
-            if number in hidden or (has_strike_font and _has_strikethrough_cell(cells))
-            else table_row
+    def _has_struck_cell(self, cells: list[_ParsedCell]) -> bool:
+        return bool(self._is_struck_by_style) and any(
+            cell["value"] is not None and self._is_struck_by_style[cell["style_id"]] for cell in cells
         )
 
 
-def _has_strikethrough_cell(cells: Any) -> bool:
-    with report_errors_as_damaged_file():
-        return any(cell.value is not None and cell.font.strike for cell in cells)
+def _iter_elements(stream: IO[bytes], name: str) -> Iterator[Element]:
+    """Yield each complete element with this name, and free its content afterwards."""
+    tag = _NAMESPACE + name
+    for _, element in iterparse(stream):  # noqa: S314 (validate_workbook_archive has checked the XML)
+        if element.tag == tag:
+            yield element
+            element.clear()
 
 
-def _next_row(rows: Iterator[Any]) -> Any:
-    with report_errors_as_damaged_file():
-        return next(rows, None)
+def _parse_row(parser: Any, row: Element) -> tuple[int, list[_ParsedCell]]:
+    """Return a row's number and cells. Formulas are not replaced by their cached results, so that they can be detected.
+
+    Inline text is first turned into plain text, because openpyxl reads it slowly.
+    """
+    for cell in row:
+        if cell.get("t") == "inlineStr" and (inline := cell.find(_NAMESPACE + "is")) is not None:
+            cell.set("t", "str")
+            cell.insert(0, value := Element(_NAMESPACE + "v"))
+            value.text = _read_text(inline)
+    parsed: tuple[int, list[_ParsedCell]] = parser.parse_row(row)
+    parser.row_dimensions.clear()  # It would keep every row's height.
+    return parsed
 
 
-def _cell_value(cell: Any) -> CellValue | UnreadableCell:
-    value: CellValue = cell.value
-    if isinstance(value, str):
-        value = _XLSX_CHARACTER_ESCAPE_PATTERN.sub(lambda match: chr(int(match[1], 16)), value)
-    return _UNREADABLE_CELL_BY_XLSX_TYPE.get(cell.data_type, value)
+def _read_text(item: Element) -> str:
+    """Return a string without its formatting and its phonetic hints."""
+    runs = item.findall(_NAMESPACE + "r")
+    return "".join([part.findtext(_NAMESPACE + "t", "") for part in (item, *runs)])
+
+
+def _arrange_values(cells: list[_ParsedCell]) -> list[CellValue | UnreadableCell]:
+    """Return the cells' values by position, with None for each cell that the file leaves out."""
+    values: list[CellValue | UnreadableCell] = [None] * max([cell["column"] for cell in cells], default=0)
+    for cell in cells:
+        value = cell["value"]
+        if isinstance(value, str) and "_x" in value:
+            value = _XLSX_CHARACTER_ESCAPE_PATTERN.sub(lambda match: chr(int(match[1], 16)), value)
+        values[cell["column"] - 1] = _UNREADABLE_CELL_BY_XLSX_TYPE.get(cell["data_type"], value)
+    return values

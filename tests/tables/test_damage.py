@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 
 from shared.procedure.basics import TrilingualName
 from shared.tables import archive, check, delimited, sheets
+from shared.tables.refusals import TableFileDamaged
 from shared.tables.template import build_xlsx_template
 from tests.tables.files import write_csv, write_xlsx
 from tests.tables.parcels import PARCELS, CheckedParcels, make_row
@@ -91,6 +92,11 @@ class TestOversizedSheet:
     def test_sheet_with_a_huge_row_number_is_refused(self, tmp_path: Path) -> None:
         file = write_patched_workbook(tmp_path / "parcels.xlsx", SHEET_PATH, rb'<row r="2"', rb'<row r="2000000000"')
         assert CheckedParcels(file).errors == [(None, "too-many-rows")]
+
+    def test_sheet_with_rows_out_of_order_is_refused_instead_of_losing_one(self, tmp_path: Path) -> None:
+        pattern = rb'(?s)<row r="2".*</row>'
+        file = write_patched_workbook(tmp_path / "parcels.xlsx", SHEET_PATH, pattern, rb'<row r="3"/>\g<0>')
+        assert CheckedParcels(file).errors == [(None, TableFileDamaged.code())]
 
     def test_table_with_too_many_rows_is_refused(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(check, "MAX_ROWS", 3)
