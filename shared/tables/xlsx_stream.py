@@ -70,12 +70,13 @@ class WorkbookStream:
         xml = []
         for row in rows:
             self._last_row += 1
-            cells = (
-                self._format_cell(f"{letter}{self._last_row}", value)
+            number = str(self._last_row)
+            cells = [
+                self._format_cell(letter + number, value)
                 for letter, value in zip(self._column_letters, row, strict=True)
                 if value != ""
-            )
-            xml.append(f'<row r="{self._last_row}">{"".join(cells)}</row>')
+            ]
+            xml.append(f'<row r="{number}">{"".join(cells)}</row>')
         self._sheet.write("".join(xml).encode())
         return self._output.take()
 

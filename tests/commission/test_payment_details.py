@@ -8,6 +8,7 @@ from reglament.demo.environment import make_fictional_iban
 from services.commission.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.entitlement.domain import Entitlement
 from services.commission.payment.confirming import parse_queued_command
+from services.commission.people import pay_list
 from shared.contracts.personal import Personal
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.district import IINS, District
@@ -50,6 +51,18 @@ async def test_unbanked_people_of_every_batch_stay_due_and_go_on_a_later_pay_lis
     assert await office.post_refused(EXECUTOR, f"{district.payments_path}/pay-lists") == "nobody-can-be-paid"
     await office.put(EXECUTOR, f"/entitlements/{held[0]['id']}/cash")
     assert await district.issue_pay_list() == [(IINS.index(held[0]["iin"]), "10605.00")]
+
+
+async def test_bank_table_keeps_the_order_of_a_list_that_takes_several_queries(
+    district: District, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(pay_list, "BATCHES_PER_QUERY", 2)
+    listed = await district.propose_list([4, 0], [3], [1, 2])
+    await district.office.post_ok(HEAD, f"/determinations/{listed}/grant")
+    await wait_for_last_batch(district.office, listed, "PeopleGranted")
+    await district.office.post_ok(EXECUTOR, f"/lists/{listed}/payment")
+    rows = await district.read_table_rows(f"/lists/{listed}/pay-list.xlsx")
+    assert [(row[0], IINS.index(row[1])) for row in rows] == [(1, 4), (2, 0), (3, 3), (4, 1), (5, 2)]
 
 
 @pytest.mark.parametrize(("unbanked", "rule", "cell"), [({1}, "cash", "Қолма-қол ақшамен"), ({0, 1}, None, None)])

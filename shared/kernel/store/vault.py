@@ -5,6 +5,7 @@ Deleting a key makes that person's data unreadable forever (crypto-shredding).
 
 import asyncio
 import base64
+import binascii
 import os
 import re
 from collections.abc import Iterable, Sequence, Set
@@ -55,6 +56,14 @@ def extract_person_ids(texts: Iterable[str]) -> set[UUID]:
     return {pgproto.UUID(person) for person in person_ids}
 
 
+def _decrypt_text(cipher: AESGCM, owner: bytes, sealed: str) -> str | None:
+    ciphertext = binascii.a2b_base64(sealed)
+    try:
+        return cipher.decrypt(ciphertext[:NONCE_BYTES], ciphertext[NONCE_BYTES:], owner).rstrip(PADDING_BYTE).decode()
+    except InvalidTag:
+        return None
+
+
 class KeyRing:
     """The per-person encryption keys that one unit of work has loaded.
 
@@ -78,11 +87,14 @@ class KeyRing:
 
     def open(self, person: UUID, sealed: str) -> str | None:
         """Decrypt a text with the person's key. Return None if the key is missing or does not match."""
-        try:
-            padded = self.decrypt_bytes(person, base64.b64decode(sealed)) if person in self._keys else None
-        except InvalidTag:
-            return None
-        return None if padded is None else padded.rstrip(PADDING_BYTE).decode()
+        return self.open_all(person, (sealed,))[0]
+
+    def open_all(self, person: UUID, values: Sequence[str | None]) -> list[str | None]:
+        """Decrypt several texts of one person as `open` does, but prepare the key only once. None stays None."""
+        if (key := self._keys.get(person)) is None:
+            return [None] * len(values)
+        cipher, owner = AESGCM(key), person.bytes
+        return [None if sealed is None else _decrypt_text(cipher, owner, sealed) for sealed in values]
 
     def encrypt_bytes(self, person: UUID, content: bytes) -> bytes:
         if person not in self._keys:
