@@ -185,3 +185,12 @@ def test_cache_returns_only_what_the_callers_keys_decrypt(readings: list[Any]) -
             return LoanOpened.model_validate_json(row.data, context=caller_keys)
 
         assert cache.get_cached_or_parse_event(row, caller_keys, validate) == validate()
+
+
+@pytest.mark.parametrize(("count", "is_cached"), [(2, True), (100, False)])
+def test_batch_of_a_list_is_not_cached(count: int, is_cached: bool) -> None:
+    keys = KeyRing({uuid4(): bytes(32) for _ in range(count)})
+    names = [Personal(person=person, text="Асан").model_dump_json(context=keys) for person in keys.person_ids]
+    row: Any = SimpleNamespace(id=uuid4(), data=f"[{','.join(names)}]")
+    first, second = (cache.get_cached_or_parse_event(row, keys, object) for _ in range(2))
+    assert (first is second) == is_cached

@@ -31,6 +31,8 @@ MAX_CACHE_GENERATION_ENTRIES = 1_000
 
 This limits memory use. A cached event takes about 13 KB.
 """
+MAX_PERSONS_PER_CACHED_EVENT = 30
+"""An event about more people is not cached. It is a batch of a list, which takes 300 KB and is rarely read twice."""
 
 EMPTY_KEY_RING = KeyRing({})
 BYPASS_CACHE = ContextVar("once", default=False)
@@ -59,7 +61,7 @@ def get_cached_or_parse_event(row: EventRow, keys: KeyRing | None, validate: Cal
     caller_keys, cached = keys or EMPTY_KEY_RING, _get_cached_event(row)
     if cached is None or not caller_keys.contains_all_keys_of(cached.keys):
         event, person_ids = validate(), extract_person_ids([row.data])
-        if not all(map(caller_keys.has_key, person_ids)):
+        if len(person_ids) > MAX_PERSONS_PER_CACHED_EVENT or not all(map(caller_keys.has_key, person_ids)):
             evict_from_cache(row.id)
             return event
         cached = _CachedEvent(caller_keys.select_keys_for_persons(person_ids), event)
