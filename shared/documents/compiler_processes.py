@@ -5,12 +5,15 @@ be stopped. The subprocesses are reused, because starting one costs more than a 
 """
 
 import atexit
+import os
 import pickle
 import signal
 import sys
 from collections import deque
 from contextlib import suppress
+from functools import cache
 from subprocess import DEVNULL, PIPE, Popen
+from threading import Event, Thread
 
 from shared.documents import typst_compiler
 from shared.documents.typst_compiler import CompileError, CompileJob
@@ -19,7 +22,10 @@ from shared.refusal import Refused
 
 BASE_CPU_SECONDS = 5.0
 """The time limit of a short document, which normally takes a hundredth of it."""
-MAX_IDLE_PROCESSES = 2
+MAX_IDLE_PROCESSES = min(max(os.cpu_count() or 1, 2), 8)
+"""One for each core, so that the documents of a protocol are rendered on all of them."""
+SURPLUS_IDLE_SECONDS = 30.0
+"""How long the idle subprocesses are kept after the last document. Then all but one are stopped to free their memory."""
 MAX_INPUT_CHARACTERS_FOR_REUSE = 100_000
 """After a larger document, the subprocess is stopped to free its memory."""
 LIMIT_EXIT_CODES = -signal.SIGPROF, -signal.SIGABRT
@@ -27,6 +33,7 @@ LIMIT_EXIT_CODES = -signal.SIGPROF, -signal.SIGABRT
 COMMAND = (sys.executable, "-c", f"from {typst_compiler.__name__} import serve_jobs; serve_jobs()")
 
 _idle_processes: deque[Popen[bytes]] = deque()
+_process_returned = Event()
 
 
 class DocumentExceededLimits(Refused, code="paper-takes-too-much"):
@@ -46,6 +53,8 @@ def compile_in_subprocess(job: CompileJob) -> bytes | CompileError:
         raise (DocumentExceededLimits if _stop_process(process) in LIMIT_EXIT_CODES else SubprocessFailed) from None
     if len(_idle_processes) < MAX_IDLE_PROCESSES and len(job.inputs_json) <= MAX_INPUT_CHARACTERS_FOR_REUSE:
         _idle_processes.append(process)
+        _process_returned.set()
+        _start_surplus_stopping_thread()
     else:
         _stop_process(process)
     return result
@@ -67,7 +76,20 @@ def _stop_process(process: Popen[bytes]) -> int:
     return process.returncode
 
 
+@cache
+def _start_surplus_stopping_thread() -> None:
+    def stop_surplus_forever() -> None:
+        while True:
+            if _process_returned.wait(SURPLUS_IDLE_SECONDS):
+                _process_returned.clear()
+            else:
+                _stop_idle_processes(keep=1)
+
+    Thread(target=stop_surplus_forever, name="surplus-compilers", daemon=True).start()
+
+
 @atexit.register
-def _stop_idle_processes() -> None:
-    while _idle_processes:
-        _stop_process(_idle_processes.pop())
+def _stop_idle_processes(keep: int = 0) -> None:
+    with suppress(IndexError):  # another thread took the last one
+        while len(_idle_processes) > keep:
+            _stop_process(_idle_processes.popleft())

@@ -6,7 +6,7 @@ name, such as `[U+1F680 ROCKET]`, so that it blocks no case and its meaning is n
 """
 
 import unicodedata
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -77,6 +77,7 @@ def _load_supported_code_points() -> frozenset[int]:
     return frozenset(code for code in code_points if unicodedata.category(chr(code)) != "Co")
 
 
+@lru_cache(maxsize=4096)
 def _to_printable_text(character: str) -> str:
     if (text := _find_printable_text(character)) is not None:
         return text

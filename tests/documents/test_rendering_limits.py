@@ -6,7 +6,7 @@ import pytest
 
 from shared.documents import compiler_processes
 from shared.documents.compiler_processes import DocumentExceededLimits
-from shared.documents.rendering import render_pdf, render_sample_pdf
+from shared.documents.rendering import render_pdf, render_pdfs, render_sample_pdf
 from shared.documents.samples import build_sample_document
 from shared.procedure.editions import load_all_editions
 
@@ -28,3 +28,12 @@ def test_subprocess_that_was_killed_while_idle_is_replaced() -> None:
         process.kill()
         process.wait()
     assert render_pdf(RECEIPT) == expected
+
+
+async def test_one_subprocess_stays_when_the_surplus_is_stopped() -> None:
+    rendered = await render_pdfs([RECEIPT, RECEIPT])
+    *surplus, last = compiler_processes._idle_processes
+    compiler_processes._stop_idle_processes(keep=1)
+    assert surplus
+    assert [process.poll() for process in (*surplus, last)] == [*[0] * len(surplus), None]
+    assert render_pdf(RECEIPT) == rendered[0]

@@ -299,8 +299,7 @@ class UnitOfWork:
 
         Raises Conflict, after which the handler must run again in a new unit of work.
         """
-        for person, document in self._pending_documents:
-            await documents.store_document(self.store.pool, self._keys, person, document)
+        await documents.store_documents(self.store.pool, self._keys, self._pending_documents)
         cacheable = [aggregate for aggregate in self._aggregates.values() if aggregate and aggregate.is_cached]
         for stream in filter(
             None, (self._first_stream, *(a.id for a in cacheable if a.id not in self._prefetch_hint.streams))

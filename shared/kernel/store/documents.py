@@ -6,6 +6,7 @@ The service that receives a file stores it, encrypted with its owner's key. A fi
 import asyncio
 import hashlib
 import re
+from collections.abc import Sequence
 from typing import NamedTuple
 from uuid import UUID
 
@@ -23,6 +24,8 @@ SELECT_DOCUMENT_INFO_SQL = (
 DELETE_DOCUMENT_SQL = "delete from documents where person = $1 and digest = $2"
 DELETE_DOCUMENTS_SQL = "delete from documents where person = $1"
 
+MAX_BATCH_BYTES = 10_000_000
+"""Documents that are together smaller than this are encrypted and inserted in one step."""
 MAX_DOCUMENT_MEGABYTES = 20
 MAX_FILES_PER_DOCUMENT = 20
 """A document may consist of several files, such as one photo of each page."""
@@ -103,10 +106,20 @@ async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: byt
 
     Raises UnsupportedDocumentFormat or RequestBodyTooLarge.
     """
-    document = StoredDocument("", detect_media_type(content), len(content))
-    digest, encrypted = await asyncio.to_thread(_hash_and_encrypt, keys, person, content)
-    await pool.execute(INSERT_DOCUMENT_SQL, person, digest, document.media_type, document.size, encrypted)
-    return document._replace(digest=digest)
+    document, encrypted = await asyncio.to_thread(_describe_and_encrypt, keys, person, content)
+    await pool.execute(INSERT_DOCUMENT_SQL, person, *document, encrypted)
+    return document
+
+
+async def store_documents(pool: DbPool, keys: KeyRing, documents: Sequence[tuple[UUID, bytes]]) -> None:
+    """Store each (person, content) as `store_document` does. Small ones share a commit, as a protocol has very many."""
+    if len(documents) < 2 or sum(len(content) for _, content in documents) > MAX_BATCH_BYTES:
+        for person, content in documents:
+            await store_document(pool, keys, person, content)
+        return
+    encrypted = await asyncio.to_thread(lambda: [(p, *_describe_and_encrypt(keys, p, c)) for p, c in documents])
+    async with pool.acquire() as connection:
+        await connection.executemany(INSERT_DOCUMENT_SQL, [(p, *document, sealed) for p, document, sealed in encrypted])
 
 
 async def find_stored_documents(pool: DbPool, person: UUID, digests: list[str]) -> dict[str, StoredDocument]:
@@ -133,5 +146,6 @@ async def delete_documents(pool: DbPool, person: UUID) -> None:
     await pool.execute(DELETE_DOCUMENTS_SQL, person)
 
 
-def _hash_and_encrypt(keys: KeyRing, person: UUID, content: bytes) -> tuple[str, bytes]:
-    return hashlib.sha256(content).hexdigest(), keys.encrypt_bytes(person, content)
+def _describe_and_encrypt(keys: KeyRing, person: UUID, content: bytes) -> tuple[StoredDocument, bytes]:
+    document = StoredDocument(hashlib.sha256(content).hexdigest(), detect_media_type(content), len(content))
+    return document, keys.encrypt_bytes(person, content)
