@@ -33,7 +33,7 @@ from tests.benchmarks.framework import (
     record_values,
 )
 from tests.benchmarks.postgres import temporary_folder
-from tests.benchmarks.processes import start_process
+from tests.benchmarks.processes import CpuMeter, start_process
 from tests.benchmarks.releases import CHECKOUT, build_release_goal, extract_release
 from tests.benchmarks.usage import measure_cost, track_peak_memory
 
@@ -139,11 +139,12 @@ async def measure(scale: RunOptions) -> Report:
 async def _measure_phases(release: Path, table: bytes, count: int) -> tuple[dict[str, float], Counter[str]]:
     """Return the values of the metrics for one release, and its peak memory by process name."""
     async with _start_list_case(release) as case, track_peak_memory(case.pid) as memory:
+        meter = await CpuMeter.calibrate(case.pid)
         costs = {
-            IMPORT_PHASE: await measure_cost(case.pid, case.import_table(table)),
-            GRANT_PHASE: await measure_cost(case.pid, case.grant()),
-            PAYMENT_PHASE: await measure_cost(case.pid, case.pay(count)),
-            BANK_TABLE_PHASE: await measure_cost(case.pid, case.download_bank_table()),
+            IMPORT_PHASE: await measure_cost(meter, case.import_table(table)),
+            GRANT_PHASE: await measure_cost(meter, case.grant()),
+            PAYMENT_PHASE: await measure_cost(meter, case.pay(count)),
+            BANK_TABLE_PHASE: await measure_cost(meter, case.download_bank_table()),
         }
     values = {f"{phase}, CPU": cost.cpu_seconds for phase, cost in costs.items()}
     values |= {f"{phase}, waiting time": cost.wait_seconds for phase, cost in costs.items()}

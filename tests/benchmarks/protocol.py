@@ -12,6 +12,7 @@ from tests.benchmarks.framework import (
     RunOptions,
     record_values,
 )
+from tests.benchmarks.processes import CpuMeter
 from tests.benchmarks.releases import CHECKOUT, build_release_goal, extract_release
 from tests.benchmarks.steps import VOTER_HANDLES
 from tests.benchmarks.usage import measure_cost
@@ -55,13 +56,14 @@ async def measure(scale: RunOptions) -> Report:
 async def _start_release(stack: AsyncExitStack, release: Path, count: int) -> RoundRunner:
     """Start a release, warm it up with a short sitting, and return the function that measures one sitting."""
     pid, installation = await start_installation(stack, 1, release)
-    await _measure_protocol(pid, installation, 2)
-    return partial(_measure_protocol, pid, installation, count)
+    meter = await CpuMeter.calibrate(pid)
+    await _measure_protocol(meter, installation, 2)
+    return partial(_measure_protocol, meter, installation, count)
 
 
-async def _measure_protocol(pid: int, installation: Installation, count: int) -> dict[str, float]:
+async def _measure_protocol(meter: CpuMeter, installation: Installation, count: int) -> dict[str, float]:
     path, secretary = f"{await _hold_sitting(installation, count)}/protocol", installation.secretary
-    drawing = await measure_cost(pid, secretary.command(path, {}))
+    drawing = await measure_cost(meter, secretary.command(path, {}))
     protocol = await secretary.get(path)
     signed, handles = {"digest": protocol["digest"]}, {id_: handle for handle, id_ in installation.accounts.items()}
     members = dict(zip(VOTER_HANDLES, installation.members, strict=True))
@@ -69,7 +71,7 @@ async def _measure_protocol(pid: int, installation: Installation, count: int) ->
         handle = handles[signer["member"]]
         official = secretary if handle == "secretary" else members[handle]
         await official.command(f"{path}/signatures", signed)
-    approval = await measure_cost(pid, members["chair"].command(f"{path}/approval", signed))
+    approval = await measure_cost(meter, members["chair"].command(f"{path}/approval", signed))
     return {
         WAIT_METRIC: drawing.wait_seconds + approval.wait_seconds,
         DRAW_METRIC: drawing.wait_seconds,

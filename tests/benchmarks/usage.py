@@ -9,10 +9,10 @@ from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.benchmarks.processes import list_process_tree, read_cpu_milliseconds
+from tests.benchmarks.processes import CpuMeter, list_process_tree, read_cpu_milliseconds
 
 IDLE_CHECK_SECONDS = 0.5
-MAX_IDLE_CPU_MILLISECONDS = 20
+MAX_IDLE_CPU_MILLISECONDS = 30
 """An installation is idle if it uses no more CPU time than this between two checks."""
 MAX_IDLE_CHECKS = 1200
 MEMORY_SAMPLE_SECONDS = 0.25
@@ -25,12 +25,14 @@ class Cost(NamedTuple):
     cpu_seconds: float
 
 
-async def measure_cost(pid: int, work: Awaitable[object]) -> Cost:
-    """Await `work` once the installation with this process id is idle."""
-    cpu_before, started_at = await _wait_until_idle(pid), time.perf_counter()
+async def measure_cost(meter: CpuMeter, work: Awaitable[object]) -> Cost:
+    """Await `work` once the installation is idle. The CPU time that it would have used anyway is not counted."""
+    cpu_before, started_at = await _wait_until_idle(meter.pid), time.perf_counter()
     await work
     wait_seconds = time.perf_counter() - started_at
-    return Cost(wait_seconds, (await _wait_until_idle(pid) - cpu_before) / 1000)
+    used = await _wait_until_idle(meter.pid) - cpu_before
+    idle = meter.idle_milliseconds_per_second * (time.perf_counter() - started_at)
+    return Cost(wait_seconds, (used - idle) / 1000)
 
 
 async def _wait_until_idle(pid: int) -> float:
