@@ -473,9 +473,11 @@ async def test_application_search_text_never_appears_in_a_url():
 
 
 async def test_search_with_one_match_redirects_to_the_application():
-    api, _ = stub_api(searches={"items": [REGISTER_ROW], "next": None, "total": 1})
-    response = await portal_browser(api, session=fake_token()).post("/cases", data={"sought": "KRG/2019/000001"})
-    assert response.headers["location"] == f"/cases/{CASE_ID}"
+    api, _ = stub_api(searches={"items": [REGISTER_ROW], "next": None, "total": 1}, choices=REGISTER_CHOICES)
+    visitor = portal_browser(api, session=fake_token(role="executor"))
+    response = await visitor.post("/cases", data={"sought": "KRG/2019/000001"})
+    assert (await visitor.get(response.headers["location"])).headers["location"] == f"/cases/{CASE_ID}"
+    assert (await visitor.get("/cases?search=1&outcome=running")).status_code == 200
 
 
 async def test_rejected_search_shows_how_to_fix_it():

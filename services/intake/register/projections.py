@@ -119,7 +119,7 @@ union all select 'in_hearing', count(*) from views.register where {matches} and 
 SELECT_IDS_SQL = """select array_agg(subject order by {order}) as matched,
   array_agg(subject) filter (where {named}) as named from views.register where {matches}"""
 SEARCH_CONDITION_SQL = """subject = any(array(
-  with found as materialized (select subject from views.applications where {found})
+  with found as materialized (select subject from views.applications where {found} and office = provider)
   select subject from found
   union all select subject from views.register where earlier_cases && array(select subject from found)))"""
 """The number of a case whose decision was cancelled finds its successor."""

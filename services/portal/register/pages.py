@@ -45,6 +45,8 @@ async def register_page(visit: PortalRequestContext) -> Response:
         _fetch_counts_per_tab(visit, search_text, filters),
         visit.api.get(f"{REGISTER_PATH}/choices"),
     )
+    if search_text and found["total"] == 1 and set(query) == {"search"}:
+        return visit.redirect(f"/cases/{found['items'][0]['id']}")
     tab, start = find_current_tab(filters), query.get("start", "")
     return visit.render_page(
         "register/register.html",
@@ -120,13 +122,10 @@ async def _fetch_counts_per_tab(visit: PortalRequestContext, search_text: str, f
 
 
 async def _handle_search(visit: PortalRequestContext) -> Response:
-    """Redirect to the application if exactly one matches, or else to the list of results."""
+    """Redirect to the list of results, which leads on to the application if exactly one matches."""
     search_text = (await visit.read_form()).get("sought", "").strip()[:200]
     if not search_text:
         return visit.redirect("/cases")
-    found = await _fetch_page(visit, search_text, {"limit": 1})
-    if found["total"] == 1:
-        return visit.redirect(f"/cases/{found['items'][0]['id']}")
     visit.set_encrypted_cookie(SEARCH_COOKIE, search_text)
     return visit.redirect("/cases", search="1")
 
