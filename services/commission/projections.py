@@ -51,11 +51,14 @@ CASES_AWAITING_SITTING_SQL = (
     "select * from views.docket where provider = $1 and terms = $2 and open @> array['convene']"
     " order by due nulls last, subject limit $3"
 )
-CASES_ON_AGENDA_SQL = (
-    "select * from views.docket where provider = any($1::text[]) and sitting is not null"
-    " and open && array['sit', 'decide', 'draw-protocol', 'sign-protocol', 'approve-protocol']"
-    " order by due nulls last, subject"
+IS_ON_AGENDA_SQL = (
+    "sitting is not null and open && array['sit', 'decide', 'draw-protocol', 'sign-protocol', 'approve-protocol']"
 )
+OPEN_SITTINGS_SQL = (
+    f"select sitting from views.docket where provider = any($1::text[]) and {IS_ON_AGENDA_SQL}"
+    " group by sitting order by min(due) nulls last, sitting"
+)
+CASES_ON_AGENDA_SQL = f"select * from views.docket where subject = any($1::text[]) and {IS_ON_AGENDA_SQL} order by due nulls last, subject"
 UNSIGNED_CONTRACTS_SQL = (
     "select party, docket.* from views.docket, unnest($1::text[], $2::text[]) held(party, of)"
     " where open @> array['sign-contract'] and party = any(parties) and provider = of"
@@ -191,9 +194,15 @@ async def query_cases_awaiting_sitting(store: EventStore, provider: str, terms: 
     ]
 
 
-async def query_cases_on_agenda(store: EventStore, providers: Iterable[str]) -> list[CommissionCaseEntry]:
-    """Return these providers' cases that are on an agenda and whose protocol is not yet approved."""
-    return [_parse_commission_case_entry(row) for row in await store.pool.fetch(CASES_ON_AGENDA_SQL, list(providers))]
+async def query_open_sittings(store: EventStore, providers: Iterable[str]) -> list[UUID]:
+    """Return the sittings with a case of these providers whose protocol is not yet approved, most urgent first."""
+    return [row["sitting"] for row in await store.pool.fetch(OPEN_SITTINGS_SQL, list(providers))]
+
+
+async def query_cases_on_agenda(store: EventStore, applications: Iterable[UUID]) -> list[CommissionCaseEntry]:
+    """Return those of the cases that are on an agenda and whose protocol is not yet approved, most urgent first."""
+    rows = await store.pool.fetch(CASES_ON_AGENDA_SQL, [str(application) for application in applications])
+    return [_parse_commission_case_entry(row) for row in rows]
 
 
 async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tuple[str, CommissionCaseEntry]]:

@@ -10,8 +10,8 @@ from services.commission.access import COMMISSION_API_PREFIX, SITTING_PARTICIPAN
 from services.commission.body.access import load_deciding_body
 from services.commission.projections import (
     SIGN_CONTRACT_STEP,
-    CommissionCaseEntry,
     query_cases_on_agenda,
+    query_open_sittings,
     query_unsigned_contracts,
 )
 from services.commission.sitting.access import load_sittings
@@ -61,21 +61,23 @@ async def list_my_tasks(
         for party, e in await query_unsigned_contracts(work.store, caller)
         if caller.counter_scope is None or is_case_in_scope(await load_case(work, e.application), caller.counter_scope)
     ]
-    for sitting, entries in await _load_open_sittings(work, caller):
-        day = sitting.to_local_date(work.now)
-        body = await load_deciding_body(work, sitting.body) if caller.has_role(Role.SECRETARY) else None
-        is_secretary = body is not None and body.is_secretary(caller.account, day)
-        for task in iter_pending_tasks(sitting, caller.account, is_secretary, body.without_account if body else ()):
-            if task_entries := [e for e in entries if e.application in task.applications]:
-                tasks.append(build_task_response(task, task_entries, work.now, language, sitting))
+    at_sittings = await _list_tasks_at_sittings(work, caller)
+    applications = {application for _, task in at_sittings for application in task.applications}
+    cases = await query_cases_on_agenda(work.store, applications) if applications else []
+    for sitting, task in at_sittings:
+        if entries := [e for e in cases if e.sitting == sitting.sitting and e.application in task.applications]:
+            tasks.append(build_task_response(task, entries, work.now, language, sitting))
     return Page(items=sorted(tasks, key=lambda w: (w.due is None, w.due)))
 
 
-async def _load_open_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[Sitting, list[CommissionCaseEntry]]]:
-    """Return the unfinished sittings of the caller's service providers, each with the read model rows of the cases on
-    its agenda.
-    """
+async def _list_tasks_at_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[Sitting, SittingTask]]:
+    """Return the caller's tasks at the unfinished sittings of their service providers."""
     providers = {g.provider for g in caller.grants if g.role in SITTING_PARTICIPANT_ROLES and g.provider}
-    cases = await query_cases_on_agenda(work.store, providers) if providers else []
-    ids = list(dict.fromkeys(e.sitting for e in cases if e.sitting))
-    return [(s, [e for e in cases if e.sitting == s.sitting]) for s in await load_sittings(work, ids)]
+    tasks = list[tuple[Sitting, SittingTask]]()
+    for sitting in await load_sittings(work, await query_open_sittings(work.store, providers)) if providers else ():
+        day = sitting.to_local_date(work.now)
+        body = await load_deciding_body(work, sitting.body) if caller.has_role(Role.SECRETARY) else None
+        is_secretary = body is not None and body.is_secretary(caller.account, day)
+        pending = iter_pending_tasks(sitting, caller.account, is_secretary, body.without_account if body else ())
+        tasks += [(sitting, task) for task in pending]
+    return tasks
