@@ -18,39 +18,40 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 LIST_SEARCH_PERIOD = timedelta(days=730)
 """Older lists of people are not searched for shared accounts, because each can have 200,000 lines."""
 BATCHES_PER_QUERY = 20
-APPLICATIONS_SQL = """applications as materialized (
-    select subject as application from events where type = 'ApplicationRegistered' and data::jsonb ->> 'provider' = $1
-  )"""
-PROVIDER_STREAMS_SQL = f"""with {APPLICATIONS_SQL}, entitlements as materialized (
-    select stream, application, substr(stream, length('entitlement:') + 1) as key, data::jsonb #> '{{share,of}}' as listed
-    from events join applications on application = data::jsonb ->> 'application'
-    where stream > 'entitlement:' and stream < 'entitlement;' and version = 1
-  )"""
-CHANGED_DETAILS_SQL = f"""{PROVIDER_STREAMS_SQL} select application::uuid, key::uuid from (
-    select application, key, at from entitlements join events using (stream)
-    where type in ('entitlement.account-named', 'entitlement.details-set')
+IS_PROVIDERS_SQL = """(select data::jsonb ->> 'provider' from events
+    where subject = application and type = 'ApplicationRegistered' limit 1) = $1"""
+"""Every query starts from an index of the few events that it looks for, and only then asks whose case each is."""
+JOIN_ENTITLEMENT_SQL = """cross join lateral (
+    select data::jsonb ->> 'application' as application, substr(stream, length('entitlement:') + 1) as key,
+      data::jsonb #> '{share,of}' as listed
+    from events granted where granted.stream = found.stream and version = 1 limit 1
+  ) entitlement"""
+ENTITLEMENT_CHANGES_SQL = (
+    f"events found {JOIN_ENTITLEMENT_SQL} where type in ('entitlement.account-named', 'entitlement.details-set')"
+)
+CHANGED_DETAILS_SQL = f"""select application::uuid, key::uuid from (
+    select application, key, at from {ENTITLEMENT_CHANGES_SQL}
     union all
-    select application, application, at from applications join events on subject = application
-    where type = 'PaymentDetailsChanged'
-  ) changes group by application, key order by max(at) desc, key limit $2 offset $3"""
-REPEATED_PAYMENTS_SQL = f"""{PROVIDER_STREAMS_SQL}
-  select application::uuid, key::uuid from entitlements join events using (stream) group by application, key
-  having max(version) filter (where type = 'entitlement.paid') > min(version) filter (where type = 'entitlement.sent-back')
-  order by max(at) filter (where type = 'entitlement.paid') desc, key limit $2 offset $3"""
+    select subject, subject, at from events where type = 'PaymentDetailsChanged'
+  ) changes where {IS_PROVIDERS_SQL} group by application, key order by max(at) desc, key limit $2 offset $3"""
+REPEATED_PAYMENTS_SQL = f"""select application::uuid, key::uuid
+  from (select stream, min(version) as returned from events where type = 'entitlement.sent-back' group by stream) found
+  join events paid on paid.stream = found.stream and paid.version > returned and paid.type = 'entitlement.paid'
+  {JOIN_ENTITLEMENT_SQL} where {IS_PROVIDERS_SQL}
+  group by application, key order by max(paid.at) desc, key limit $2 offset $3"""
 ACCOUNT_COLUMNS_SQL = """application::uuid, (account ->> 'person')::uuid as person,
   account ->> 'sealed' as account, name ->> 'sealed' as name"""
-ENTERED_ACCOUNTS_SQL = f"""{PROVIDER_STREAMS_SQL} select {ACCOUNT_COLUMNS_SQL} from (
-    select application, data::jsonb #> '{{payment,iban}}' as account, null::jsonb as name
-    from applications join events on subject = application
-    where type = 'PaymentDetailsChanged' or type = 'ApplicantDetailsGiven' and data::jsonb ->> 'corrected_by' is null
+ENTERED_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
+    select subject as application, data::jsonb #> '{{payment,iban}}' as account, null::jsonb as name from events
+    where type in ('PaymentDetailsChanged', 'ApplicantDetailsGiven')
+      and (type = 'PaymentDetailsChanged' or data::jsonb ->> 'corrected_by' is null)
     union all
     select application, coalesce(data::jsonb -> 'account', data::jsonb #> '{{change,payment,iban}}'), listed -> 'name'
-    from entitlements join events using (stream) where type in ('entitlement.account-named', 'entitlement.details-set')
-  ) accounts where account ? 'sealed'"""
-RECENT_BATCHES_SQL = f"""with {APPLICATIONS_SQL}
-  select application || ':' || generate_series(1, (data::jsonb ->> 'parts')::int) as subject
-  from applications join events on subject = application
-  where type = 'PeopleProposed' and (data::jsonb ->> 'happened_at')::timestamptz > $2"""
+    from {ENTITLEMENT_CHANGES_SQL}
+  ) accounts where account ? 'sealed' and {IS_PROVIDERS_SQL}"""
+RECENT_BATCHES_SQL = f"""select application || ':' || generate_series(1, (data::jsonb ->> 'parts')::int) as subject
+  from (select subject as application, data from events where type = 'PeopleProposed') lists
+  where (data::jsonb ->> 'happened_at')::timestamptz > $2 and {IS_PROVIDERS_SQL}"""
 LISTED_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
     select split_part(subject, ':', 1) as application, person -> 'account' as account, person -> 'name' as name
     from events, jsonb_array_elements(data::jsonb -> 'people') person
