@@ -58,7 +58,7 @@ OPEN_SITTINGS_SQL = (
     f"select sitting from views.docket where provider = any($1::text[]) and {IS_ON_AGENDA_SQL}"
     " group by sitting order by min(due) nulls last, sitting"
 )
-CASES_ON_AGENDA_SQL = f"select * from views.docket where subject = any($1::text[]) and {IS_ON_AGENDA_SQL} order by due nulls last, subject"
+CASES_ON_AGENDA_SQL = f"{COMMISSION_CASES_BY_APPLICATION_SQL} and {IS_ON_AGENDA_SQL} order by due nulls last, subject"
 UNSIGNED_CONTRACTS_SQL = (
     "select party, docket.* from views.docket, unnest($1::text[], $2::text[]) held(party, of)"
     " where open @> array['sign-contract'] and party = any(parties) and provider = of"

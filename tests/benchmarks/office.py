@@ -1,7 +1,6 @@
 """Benchmark: an office's pages as its cases grow a hundredfold, a year's report, and a large export."""
 
 import asyncio
-import subprocess
 import time
 from asyncio.subprocess import DEVNULL
 from collections import defaultdict
@@ -205,7 +204,8 @@ async def measure(scale: RunOptions) -> Report:
     factor = scale.pick_int(GROWTH_FACTOR, QUICK_GROWTH_FACTOR)
     with temporary_folder() as folder:
         await create_filled_home(folder / "small", real_count)
-        await asyncio.to_thread(subprocess.run, ["cp", "-a", folder / "small", folder / "large"], check=True)
+        copying = await asyncio.create_subprocess_exec("cp", "-a", folder / "small", folder / "large")  # keeps owners
+        assert await copying.wait() == 0
         with EmbeddedPostgres(folder / "large") as postgres:
             await multiply_cases(postgres, factor)
         return await compare_offices(folder / "small", folder / "large", real_count, real_count * factor, scale.rounds)

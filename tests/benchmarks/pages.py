@@ -53,7 +53,7 @@ async def start_visitor(stack: AsyncExitStack, release: Path, case_count: int) -
         (await browser.get(address)).raise_for_status()
 
     async def open_cases() -> dict[str, float]:
-        values = {}
+        values = dict[str, float]()
         for stage, ids in cases.items():
             pictures.clear()
             page_cost = await meter.measure_calls([partial(open_case, case) for case in ids])
