@@ -1,16 +1,17 @@
 """Back up an installation: one dump per service, and the key vault in a separate folder.
 
-Writes to all event stores are blocked during the backup. Otherwise one service's dump could hold a copy of an event
-that is missing from the dump of the service that published it. Login sessions are left out, so a restore logs everyone
-out.
+Writes to all event stores are blocked while their snapshots are taken. Otherwise one service's dump could hold a copy
+of an event that is missing from the dump of the service that published it. The dumps read these snapshots while work
+goes on. Login sessions are left out, so a restore logs everyone out.
 """
 
 import contextlib
+import fcntl
 import json
 import os
 import shutil
 import subprocess
-from collections.abc import AsyncIterator, Callable, Sequence
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from datetime import UTC, datetime
 from errno import EINVAL
 from io import BytesIO
@@ -45,6 +46,7 @@ BACKUP_TIME_FILE = "taken.json"
 STAGING_FOLDER = "unfinished"
 RECORD_BACKUP_SQL = "insert into backups(taken_at, is_encrypted) values($1, $2) on conflict do nothing"
 LOCK_EVENTS_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin; lock table events in exclusive mode"
+BEGIN_SNAPSHOT_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin isolation level repeatable read read only"
 PipeUser = Callable[[IO[bytes]], None]
 
 
@@ -60,27 +62,51 @@ async def create_backup(
     require_installation(home)
     keys, is_full = parse_public_keys(encrypt_to), set(services) == set(SERVICES)
     _require_matching_encryption(folder, is_encrypted=bool(keys), is_full=is_full)
-    staging = folder / STAGING_FOLDER
-    shutil.rmtree(staging, ignore_errors=True)
-    try:
-        with open_postgres(home, ignore_host=await should_ignore_postgres_host(home)) as cluster:
-            await require_connection(cluster)
-            if isinstance(cluster, Settings):
-                await require_server_of_home(home, cluster)
-            async with _block_writes(cluster, services):
-                taken_at = datetime.now(UTC)
-                names = [*services, *(_list_demo_clock_databases(home) if is_full else ())]
-                files = _dump_databases(cluster, [*names, "vault"] if is_full else names, staging, keys)
-                if is_full:
-                    _write_vault_files(home, staging / "vault", keys, taken_at, cluster.database_name_prefix)
+    ignore_host = await should_ignore_postgres_host(home)
+    with open_postgres(home, ignore_host=ignore_host) as cluster:
+        await require_connection(cluster)
+        if isinstance(cluster, Settings):
+            await require_server_of_home(home, cluster)
+        with lock_backup_folder(folder), _use_staging_folder(folder) as staging:
+            taken_at, files = await _dump_databases(home, cluster, services, staging, keys)
+            if is_full:
+                _write_vault_files(home, staging / "vault", keys, taken_at, cluster.database_name_prefix)
             _replace_old_backup_files(staging, folder)
             for unencrypted in list_backup_files(folder) if keys else ():
                 unencrypted.unlink(missing_ok=True)
-            if is_full:
-                await record_backup(cluster, taken_at, is_encrypted=bool(keys))
+        if is_full:
+            await record_backup(cluster, taken_at, is_encrypted=bool(keys))
+    return [folder / file.relative_to(staging) for file in files]
+
+
+@contextlib.contextmanager
+def lock_backup_folder(folder: Path) -> Iterator[None]:
+    """Create and lock the folder. A second backup would take the one in progress for abandoned, and delete it."""
+    try:
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        TemporaryFile(dir=folder).close()
+    except OSError as error:
+        reason = "it is not a folder" if isinstance(error, FileExistsError) else error.strerror
+        raise BackupOrRestoreError(f"no backup can be written to {folder}: {reason}") from None
+    descriptor = os.open(folder, os.O_RDONLY)
+    try:
+        try:
+            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise BackupOrRestoreError(f"another backup into {folder} is running; wait until it has ended") from None
+        yield
+    finally:
+        os.close(descriptor)
+
+
+@contextlib.contextmanager
+def _use_staging_folder(folder: Path) -> Iterator[Path]:
+    staging = folder / STAGING_FOLDER
+    shutil.rmtree(staging, ignore_errors=True)
+    try:
+        yield staging
     finally:
         shutil.rmtree(staging, ignore_errors=True)
-    return [folder / file.relative_to(staging) for file in files]
 
 
 def require_installation(home: Path) -> None:
@@ -149,7 +175,7 @@ def _flush_to_disk(path: Path) -> None:
 async def _block_writes(cluster: PostgresCluster, services: tuple[str, ...]) -> AsyncIterator[None]:
     """Lock the services' event tables against writes; reads continue. Closing the connections releases the locks."""
     async with contextlib.AsyncExitStack() as connections:
-        for service in sorted(services):
+        for service in sorted(set(services)):
             connection = await connections.enter_async_context(
                 open_session(cluster.build_database_dsn(get_database_name(service)))
             )
@@ -157,28 +183,47 @@ async def _block_writes(cluster: PostgresCluster, services: tuple[str, ...]) -> 
         yield
 
 
-def _dump_databases(
-    cluster: PostgresCluster, names: Sequence[str], staging: Path, public_keys: Sequence[Recipient]
-) -> list[Path]:
-    files = []
-    with track_progress("Backing up", len(names), "databases") as progress:
-        for name in names:
-            progress.title = f"Writes are paused: saving {name}"
-            files.append(
-                _dump_database(cluster, name, staging / ("vault" if name == "vault" else "services"), public_keys)
-            )
-            progress.done += 1
-    return files
+async def _dump_databases(
+    home: Path, cluster: PostgresCluster, services: tuple[str, ...], staging: Path, public_keys: Sequence[Recipient]
+) -> tuple[datetime, list[Path]]:
+    """Dump the databases as of one instant, and return that instant and the files.
+
+    The small vault is dumped at once. A snapshot of it would keep the key of a person who is erased meanwhile on the disk.
+    """
+    is_full = set(services) == set(SERVICES)
+    names = [*services, *(_list_demo_clock_databases(home) if is_full else ())]
+    async with contextlib.AsyncExitStack() as readers:
+        async with _block_writes(cluster, services):
+            taken_at = datetime.now(UTC)
+            snapshots = {name: await readers.enter_async_context(_hold_snapshot(cluster, name)) for name in names}
+            vault = [_dump_database(cluster, "vault", staging / "vault", public_keys)] if is_full else []
+        files = []
+        with track_progress("Backing up", len(snapshots), "databases") as progress:
+            for name, snapshot in snapshots.items():
+                progress.title = f"Saving {name}"
+                files.append(_dump_database(cluster, name, staging / "services", public_keys, f"--snapshot={snapshot}"))
+                progress.done += 1
+    return taken_at, files + vault
 
 
-def _dump_database(cluster: PostgresCluster, name: str, folder: Path, public_keys: Sequence[Recipient]) -> Path:
+@contextlib.asynccontextmanager
+async def _hold_snapshot(cluster: PostgresCluster, name: str) -> AsyncIterator[str]:
+    """Yield the id under which pg_dump can read the database as it is now. It delays no writer and no subscriber."""
+    async with open_session(cluster.build_database_dsn(get_database_name(name))) as connection:
+        await connection.execute(BEGIN_SNAPSHOT_SQL)
+        yield await connection.fetchval("select pg_export_snapshot()")
+
+
+def _dump_database(
+    cluster: PostgresCluster, name: str, folder: Path, public_keys: Sequence[Recipient], *options: str
+) -> Path:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     file = folder / f"{name}.dump"
     exclusions = (
         "--exclude-schema=views",
         *(f"--exclude-table-data={name}" for name in ("sessions", "challenges", "failed_attempts")),
     )
-    command = ("pg_dump", cluster.build_database_dsn(get_database_name(name)), "--format=custom", *exclusions)
+    command = ("pg_dump", cluster.build_database_dsn(get_database_name(name)), "--format=custom", *exclusions, *options)
     if public_keys:
         file = add_encrypted_suffix(file)
         run_postgres_tool(*command, read_output=lambda pipe: encrypt_to_file(pipe, file, public_keys))
@@ -236,4 +281,5 @@ def run_postgres_tool(
                 raise
         if process.returncode:
             messages.seek(0)
-            raise BackupOrRestoreError(f"{program}: {messages.read().decode(errors='replace').strip()[:500]}")
+            message = messages.read().decode(errors="replace").strip().removeprefix(f"{program}: ")
+            raise BackupOrRestoreError(f"{program}: {message[:500] or 'it was interrupted'}")

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from io import BytesIO
 from pathlib import Path
 from typing import NamedTuple, Self
@@ -107,7 +108,10 @@ class BackupFolder:
         """Load a dump into a database. Raises BackupOrRestoreError."""
         file = self.locate_file(name)
         if not self.secret_keys:
-            return run_postgres_tool("pg_restore", dsn, "--exit-on-error", str(file))
-        return run_postgres_tool(
-            "pg_restore", dsn, "--exit-on-error", write_input=lambda pipe: decrypt_file(file, pipe, self.secret_keys)
-        )
+            arguments, write_input = [str(file)], None
+        else:
+            arguments, write_input = [], partial(decrypt_file, file, secret_keys=self.secret_keys)
+        try:
+            run_postgres_tool("pg_restore", dsn, "--exit-on-error", *arguments, write_input=write_input)
+        except BackupOrRestoreError as error:
+            raise BackupOrRestoreError(f"{file} cannot be restored: {error}") from None

@@ -4,18 +4,23 @@ Old backups are deleted only after a new one is complete and on the disk. Only f
 has written are ever deleted, so the folder may hold other things, including another installation's series.
 """
 
-import fcntl
 import hmac
 import os
 import re
 import secrets
 import sys
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from reglament.storage.backup import STAGING_FOLDER, create_backup, list_backup_files, require_installation
+from reglament.storage.backup import (
+    STAGING_FOLDER,
+    create_backup,
+    list_backup_files,
+    lock_backup_folder,
+    require_installation,
+)
 from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
 from reglament.storage.home_folder import write_owner_only_file
 
@@ -37,7 +42,7 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
     """
     require_installation(home)
     owner = _identify_owner(home)
-    with _lock_folder(folder):
+    with lock_backup_folder(folder):
         new = folder / datetime.now(UTC).strftime(FOLDER_NAME_FORMAT)
         new.mkdir(mode=0o700)
         try:
@@ -132,18 +137,3 @@ def _delete_backup(backup: Path) -> None:
     for folder in (backup / STAGING_FOLDER, backup):
         with suppress(OSError):
             folder.rmdir()
-
-
-@contextmanager
-def _lock_folder(folder: Path) -> Iterator[None]:
-    """Create and lock the folder. A second rotation would take the backup in progress for an abandoned one."""
-    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        try:
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            raise BackupOrRestoreError(f"another backup into {folder} is running; wait until it has ended") from None
-        yield
-    finally:
-        os.close(descriptor)

@@ -16,7 +16,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name, get_owner_role
 from deploy.postgres.requirements import CONNECTION_ERRORS, check_postgres_requirements
 from deploy.postgres.session import open_session
-from deploy.requirements import RequirementsNotMet, enforce_requirements
+from deploy.requirements import RequirementsNotMet
 from reglament.settings import Settings
 from reglament.storage import stores
 from reglament.storage.home_folder import InstallationHomeUnusable, write_owner_only_file
@@ -122,7 +122,8 @@ async def prepare_external_postgres(home: Path, server: Settings) -> None:
 async def require_usable_server(server: Settings) -> None:
     """Raise RequirementsNotMet if Reglament cannot run on the server, and print a warning for each lesser fault."""
     requirements = await check_postgres_requirements(server, stores.DATABASES)
-    enforce_requirements(requirement for requirement in requirements if requirement.to_start)
+    if unmet := [f"PostgreSQL, {r.name}: {r.says}" for r in requirements if r.to_start and not r.met]:
+        raise RequirementsNotMet("\n".join(unmet))
     sys.stderr.writelines(f"warning: PostgreSQL, {r.name}: {r.says}\n" for r in requirements if not r.met)
 
 

@@ -15,10 +15,11 @@ from deploy.postgres.session import open_session
 from reglament.cli import app
 from reglament.embedded.backup_check import check_backup
 from reglament.storage import stores
-from reglament.storage.backup import SECRET_FILES, create_backup
+from reglament.storage.backup import SECRET_FILES, create_backup, lock_backup_folder, run_postgres_tool
 from reglament.storage.backup_encryption import BackupOrRestoreError, create_key_file, read_secret_keys
 from reglament.storage.home import InstallationHome
 from reglament.storage.restore import restore_full_backup, restore_service
+from shared.contracts.services import SERVICES
 
 AGE_HEADER = b"age-encryption.org/v1\n"
 AGE_CHUNK_BYTES = 65_552
@@ -150,6 +151,45 @@ def test_damaged_file_of_an_unencrypted_backup_is_named(kept: Path, tmp_path: Pa
     (shutil.copytree(kept / "plain", tmp_path / "backup") / "vault" / name).write_bytes(content)
     result = run_reglament(tmp_path / "new", "restore", tmp_path / "backup")
     assert (result.exit_code, name in result.stderr, list(tmp_path.glob("new*"))) == (2, True, [])
+
+
+@pytest.mark.server
+@pytest.mark.exhaustive
+def test_cut_dump_of_an_unencrypted_backup_is_named(kept: Path, tmp_path: Path) -> None:
+    dump = shutil.copytree(kept / "plain", tmp_path / "backup") / "services" / "intake.dump"
+    dump.write_bytes(dump.read_bytes()[:-1000])
+    result = run_reglament(tmp_path / "new", "restore", tmp_path / "backup")
+    assert (result.exit_code, f"{dump} cannot be" in result.stderr, list(tmp_path.glob("new*"))) == (2, True, [])
+
+
+def test_backup_folder_must_be_a_folder_that_no_other_backup_is_using(tmp_path: Path) -> None:
+    (tmp_path / "file").touch()
+    for folder, message in ((tmp_path / "file", "it is not a folder"), (tmp_path, "another backup into")):
+        with (
+            lock_backup_folder(tmp_path),
+            pytest.raises(BackupOrRestoreError, match=message),
+            lock_backup_folder(folder),
+        ):
+            pass
+
+
+@pytest.mark.server
+@pytest.mark.exhaustive
+async def test_work_goes_on_during_the_dumps_and_stays_out_of_them(
+    kept: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def write_then_dump(program: str, dsn: str, *arguments: str) -> None:
+        if get_database_name("intake") in dsn:
+            work = "begin; lock table events in row exclusive mode nowait; delete from documents; commit"
+            run_postgres_tool("psql", dsn, f"--command={work}")
+        run_postgres_tool(program, dsn, *arguments)
+
+    await restore_full_backup(tmp_path / "home", kept / "plain")
+    monkeypatch.setattr("reglament.storage.backup.run_postgres_tool", write_then_dump)
+    await create_backup(tmp_path / "home", tmp_path / "backup", (*SERVICES, "intake"))  # --service may be repeated.
+    await restore_full_backup(tmp_path / "restored", tmp_path / "backup")
+    assert await read_scan_digest(tmp_path / "home") == "None"
+    assert await read_scan_digest(tmp_path / "restored") == await read_scan_digest(kept / "home")
 
 
 def test_missing_backup_folder_is_named(tmp_path: Path) -> None:
