@@ -1,9 +1,13 @@
 """Limit failed attempts to prove an identity with a password, a one-time code or a second factor.
 
-Failures are rows in PostgreSQL, so all processes count together. They are counted per client of an account, per
-account and per source address. The last two counts are kept apart by how well the account knows the client: strangers
-can use up only the strangers' allowance, so they cannot lock the holder out. We chose the limits; no legal act states
-them.
+Failures are rows in PostgreSQL, so all processes share the counts. Each failure is counted in three scopes:
+
+- `client`: attempts at one account from one device or IP address.
+- `target`: all attempts at one account.
+- `source`: all attempts from one device or IP address.
+
+The last two scopes have separate counts for the account's known devices, its known IP addresses and strangers. So a
+stranger cannot lock the account's holder out. We chose the limits; no legal act states them.
 """
 
 from collections.abc import AsyncIterator, Sequence
@@ -49,7 +53,10 @@ FAILURE_LIMITS = (
     FailureLimit("source", 150, timedelta(hours=1)),
 )
 SECOND_FACTOR_FAILURE_LIMITS = (*FAILURE_LIMITS, FailureLimit("target", 20, timedelta(days=1)))
-"""Six digits are easier to guess than a password, and only a caller who knows the password gets to try them."""
+"""The limits for a second factor add a daily limit, because six digits are easier to guess than a password.
+
+A stranger cannot use this limit to lock the holder out, because the correct password must be entered first.
+"""
 MAX_STORED_FAILURES = 1_000_000
 KNOWN_SOURCE_LIFETIME = timedelta(days=90)
 MAX_KNOWN_SOURCES_PER_ACCOUNT = 20
@@ -86,9 +93,10 @@ DELETE_KNOWN_SOURCES_SQL = "delete from known_sources where account = $1"
 class Attempt:
     """An attempt to prove an identity, made by the current request.
 
-    - `target`: identifies the account, also if it does not exist.
+    - `way`: the kind of proof, such as a password or a one-time code.
+    - `target`: a text that identifies the account being tried, even if no such account exists.
     - `account`: the account's id, if it exists.
-    - `known_device`: identifies a device or session on which the holder has already logged in.
+    - `known_device`: identifies a device or session on which the account's holder has already logged in.
     """
 
     way: LoginWay
@@ -103,7 +111,7 @@ def build_caller_attempt(caller: Caller) -> Attempt:
 
 
 class _CountKeys(NamedTuple):
-    """The keyed digests under which an attempt is counted in each scope."""
+    """The three keys under which a failed login attempt is counted, one per scope. Each is a keyed digest."""
 
     client: str
     target: str
@@ -112,10 +120,11 @@ class _CountKeys(NamedTuple):
 
 @asynccontextmanager
 async def limit_failed_attempts(pool: DbPool, secret: bytes, attempt: Attempt) -> AsyncIterator[None]:
-    """Run a block that checks a secret, or raise TooManyRequests. Record a wrong secret in the security log.
+    """Run a block that checks a password or code, or raise TooManyRequests if too many attempts have failed.
 
-    The attempt counts as failed until the block ends, so parallel attempts cannot pass a limit. A success cancels the
-    client's earlier failures, so the typing errors of an office do not add up at its shared address.
+    A wrong password or code is recorded in the security log. The attempt counts as failed until the block ends, so
+    parallel attempts cannot exceed a limit. A success deletes the client's earlier failures, so the typing errors of
+    colleagues who share one IP address do not add up.
     """
     keys = await _build_count_keys(pool, secret, attempt)
     limits = FAILURE_LIMITS if attempt.way in (LoginWay.PASSWORD, LoginWay.CODE) else SECOND_FACTOR_FAILURE_LIMITS
@@ -137,15 +146,16 @@ async def limit_failed_attempts(pool: DbPool, secret: bytes, attempt: Attempt) -
 
 
 def _reveals_wrong_secret(refusal: Refused) -> bool:
-    """Return whether the refusal, or its cause, is a wrong secret.
+    """Return whether the error, or the error that caused it, tells the caller that a password or code was wrong.
 
-    A counter's right code with a wrong password gets another refusal, but still answers a guess at the password.
+    The cause matters when a clerk's valid one-time code comes with a wrong password. That request fails with a
+    different error, but the caller still learns that the password was wrong.
     """
     return any(isinstance(error, WRONG_SECRET_REFUSALS) for error in (refusal, refusal.__cause__))
 
 
 async def record_failed_certificate_login(pool: DbPool, secret: bytes, account: UUID | None, refusal: Refused) -> None:
-    """Record a refused certificate login in the security log, unless its address has already sent too many.
+    """Record a refused certificate login in the security log, unless too many have come from the same IP address.
 
     A signature cannot be guessed, so no login is blocked. The limit only keeps a stranger from flooding the log.
     """
@@ -159,9 +169,10 @@ async def record_failed_certificate_login(pool: DbPool, secret: bytes, account: 
 
 
 async def record_failed_client_login(pool: DbPool, secret: bytes, name: str, account: UUID | None) -> None:
-    """Record an agency's wrong secret in the security log, or raise TooManyRequests if its address has sent too many.
+    """Record in the security log that an outside agency tried to log in with a wrong client secret.
 
-    A secret of 256 bits cannot be guessed, so the right one is never blocked, and a stranger cannot lock an agency out.
+    Raise TooManyRequests instead if too many wrong secrets have come from the same IP address. The correct secret is
+    never blocked, because 256 bits cannot be guessed. So a stranger cannot lock an agency out.
     """
     source = compute_keyed_digest(secret, "client-attempts", _compute_source_digest(secret))
     client, way = compute_keyed_digest(secret, source, name), LoginWay.CLIENT_SECRET
@@ -176,7 +187,7 @@ async def record_failed_client_login(pool: DbPool, secret: bytes, name: str, acc
 
 
 async def remember_source(pool: DbPool, secret: bytes, account: UUID) -> None:
-    """Remember that the account's holder has logged in from the current request's address."""
+    """Remember that the account's holder has logged in from the current request's IP address."""
     await pool.execute(REMEMBER_SOURCE_SQL, account, _compute_source_digest(secret), MAX_KNOWN_SOURCES_PER_ACCOUNT)
 
 
@@ -185,7 +196,10 @@ async def forget_sources(pool: DbPool, account: UUID) -> None:
 
 
 async def _build_count_keys(pool: DbPool, secret: bytes, attempt: Attempt) -> _CountKeys:
-    """Return the attempt's keys. A known device shares no count with other users of its address."""
+    """Return the keys under which a login attempt is counted.
+
+    An attempt from a known device is counted by that device, separately from other users of the same IP address.
+    """
     if attempt.known_device:
         trust, origin = "known-device", attempt.known_device
     else:
@@ -200,7 +214,10 @@ async def _build_count_keys(pool: DbPool, secret: bytes, attempt: Attempt) -> _C
 
 
 def _compute_source_digest(secret: bytes) -> str:
-    """Return the keyed digest of the request's address. An IPv6 subscriber has a whole /64, which counts as one."""
+    """Return the keyed digest of the request's IP address.
+
+    All addresses in one IPv6 /64 network get the same digest, because a single customer controls the whole network.
+    """
     address = get_source_address() or ""
     return compute_keyed_digest(
         secret, "login-source", str(ip_network((address, 64), strict=False)) if ":" in address else address
@@ -208,9 +225,9 @@ def _compute_source_digest(secret: bytes) -> str:
 
 
 async def _count_attempt(pool: DbPool, keys: _CountKeys, limits: Sequence[FailureLimit]) -> tuple[int, str | None]:
-    """Store the attempt as a failure, or raise TooManyRequests.
+    """Store a login attempt as a failure, or raise TooManyRequests if a limit has already been reached.
 
-    Return the row's id, and the scope of a limit that this failure reaches, if any.
+    Return the new row's id. Also return the scope of the limit that this failure reaches, or None if it reaches none.
     """
     async with pool.acquire() as connection, connection.transaction():
         await connection.execute(LOCK_FAILURE_COUNTS_SQL, keys.target, keys.source)

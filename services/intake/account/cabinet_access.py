@@ -1,4 +1,7 @@
-"""Publishes whether an account's holder can use the cabinet, so that no notice is sent to a cabinet that nobody reads."""
+"""Publish whether an account's holder can log in to the cabinet (personal account page).
+
+Other services need to know this, so that they send no notice to a cabinet that nobody reads.
+"""
 
 from services.intake.account.domain import APPLICANT_ROLE_GRANT, Account
 from shared.case.notice_channels import load_cabinet_access
@@ -21,7 +24,7 @@ select activated.stream from events activated
 
 
 async def publish_cabinet_access(work: UnitOfWork, account: Account) -> None:
-    """Publish `CabinetAccessChanged` if the cabinet is open, unless the latest such event is still right."""
+    """Publish `CabinetAccessChanged` if the holder can log in to the cabinet and that access is new or has changed."""
     if not (account.is_in_use and APPLICANT_ROLE_GRANT in account.access_token_grants):
         return
     known = await load_cabinet_access(work, account.account)
@@ -31,7 +34,7 @@ async def publish_cabinet_access(work: UnitOfWork, account: Account) -> None:
 
 
 async def publish_earlier_cabinets(work: UnitOfWork, after_stream: str) -> str:
-    """Publish the event for one batch of cabinets that were opened before the event was introduced.
+    """Publish `CabinetAccessChanged` for one batch of the cabinets that were activated before that event type existed.
 
     Return the last account stream of the batch, or an empty string if there was nothing left.
     """

@@ -154,7 +154,9 @@ class IssuePasswordCodeAtCounter(Command):
 
 
 class DecideCounterRequest(Command):
-    """Confirm or decline a clerk's request to replace the password or name of an account that is in use elsewhere."""
+    """Confirm or decline a clerk's request to replace the password or name of an account that is also used outside the
+    clerk's office.
+    """
 
     request: UUID
 

@@ -1,7 +1,8 @@
-"""What a counter clerk may change in an account.
+"""Rules and command handlers for the changes that a clerk at an office's counter may make to an applicant's account.
 
-One account serves all providers, but a clerk speaks for one office. So a clerk alone changes only an account that is
-used at that office and nowhere else. For any other account the clerk makes a request, which a second official confirms.
+A person has one account for all providers, but a clerk acts for only one office. So a clerk can directly change only an
+account that is used at that office and nowhere else. For any other account the clerk makes a request, which a second
+official must confirm.
 """
 
 from uuid import UUID, uuid4
@@ -38,10 +39,10 @@ def get_counter_office(case: Case) -> str:
 
 
 async def is_in_use_elsewhere(work: UnitOfWork, account: Account, office: str) -> bool:
-    """Return whether the account matters beyond this office.
+    """Return whether the account is also used outside this office, so that one clerk must not change it alone.
 
-    It does if the holder is an official, was identified by anybody but this office's counters, or has a case that the
-    office cannot read.
+    That is so if the holder is an official, or has a case that this office cannot read. It is also so if the holder's
+    identity was checked in any other way than at the counters that serve this office.
     """
     if account.official_roles or (account.is_in_use and account.identified_by is not IdentifiedBy.COUNTER):
         return True
@@ -56,9 +57,10 @@ async def is_in_use_elsewhere(work: UnitOfWork, account: Account, office: str) -
 async def take_name_from_application(
     work: UnitOfWork, account: Account, name: str, language: Language, office: str | None
 ) -> None:
-    """Give the account the name that an application states, unless it has a name and is in use elsewhere.
+    """Set the account holder's name to the name in an application.
 
-    `office` is the office that vouches for the name, if any. The application keeps its own spelling in either case.
+    An existing name is kept if the account is also used outside `office`, or if `office` is None. `office` is the
+    office that checked the name. The application always keeps its own spelling.
     """
     if account.name is not None:
         is_unchanged = (account.name.text, account.language) == (name, language)
@@ -68,9 +70,10 @@ async def take_name_from_application(
 
 
 async def correct_name_at_counter(work: UnitOfWork, acting: ActorContext, case: Case, name: str) -> None:
-    """Carry a corrected name over to the applicant's account, or request that if the account is in use elsewhere.
+    """Copy a name that was corrected in a case to the applicant's account.
 
-    An official's name is changed only by the operator.
+    If the account is also used outside this office, only make a request that a second official must confirm. An
+    official's account is left unchanged, because only the operator may rename an official.
     """
     account, office = await accounts.load_account_by_id(work, case.person), case.registered.provider
     if account.official_roles or (account.name and account.name.text == name):
@@ -88,8 +91,8 @@ async def issue_password_code_at_counter(
 ) -> str:
     """Issue a one-time code with which the applicant or their representative sets a password.
 
-    The code is printed on the application's receipt. If it would replace the way into an account that is in use
-    elsewhere, it sets a password only after a second official has confirmed it.
+    The code is printed on the application's receipt. If the holder can already log in and also uses the account outside
+    this office, the code sets a password only after a second official has confirmed it.
 
     Raise IdentityNotCheckedByClerk or ClerkCannotIssueCodeToOfficial. Raise UnknownAccount if the code is for a
     representative and the case has no representative with an account.
@@ -121,7 +124,10 @@ async def issue_password_code_at_counter(
 async def confirm_request(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: DecideCounterRequest
 ) -> str:
-    """Carry out a clerk's request. Raise CounterRequestNotOpen or SecondOfficialMustConfirm."""
+    """Confirm a clerk's request to rename an account or issue a password code, and make that change.
+
+    Raise CounterRequestNotOpen or SecondOfficialMustConfirm.
+    """
     case, account = await _load_case_and_account(work, acting, application, command)
     request = account.confirm_counter_request(command.request, application, acting.account, work.now)
     await save_account(work, account)
@@ -141,7 +147,10 @@ async def decline_request(
 
 
 async def list_open_requests(work: UnitOfWork, caller: Caller) -> list[tuple[Account, CounterRequest]]:
-    """Return the open requests of the providers at which the caller may confirm requests, oldest first."""
+    """Return the clerks' undecided requests to change accounts, at the providers where the caller may confirm them.
+
+    The oldest request comes first.
+    """
     offices = [grant.provider for grant in caller.grants if grant.role in CONFIRMING_ROLES and grant.provider]
     rows = await work.store.pool.fetch(ACCOUNTS_WITH_REQUESTS_SQL, offices, work.now) if offices else []
     await work.prefetch_events((), [row["stream"] for row in rows])
@@ -180,7 +189,7 @@ async def _publish_code_given(work: UnitOfWork, case: Case, clerk: UUID, account
 def get_holder_name_in_case(case: Case, account: Account) -> str | None:
     """Return the name of the applicant or representative as this case states it.
 
-    The account's own name may come from another provider, so a counter does not see it.
+    A clerk is not shown the name stored in the account, because that name may come from another provider's case.
     """
     representative = get_representative(case)
     if representative and representative.account == account.account:

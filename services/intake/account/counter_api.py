@@ -95,7 +95,7 @@ async def decline_counter_request(
 
 
 async def list_counter_request_commands(work: UnitOfWork, case: Case, caller: Caller) -> list[CandidateCommand]:
-    """Return the commands that decide the open requests made in this case."""
+    """Return the commands that confirm or decline the clerks' open requests to change an account in this case."""
     commands: list[CandidateCommand] = []
     for account, asked in await counter.list_open_requests(work, caller):
         if asked.application == case.application:

@@ -27,7 +27,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 async def list_my_disclosures(
     request: Request, caller: ApplicantCaller, language: RequestLanguage, cursor: Cursor = None, limit: PageSize = 50
 ) -> DisclosuresPage:
-    """List the readings of the caller's account, of their applications, and of the lists of people that name them."""
+    """List who has read the caller's account, the caller's applications, or a list of recipients that names the caller."""
     work = await get_service_node(request).begin_unit_of_work()
     account = await accounts.load_account_by_id(work, caller.account)
     applications = [*account.list_part_by_application, *account.applications][-MAX_APPLICATIONS:]

@@ -58,14 +58,17 @@ class Account(Aggregate):
         counter_scope: CounterScope | None = None
 
     class PasswordSet(Aggregate.Event):
-        """Events of earlier releases have no `identified_by`, and their passwords are not limited."""
+        """A password was set. `counter_scope` names the offices whose cases it opens, if it was set with a clerk's code.
+
+        Events of earlier releases have neither `identified_by` nor `counter_scope`. Their passwords open all cases.
+        """
 
         credential: UUID
         identified_by: IdentifiedBy | None = None
         counter_scope: CounterScope | None = None
 
     class OfficesAddedToPassword(Aggregate.Event):
-        """The holder entered another counter's code together with the current password."""
+        """The current password now opens the cases of more offices, because the holder entered a code from their clerk."""
 
         offices: tuple[str, ...]
         application: UUID | None
@@ -190,14 +193,21 @@ class Account(Aggregate):
         return self.claimed or self.credential is not None
 
     def get_visible_email(self, scope: CounterScope | None) -> Personal | None:
-        """Return the address that a login with this scope may see: a counter's password sees only its offices' address."""
+        """Return the holder's email address, or None if the current login must not see it.
+
+        `scope` is set if the login's password was chosen with a clerk's code. Such a login sees only an address that
+        was entered with a password for its own offices.
+        """
         given_under = self.email_scope
         if scope is None or (given_under and set(given_under.offices) <= set(scope.offices)):
             return self.email
         return None
 
     def list_open_requests(self, now: datetime) -> list[CounterRequest]:
-        """Return the clerks' requests that can still be confirmed. A counter cannot change an official's account."""
+        """Return the clerks' requests to change this account that can still be confirmed.
+
+        An official's account has none, because a clerk may not change it.
+        """
         return [] if self.official_roles else [r for r in self.counter_requests.values() if now <= r.until]
 
     # -- rules
@@ -215,7 +225,8 @@ class Account(Aggregate):
     def set_contact(self, email: Personal, language: Language, scope: CounterScope | None = None) -> None:
         """Set the holder's email address and preferred language. Raise AccountErased if the account is erased.
 
-        `scope` is that of the login in which the holder gave them, if the password came from a counter.
+        `scope` is set if the holder logged in with a password that was chosen with a clerk's code. It names the offices
+        whose cases that password opens.
         """
         self._require_not_erased()
         if (self.email, self.contact_language, self.email_scope) != (email, language, scope):
@@ -232,9 +243,9 @@ class Account(Aggregate):
         self._apply_password_set(credential, identified_by, scope)
 
     def add_offices_to_password(self, offices: tuple[str, ...], application: UUID | None) -> None:
-        """Let the current password open the cases of more offices, whose clerk has identified the holder too.
+        """Let the current password open the cases of more offices, because their clerk has also identified the holder.
 
-        An address that was given with this password then applies to those cases as well.
+        An email address that the holder entered with this password then applies to those offices' cases too.
         """
         before = self.counter_scope
         self._apply_offices_added(offices, application)
@@ -242,14 +253,14 @@ class Account(Aggregate):
             self.set_contact(email, self.contact_language or self.language, self.counter_scope)
 
     def void_counter_access(self) -> None:
-        """Cancel a password and a code that came from a counter, because a clerk may know them."""
+        """Cancel any one-time code that a clerk issued, and any password that was set with one, because the clerk may know them."""
         if self.credential and self.identified_by is IdentifiedBy.COUNTER:
             self._apply_counter_password_voided()
         if self.password_code and self.password_code.is_from_counter:
             self._apply_password_code_cancelled()
 
     def cancel_password_code(self, code: UUID) -> None:
-        """Use up a code, or the request for it, without setting a password."""
+        """Cancel a one-time password code, or a clerk's unconfirmed request for that code, without setting a password."""
         if code in self.counter_requests:
             self._apply_counter_request_closed(code, confirmed=False)
         elif self.password_code and self.password_code.id == code:
@@ -328,7 +339,11 @@ class Account(Aggregate):
         return now <= code.until and not invalidated
 
     def grant_role(self, grant: AccountRoleGrant) -> None:
-        """Grant a role. A first official role voids a password from a counter, which must never open an office."""
+        """Grant a role to this account.
+
+        The first official role cancels a password that was set with a clerk's code. The clerk may know that password,
+        so it must never give an official's access.
+        """
         self._require_not_erased()
         if grant not in self.grants:
             if grant.role != Role.APPLICANT and not self.official_roles:
@@ -354,7 +369,11 @@ class Account(Aggregate):
         self._apply_application_filed(application)
 
     def disown_application(self, application: UUID) -> None:
-        """Forget an application that is another person's. That person holds its receipt, so its codes stop working."""
+        """Remove an application that was registered under this account's IIN or BIN by mistake.
+
+        The real applicant holds the receipt. So the one-time codes printed on it stop working, and so does a password
+        that was set with them.
+        """
         if application not in self.applications:
             return
         if application in self.used_receipts:
@@ -445,7 +464,10 @@ class Account(Aggregate):
         self.counter_requests = {key: asked for key, asked in self.counter_requests.items() if asked.name}
 
     def _is_old_password_from_counter(self) -> bool:
-        """Tell from the preceding events whether a password of an earlier release was chosen with a clerk's code."""
+        """Return whether the password that is being set was chosen with a clerk's code, judging by the preceding events.
+
+        This is needed for `PasswordSet` events of earlier releases, which do not record it.
+        """
         follows_code = self.password_code is not None and self.password_code.is_from_counter
         follows_receipt = self.credential is None and bool(self.used_receipts)
         return (follows_code or follows_receipt) and not self.official_roles
@@ -456,11 +478,11 @@ class Account(Aggregate):
             self.counter_scope = CounterScope(offices=tuple(dict.fromkeys((*scope.offices, *offices))), key=scope.key)
         self.used_receipts += (application,) if application else ()
         if self.password_code and self.password_code.is_from_counter:
-            self.password_code = None  # one clerk issued it while the password was that office's alone
+            self.password_code = None  # no second official confirmed it, and the password is now shared
 
     @event(CounterPasswordVoided)
     def _apply_counter_password_voided(self) -> None:
-        self.passwordless_credential = uuid5(self.passwordless_credential, "voided")  # no earlier session comes back
+        self.passwordless_credential = uuid5(self.passwordless_credential, "voided")  # old sessions stay invalid
         self.credential = self.identified_by = self.counter_scope = None
         self.email, self.email_scope = self.unlimited_email, None
 
@@ -505,7 +527,7 @@ class Account(Aggregate):
         self.applications = tuple(other for other in self.applications if other != application)
         self.counter_requests = {key: r for key, r in self.counter_requests.items() if r.application != application}
         if not (self.related_application_ids or self.official_roles or self.identified_by):
-            self.name, self.claimed = None, False  # both can have come only from that application
+            self.name, self.claimed = None, False  # the name and the activation came from the removed application
 
     @event(AddedToRecipientList)
     def _apply_added_to_recipient_list(self, application: UUID, part: int) -> None:

@@ -52,8 +52,8 @@ async def get_or_create_draft(
 ) -> UUID:
     """Return the id of the account's draft application for this procedure, creating the draft if needed.
 
-    First delete the account's old drafts that have already been filed as applications. A password from a counter, whose
-    `scope` is given, has drafts of its own.
+    First delete the account's old drafts that have already been filed as applications. `scope` is set if the login's
+    password was chosen with a clerk's code. Such a login has separate drafts, and cannot see the account's others.
     """
     await pool.execute(DELETE_FILED_DRAFTS_SQL, account)
     new_id, password = (scope.create_application_id(), scope.key) if scope else (uuid4(), None)

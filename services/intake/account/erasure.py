@@ -38,7 +38,7 @@ from shared.web.commands import ActorContext
 
 @cache
 def get_case_retention_years() -> int:
-    """Return how many years a person's cases are kept after the last one, or a complaint in it, ended.
+    """Return how many years a person's data is kept after their last case or complaint has ended.
 
     The value is an assumption.
     """

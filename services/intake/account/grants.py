@@ -41,11 +41,11 @@ A user with the reporter role represents one organisation within the state body,
 """
 
 INSTALLATION_WIDE_ROLES = {Role.OPERATOR, Role.AUDITOR}
-"""Roles that reach every provider, even if their grant names one."""
+"""Roles that apply to all providers, even if they were granted for one named provider."""
 
 
 def get_grant_scope(grant: AccountRoleGrant) -> str | None:
-    """Return the provider or office to which a grant is limited, or None if it is limited to none."""
+    """Return the provider or office to which a role grant is limited, or None if the grant is not limited."""
     return None if grant.role in INSTALLATION_WIDE_ROLES else grant.provider
 
 
@@ -79,10 +79,10 @@ async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, 
 async def require_no_self_grant(
     work: UnitOfWork, caller: Caller, account: Account, grants: Iterable[AccountRoleGrant]
 ) -> None:
-    """Raise SelfGrantForbidden if the caller gives themselves a new role where duties are separated.
+    """Raise SelfGrantForbidden if the caller gives themselves a new role while the `separate-duties` policy is on.
 
-    The IIN is compared as well as the account, because an erased person gets a new account. A role that names no
-    provider, or names another office that takes part in cases, is covered once any provider has the policy on.
+    A role at a provider follows that provider's policy. Any other role is refused if at least one provider has the
+    policy on. The IIN is compared as well as the account id, because an erased person gets a new account id.
     """
     if caller.account != account.account and caller.holder != account.holder:
         return

@@ -79,7 +79,7 @@ async def open_account_by_certificate(
 ) -> str:
     """Open or reuse the account of a user who has just logged in by certificate.
 
-    An account without a name takes the name from the certificate. A password that came from a counter is voided.
+    An account without a name takes the name from the certificate. A password set with a clerk's code is cancelled.
     """
     account = await accounts.get_or_open_account(work, secret, number)
     if account.name is None:
@@ -112,7 +112,11 @@ async def revoke_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: A
 
 
 async def set_contact_details(work: UnitOfWork, acting: ActorContext, account: UUID, command: SetContactDetails) -> str:
-    """Set an account's address. One that is given with a counter's password applies only to that password's cases."""
+    """Set an account's email address and language.
+
+    If the holder's password was set with a clerk's code, the address applies only to the cases that this password
+    opens.
+    """
     aggregate = await accounts.load_account_by_id(work, account)
     require_current_password(aggregate, acting.caller.counter_scope)
     await _set_contact_details(work, aggregate, command, aggregate.counter_scope if account == acting.account else None)
@@ -191,8 +195,9 @@ async def create_first_operator(
 async def change_password(work: UnitOfWork, acting: ActorContext, command: ChangePassword) -> str:
     """Change the caller's password and end all their other sessions. Raise OldPasswordWrong or LoginSessionNoLongerValid.
 
-    An applicant who logged in by certificate may set a first password this way. An official needs a code from the operator
-    for the first password. A recent login by certificate stands in for the old password. A counter's password keeps its limits.
+    An applicant who logged in by certificate may set a first password this way. An official needs a code from the
+    operator for the first password. The old password is not needed shortly after a login by certificate. If the old
+    password opened only some offices' cases, so does the new one.
     """
     aggregate, pool, session = (
         await accounts.load_account_by_id(work, acting.account),
@@ -237,7 +242,7 @@ async def publish_name_of_official(work: UnitOfWork, account: Account, *, held_o
 
 
 def require_current_password(account: Account, scope: CounterScope | None) -> None:
-    """Raise LoginSessionNoLongerValid if the caller logged in with a counter's password that was voided or replaced."""
+    """Raise LoginSessionNoLongerValid if the caller's password was set with a clerk's code and is no longer valid."""
     if scope and not (account.counter_scope and account.counter_scope.key == scope.key):
         raise LoginSessionNoLongerValid
 

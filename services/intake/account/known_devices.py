@@ -1,8 +1,8 @@
-"""Device tokens: proof that a browser or program has logged in to an account before.
+"""Device tokens, which prove that a browser or program has logged in to an account before.
 
-A token opens nothing. It only gives its device a count of failed attempts of its own, so that nobody else can lock the
-holder out, not even from the same address. One token has an entry for each recent user of a shared desk. A new
-password voids the account's entries.
+A device token gives no access. It only makes the device's failed login attempts count separately, so that nobody else
+can lock the account's holder out, even from the same IP address. On a shared computer, the token has one entry for each
+recent user. Changing an account's password invalidates that account's entries.
 """
 
 import hmac
@@ -18,7 +18,7 @@ NONCE_CHARACTERS = 16
 
 
 def find_device_entry(secret: bytes, account: Account | None, token: str | None) -> str | None:
-    """Return the token's entry for this account, or None if the device is unknown to the account."""
+    """Return the device token's entry for this account, or None if the token has no valid entry for it."""
     for entry in DEVICE_ENTRY_PATTERN.findall(token or ""):
         if account and hmac.compare_digest(entry, _sign_device_entry(secret, account, entry[:NONCE_CHARACTERS])):
             return str(entry)
@@ -26,7 +26,7 @@ def find_device_entry(secret: bytes, account: Account | None, token: str | None)
 
 
 def add_account_to_device_token(secret: bytes, account: Account, token: str | None) -> str:
-    """Return the token with this account's entry first, and without the least recently used entries."""
+    """Return the device token with this account's entry first. If there are too many entries, drop the least recently used."""
     entry = find_device_entry(secret, account, token) or _sign_device_entry(
         secret, account, secrets.token_hex(NONCE_CHARACTERS // 2)
     )

@@ -18,15 +18,19 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import raise_combined_request_errors
 
 _DISCARDED_LIST_OUTCOMES = ("withdrawn", "refused")
-"""The names on such a list prove nothing: it may have been discarded because they were wrong."""
+"""The names on a list of recipients are ignored if its case ended this way, because wrong names may have been the reason."""
 NAME_CONFIRMATION_FIELD_SCHEMA = {"type": "boolean", "required": [], "shown_after": NameDiffersInForm.code()}
-"""The form schema of `same_person`. A page sends false, and shows the checkbox only after that error."""
+"""The form schema of the checkbox `same_person`, which confirms that a differing name belongs to the same person.
+
+A page hides the checkbox and sends false until the request fails with NameDiffersInForm.
+"""
 
 
 class NameComparison:
-    """Collects people and compares their names, in steps that each fit into one unit of work.
+    """Compares submitted names with the names already stored for the same IINs, in accounts and in lists of recipients.
 
-    `differing` holds the IINs whose name contradicts the account or the latest list, and agrees with neither.
+    The work is split into steps that each fit into one unit of work. `differing` holds the result: the IINs that have a
+    stored name, where the submitted name matches neither the account nor the person's latest list.
     """
 
     def __init__(self, secret: bytes) -> None:
@@ -36,7 +40,11 @@ class NameComparison:
         self.names_by_list_batch: dict[str, dict[str, str]] = defaultdict(dict)
 
     async def compare_with_accounts(self, work: UnitOfWork, names_by_iin: Mapping[str, str]) -> None:
-        """Compare names with their accounts, and note in `names_by_list_batch` those that need a list to decide."""
+        """Compare each submitted name with the name in the person's account.
+
+        If the account does not confirm the name and the person is on a list of recipients, add the person to
+        `names_by_list_batch`, so that the name can be compared with that list later.
+        """
         streams = {number: account_stream_id(self._secret, number) for number in names_by_iin}
         await work.prefetch_events((), streams.values())
         for number, name in names_by_iin.items():

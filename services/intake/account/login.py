@@ -137,7 +137,7 @@ class Authenticator:
 
 
 async def is_second_factor_needed(work: UnitOfWork, account: Account) -> bool:
-    """Return True if the account is an official's who has set up a second factor or whom the policy obliges to."""
+    """Return True if the holder is an official who has set up a second factor, or must have one under `strong-login`."""
     return bool(account.official_roles) and (
         (await load_second_factor(work, account.account)).is_enrolled or await is_strong_login_required(work, account)
     )

@@ -1,7 +1,8 @@
-"""Tell an account's holder about each code and each change of password, name or address.
+"""Notify an account's holder when a one-time code is issued, or the password, name or email address changes.
 
-The notices are derived from the account's domain events when it is saved. Each is published as `AccountChanged`, with
-the e-mail addresses that were known before the change, so whoever changes an address cannot divert the warning.
+The notices are derived from the account's domain events when the account is saved. Each is published as
+`AccountChanged`, with the email addresses that were known before the change. So an intruder who changes the address
+cannot redirect the warning.
 """
 
 from collections.abc import Iterator, Sequence
@@ -24,7 +25,7 @@ MAX_LISTED_NOTICES = 50
 async def save_account(work: UnitOfWork, account: Account, office: str | None = None) -> None:
     """Save the account and publish a notice of each change that its holder must know about.
 
-    `office` is the office that is responsible for the changes. The default is the actor's.
+    `office` is the office that is responsible for the changes. The default is the office of the acting official.
     """
     if kinds := list(_iter_change_kinds(account)):
         await publish_notices(work, account, kinds, office)
@@ -36,7 +37,7 @@ async def save_account(work: UnitOfWork, account: Account, office: str | None = 
 async def publish_notices(
     work: UnitOfWork, account: Account, kinds: Sequence[AccountChangeKind], office: str | None = None
 ) -> None:
-    """Tell the account's holder about these changes."""
+    """Publish one `AccountChanged` event for each kind of change, to notify the account's holder."""
     addresses = await _find_known_addresses(work, account, await work.load_events(str(account.account)))
     actor = None if work.actor.account == account.account else work.actor.account
     official = await accounts.find_account_holder_name(work, actor)
@@ -54,9 +55,10 @@ async def publish_notices(
 
 
 async def list_notices(work: UnitOfWork, account: str, scope: CounterScope | None) -> list[AccountChanged]:
-    """Return the account's latest notices, newest first.
+    """Return the latest notices about changes to an account, newest first.
 
-    A password from a counter shows only the notices of its own offices and of its own lifetime.
+    `scope` is set if the login's password was chosen with a clerk's code. Such a login sees only the notices about its
+    own offices, and those published while that password was valid.
     """
     rows = [row for row in await work.load_events(account) if row.type == AccountChanged.name()]
     notices = (work.parse_event(AccountChanged, row) for row in sorted(rows, key=lambda row: -row.version))
@@ -85,10 +87,16 @@ def _iter_change_kinds(account: Account) -> Iterator[AccountChangeKind]:
 
 
 async def _find_known_addresses(work: UnitOfWork, account: Account, rows: Sequence[EventRow]) -> list[str]:
-    """Return the addresses at which the holder could be reached before the pending changes.
+    """Return the email addresses at which the account's holder could be reached before the unsaved changes.
 
-    These are the account's newest address, the newest that the holder gave, and the newest that the holder gave after a
-    full login. Without the last, the addresses in all the applications count too, because any one may be a clerk's.
+    The result has up to three addresses from the account:
+
+    - the newest address;
+    - the newest address that the holder entered;
+    - the newest address that the holder entered in a login that was not limited to some offices.
+
+    If the third is missing, the addresses in all of the holder's applications are added, because a clerk could have
+    entered a false address in any one of them.
     """
     contacts = list_contacts_in_force(work, rows)
     by_holder = [entry for entry in contacts if entry.by_holder]

@@ -1,4 +1,4 @@
-"""The one-time codes with which people set their password, and the requests by which a counter asks for one."""
+"""One-time codes with which people set their password, and clerks' requests to issue such a code or change a name."""
 
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -11,7 +11,10 @@ PASSWORD_CODE_LIFETIME = timedelta(days=7)
 
 
 class IdentifiedBy(StrEnum):
-    """Who identified the person who chose a password. A password from a counter is the weakest: the clerk saw its code."""
+    """How the identity of the person who chose a password was checked.
+
+    `COUNTER` is the weakest check, because the clerk saw the one-time code and could have set the password.
+    """
 
     COUNTER = "counter"
     OPERATOR = "operator"
@@ -40,9 +43,10 @@ class OneTimePasswordSetupCode(NamedTuple):
 
 
 class CounterRequest(NamedTuple):
-    """A clerk's request to change an account that is in use elsewhere. It needs a second official's confirmation.
+    """A clerk's request to change an account that is also used outside the clerk's office. A second official must confirm it.
 
-    With `name`, the request is to rename the holder. Otherwise it is for a password code, which has the request's id.
+    If `name` is set, the request is to rename the holder. Otherwise it is to issue a one-time password code, and that
+    code gets the same id as the request.
     """
 
     id: UUID

@@ -1,8 +1,8 @@
 """Redeem a one-time code: set a password with it, or let the current password open another office's cases.
 
-The operator's code gives a password that opens everything. A counter's code gives one that is limited to the cases of
-that counter's office. A citizen with cases at two providers enters the second counter's code together with the
-password that they already have, which then opens the cases of both.
+A password set with the operator's code opens all of the holder's cases. A password set with a clerk's code opens only
+the cases of that clerk's office. A citizen who also has a case at a second office enters that office's code together
+with the existing password. The password then opens the cases of both offices.
 """
 
 from uuid import uuid4
@@ -68,7 +68,10 @@ async def activate_applicant_account(work: UnitOfWork, secret: bytes, command: A
 
 
 def is_original_code_usable(account: Account, case: Case) -> bool:
-    """Return whether the code printed at registration still opens the cabinet, or adds this case's office to it."""
+    """Return whether the one-time code that was printed on this case's receipt at registration can still be used.
+
+    The code either activates the cabinet, or lets the applicant's password open the cases of this case's office too.
+    """
     if (
         account.erased
         or is_filed_by_representative(case)
@@ -80,7 +83,7 @@ def is_original_code_usable(account: Account, case: Case) -> bool:
 
 
 def list_issued_codes(work: UnitOfWork, account: Account) -> list[OneTimePasswordSetupCode]:
-    """Return the account's valid code, and the codes that wait for a second official's confirmation."""
+    """Return the account's valid one-time password code, and the codes that wait for a second official's confirmation."""
     code = account.password_code
     return [
         *([code] if code and account.is_password_code_valid(code, work.now) else []),
@@ -118,9 +121,10 @@ async def _redeem_original_code(work: UnitOfWork, account: Account, case: Case, 
 
 
 async def _redeem_issued_code(work: UnitOfWork, account: Account, code: OneTimePasswordSetupCode, password: str) -> str:
-    """Set the password, which ends all sessions, and activate the cabinet of a holder who has a case.
+    """Set a password with a one-time code, which ends all sessions. Activate the cabinet if the holder has a case.
 
-    A counter's code that comes with the current password replaces nothing, so it needs no confirmation.
+    If a clerk's code comes with the account's current password, the password stays and only gains the code's offices.
+    That needs no confirmation by a second official.
     """
     offices = code.offices
     if code.application and not offices:  # issued by an earlier release

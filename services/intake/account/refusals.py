@@ -70,15 +70,15 @@ class PasswordCodeNotAccepted(Refused):
 
 
 class CodeNotConfirmed(Refused):
-    """The code cannot replace the password yet, because no second official has confirmed it."""
+    """The clerk's one-time code cannot replace the account's password yet, because no second official has confirmed it."""
 
 
 class CounterRequestNotOpen(Refused):
-    """The clerk's request does not exist in this case, or was decided or replaced, or has lapsed."""
+    """The clerk's request to change an account is not open: it is unknown in this case, decided, replaced or expired."""
 
 
 class SecondOfficialMustConfirm(Forbidden):
-    """The clerk who made a request cannot confirm it."""
+    """The clerk who asked to change an account cannot also confirm that request."""
 
 
 class FirstOperatorAlreadyExists(Refused, code="operator-there"):
@@ -154,7 +154,7 @@ class ErasureBlockedByOpenCases(Refused, code="cases-open"):
 
 
 class ErasureBlockedByOpenComplaints(Refused):
-    """The complaints `numbers` have no answer yet."""
+    """The person's data cannot be erased, because the complaints listed in `numbers` have not been answered yet."""
 
     param_names = ("numbers",)
 
@@ -190,14 +190,14 @@ class AssigneeLacksExecutorRole(Refused, code="not-an-executor"):
 
 
 class NameDiffersInForm(Refused, code="name-not-confirmed"):
-    """The IIN is known under a name that has no word in common with the one in the form."""
+    """The name in the form has no word in common with the name already stored for the same IIN."""
 
     status = 422
     field = "/applicant/name"
 
 
 class RoleOnlyForAgencies(Refused):
-    """This role exists only in the access tokens of outside agencies."""
+    """This role cannot be granted to an account, because it exists only in the access tokens of outside agencies."""
 
     status = 422
     field = "/role"

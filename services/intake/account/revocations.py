@@ -1,4 +1,4 @@
-"""Relay ended sessions and lost roles from intake's outbox to the revocation list that all services read.
+"""Copy ended sessions and revoked roles from intake's outbox table to the token revocation list that all services read.
 
 Database triggers fill the outbox (`pending_revocations`), so a revocation is committed together with its cause. Every
 intake process runs the relay, so revocations do not wait for a worker. Publishing one twice is harmless.
@@ -41,10 +41,10 @@ async def relay_pending_revocations(node: ServiceNode) -> None:
 
 
 async def _build_account_revocation(work: UnitOfWork, account_id: UUID, lost_grant: str | None) -> Revocation:
-    """Describe what the account's older tokens may still do.
+    """Build the revocation that limits the account's existing access tokens after a password change or the loss of a role.
 
-    The revocation names the sessions that remain, not those that ended. So it also covers a login that checked the old
-    password just before the change, and stored its session just after it.
+    The revocation lists the sessions that stay valid, instead of those that ended. So it also ends a session whose
+    login checked the old password just before the change, but was stored just after it.
     """
     account = await accounts.load_account_by_current_or_former_id(work, account_id)
     grant = AccountRoleGrant.model_validate_json(lost_grant) if lost_grant else None

@@ -112,7 +112,7 @@ class AccountSelectOption(BaseModel):
 
 
 class CounterRequestListItem(BaseModel):
-    """A colleague's request to change an account that is in use elsewhere. It waits for the caller's decision."""
+    """A clerk's request to change an account that is also used outside their office. The caller can confirm or decline it."""
 
     id: UUID
     change: Literal["password", "name"]
@@ -123,7 +123,7 @@ class CounterRequestListItem(BaseModel):
 
 
 class AccountNoticeListItem(BaseModel):
-    """A code that was issued for the caller's account, or a change of its password, name or address."""
+    """A notice that a one-time code was issued for the caller's account, or that its password, name or email changed."""
 
     change: AccountChangeKind
     text: str
@@ -133,12 +133,14 @@ class AccountNoticeListItem(BaseModel):
 
 
 class AccountSecurityResponse(BaseModel):
-    """What the caller's login opens, and what has happened to the account."""
+    """Which offices' cases the caller's login can open, and the recent security notices about the caller's account."""
 
     limited_to: list[str] | None = Field(
         description="If the password came from a counter: the titles of the offices whose cases it opens"
     )
-    by_certificate: bool = Field(description="This login by certificate may choose a password without the old one")
+    by_certificate: bool = Field(
+        description="Whether this is a recent login by certificate, which may set a password without the old one"
+    )
     notices: list[AccountNoticeListItem] = Field(description="Newest first")
 
 
@@ -168,6 +170,6 @@ def build_account_select_options(accounts: Iterable[Account]) -> list[AccountSel
 
 
 class DisclosuresPage(Page[DisclosureItem]):
-    """A page of the readings that intake recorded, with links to those of the other services."""
+    """A page of intake's records of who read the caller's data, with links to the same records in the other services."""
 
     elsewhere: list[str] = Field(description="The same list in each other service that holds cases")

@@ -110,9 +110,10 @@ async def is_opened_by_password_alone(pool: DbPool, session: UUID) -> bool:
 
 
 async def can_skip_old_password(pool: DbPool, session: UUID | None) -> bool:
-    """Return whether the session was opened by certificate just now, and has not chosen a password since.
+    """Return whether the session may set a new password without entering the old one.
 
-    An older session is not enough, because somebody else may have found it open.
+    It may if it was opened by certificate within `FRESH_LOGIN_PERIOD` and has not set a password since. An older
+    session may not, because its owner may have left it open on a computer that somebody else is now using.
     """
     return bool(
         await pool.fetchval(SELECT_WAY_OF_FRESH_SESSION_SQL, session, FRESH_LOGIN_PERIOD) == LoginWay.CERTIFICATE
@@ -183,9 +184,9 @@ async def end_other_sessions(pool: DbPool, account: UUID, session: UUID | None) 
 
 
 async def revoke_sessions(pool: DbPool, account: UUID, actor: UUID | None, way: LoginWay | None = None) -> None:
-    """End the account's sessions by the decision of an operator, or of the system if `actor` is None.
+    """End an account's sessions. `actor` is the operator who ends them, or None if the system does.
 
-    With `way`, end only the sessions that were opened in that way.
+    If `way` is given, end only the sessions that were opened with that login method.
     """
     for row in await pool.fetch(DELETE_SESSIONS_BY_WAY_SQL, account, way):
         await write_security_entry(

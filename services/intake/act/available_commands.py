@@ -51,7 +51,7 @@ def list_available_commands(
 
 
 def offer_copy_of_example(code: str, language: Language) -> CandidateCommand | None:
-    """Return the only command of an example procedure that is not published, or None if `code` is no example."""
+    """Return the command that copies an unpublished example procedure for a region, or None if `code` is not an example."""
     examples = {published.edition.code: published.edition for published in list_example_editions()}
     if (edition := examples.pop(code, None)) is None:
         return None
@@ -60,7 +60,12 @@ def offer_copy_of_example(code: str, language: Language) -> CandidateCommand | N
 
 
 def _build_announce_call_command(edition: RegulationEdition, now: datetime, local_now: datetime) -> CandidateCommand:
-    """The form asks for money only where a body grants sums. It is required unless a call that has some can be moved."""
+    """Build the command that announces a call for applications.
+
+    The form has a field for the call's budget only if the procedure awards money. The field is required if the
+    procedure needs a budget and has no open or future call, because only a rescheduled call can keep its earlier
+    budget.
+    """
     procedure, calls = edition.procedure, list_calls_for_applications(edition)
     upcoming = {c.code: f"{c.opens:%d.%m.%Y} – {c.closes:%d.%m.%Y}" for c in calls if c.closes > local_now}
     period = {"opens": now.isoformat(), "closes": (now + timedelta(days=1)).isoformat()}

@@ -42,9 +42,10 @@ def add_call_for_applications_to_edition(
 def choose_call_money(
     editions: Sequence[RegulationEdition], instead: str | None, tenge: Decimal | None
 ) -> dict[str, Decimal]:
-    """Return the field `tenge` of an announced call. Without money it stays unset, so that it changes no digest.
+    """Return the budget of a call for applications as `{"tenge": sum}`, or an empty dict if the call has no budget.
 
-    A moved call keeps its money unless another sum is given. Raise CallHasNoMoneyToShare or CallMoneyRequired.
+    A rescheduled call keeps its budget unless another sum is given. A missing budget is left unset instead of null, so
+    that it does not change the edition's digest. Raise CallHasNoMoneyToShare or CallMoneyRequired.
     """
     procedure = editions[-1].procedure
     if tenge and not procedure.awards_sum:
@@ -58,10 +59,13 @@ def choose_call_money(
 
 
 def check_call_codes_in_file(edition: RegulationEdition, earlier: Sequence[RegulationEdition], now: datetime) -> None:
-    """Check that a file keeps one code for each call that has money or a ranking.
+    """Check the codes of the calls for applications in a procedure's file against the editions published earlier.
 
-    Raise CallCodeAlreadyUsed if a new call takes the code of one that is over, because they would share their money.
-    Raise OpenedCallKeepsItsCode if a new code replaces an opened call, because its money would be given out twice.
+    A call's budget and its ranking of applications are tied to its code, so only calls that have one of these are
+    checked.
+
+    Raise CallCodeAlreadyUsed if a new call reuses the code of a closed call, because the two would share one budget.
+    Raise OpenedCallKeepsItsCode if a call that has opened gets a new code, because its budget would be awarded twice.
     """
     known, calls, zone = _index_calls_by_code(earlier), list_calls_for_applications(edition), edition.act.zone
     codes = {call.code for call in calls}
@@ -82,9 +86,10 @@ def check_call_codes_in_file(edition: RegulationEdition, earlier: Sequence[Regul
 def check_announced_call_code(
     editions: Sequence[RegulationEdition], call: Call, instead: str | None, now: datetime
 ) -> None:
-    """Check that an announced call with money or a ranking has a new code, and that a moved one keeps its own.
+    """Check the code of a call for applications that is announced through the API and has a budget or a ranking.
 
-    Raise CallCodeAlreadyUsed or OpenedCallKeepsItsCode.
+    Raise CallCodeAlreadyUsed if another call has had this code. Raise OpenedCallKeepsItsCode if a call that has already
+    opened is rescheduled under a new code.
     """
     known = _index_calls_by_code(editions)
     if call.code == instead or not _is_money_or_ranking_shared(editions[-1], call, known.get(call.code)):
@@ -96,7 +101,7 @@ def check_announced_call_code(
 
 
 def _index_calls_by_code(editions: Sequence[RegulationEdition]) -> dict[str, Call]:
-    """Return each call as the last of these editions that has it states it."""
+    """Return the calls for applications of these editions by code. If several editions have a call, the last one is used."""
     return {call.code: call for edition in editions for call in list_calls_for_applications(edition)}
 
 

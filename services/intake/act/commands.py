@@ -73,9 +73,11 @@ class CopyLegalActForRegion(Command):
     policies: tuple[Policy, ...] = Field(
         (), max_length=len(Policy), description="Policies to switch on for the provider"
     )
-    values: ProcedureValues | None = Field(None, description="The region's own amounts, time limits and requisites")
+    values: ProcedureValues | None = Field(
+        None, description="The region's own amounts, time limits, addresses and bank details"
+    )
     also_values: dict[Code, ProcedureValues] = Field(
-        {}, max_length=50, description="The same for the procedures in `also`, by their codes"
+        {}, max_length=50, description="Like `values`, for each procedure in `also`, by its code"
     )
 
     @field_validator("registered")

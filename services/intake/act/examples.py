@@ -6,11 +6,11 @@ from shared.procedure.editions import PublishedEdition, load_all_editions
 
 
 def list_example_editions() -> list[PublishedEdition]:
-    """Return the procedures of the invented acts, from their files."""
+    """Return an edition of each procedure of the invented example acts. They are read from files, and may be unpublished."""
     return [published for published in load_all_editions().values() if published.edition.act.example]
 
 
 async def load_editions_to_copy(store: EventStore, procedure: str) -> list[PublishedEdition]:
-    """Return the published editions of `act/procedure`, or else its unpublished edition if it is an example."""
+    """Return the published editions of `act/procedure`. For an unpublished example, return the edition from its files."""
     published = await load_regulation_editions(store, procedure)
     return published or [example for example in list_example_editions() if example.edition.code == procedure]

@@ -150,9 +150,9 @@ async def publish_legal_act(
 async def prepare_editions(
     work: UnitOfWork, act: ParsedLegalAct
 ) -> list[tuple[PublishedEdition, Sequence[PublishedEdition]]]:
-    """Return each procedure of the act as it would be published, with its published editions, oldest first.
+    """Return a pair for each procedure of the act: the edition that would be published, and the earlier editions, oldest first.
 
-    Calls for applications that were announced through the API are kept.
+    The new edition keeps the calls for applications that were announced through the API.
     """
     aggregate = await work.find_aggregate(LegalActAggregate, LegalActAggregate.create_id(act.code))
     editions: list[tuple[PublishedEdition, Sequence[PublishedEdition]]] = []

@@ -198,35 +198,35 @@ class CallsForApplicationsOverlap(Refused, code="calls-overlap"):
 
 
 class ActRegistrationIncomplete(Refused):
-    """Only one of the day and the number of the act's registration is given."""
+    """The request gives the act's registration date without its registration number, or the number without the date."""
 
     status = 422
     field = "/registered"
 
 
 class CallCodeAlreadyUsed(Refused):
-    """An earlier call had the code `call`, so the new one would share its money and its ranking."""
+    """An earlier call for applications had the code `call`, so the two calls would share one budget and one ranking."""
 
     status = 422
     param_names = ("call",)
 
 
 class OpenedCallKeepsItsCode(Refused):
-    """The call has opened, and its money and its applications are known by the code `call`."""
+    """A call for applications cannot get a new code after it opens, because its budget and applications use the code `call`."""
 
     status = 422
     param_names = ("call",)
 
 
 class CallMoneyRequired(Refused):
-    """As many applications win as the call's money allows, so the call must state it."""
+    """The call for applications needs a budget, because in this procedure the budget decides how many applications win."""
 
     status = 422
     field = "/tenge"
 
 
 class CallHasNoMoneyToShare(Refused):
-    """No commission grants a requested sum in this procedure."""
+    """The call for applications cannot have a budget, because no commission awards requested sums in this procedure."""
 
     status = 422
     field = "/tenge"

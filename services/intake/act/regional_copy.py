@@ -96,7 +96,10 @@ def _copy_templates(source: Path, target: Path, codes: list[str]) -> None:
 
 
 def _replace_official_service_names(words: wording.DisplayNamesFile) -> wording.DisplayNamesFile:
-    """Name each service by its short name, because a repealed act's own names cite state programmes that have ended."""
+    """Replace each service's official name with its short name.
+
+    The official names in a repealed act mention state programmes that have ended, so a copy must not keep them.
+    """
     names = {code: words.procedures.get(code, name) for code, name in words.services.items()}
     return words.model_copy(update={"services": names}) if names else words
 
@@ -192,7 +195,10 @@ def _adapt_procedure_for_region(
 
 
 def use_own_reference_amounts(procedure: dict[str, Any]) -> None:
-    """Replace a reference amount that applies to one region only by the one that another region enters itself."""
+    """Make a copied procedure's income limit refer to an amount that the new region enters, such as its subsistence minimum.
+
+    The procedure's data is changed in place, and only if the limit refers to an amount of the original region.
+    """
     if limit := (procedure.get("means") or {}).get("at_most"):
         limit["of"] = load_reference_amounts()[limit["of"]].elsewhere or limit["of"]
 

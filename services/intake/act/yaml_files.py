@@ -53,16 +53,17 @@ def format_yaml(data: Any) -> str:
 
 
 def update_yaml_file(path: Path, data: Any) -> None:
-    """Make the file hold this data, and create it if necessary."""
+    """Write the data to a YAML file, keeping the comments and layout of unchanged entries. Create the file if it is missing."""
     path.parent.mkdir(parents=True, exist_ok=True)
     text = update_yaml_text(path.read_text("utf-8-sig"), data) if path.exists() else format_yaml(data)
     path.write_text(text, encoding="utf-8")
 
 
 def update_yaml_text(text: str, data: Any) -> str:
-    """Return the text with only those entries rewritten that differ from `data`.
+    """Return the YAML text changed to hold `data`. Only the entries that differ are rewritten, so comments are kept.
 
-    The result is read back. If it is wrong, as when a changed value has an anchor, the whole text is written anew.
+    The result is parsed again as a check. If it does not equal `data`, for example because a changed value has a YAML
+    anchor, the whole text is generated from `data` instead.
     """
     edited = text if text.endswith("\n") else f"{text}\n"
     with suppress(yaml.YAMLError, LookupError, ValueError):
@@ -97,14 +98,17 @@ def _iter_edits(text: str, node: yaml.Node, old: Any, new: Any) -> Iterator[_Tex
 
 
 def _key_entries(value: Any) -> dict[Any, Any]:
-    """Return a mapping's entries by key, or a list's by their `code` or else their position."""
+    """Return the entries of a YAML mapping or list as a dict. A list item's key is its `code`, or its index if it has none."""
     if isinstance(value, list):
         return {item.get("code", i) if isinstance(item, dict) else i: item for i, item in enumerate(value)}
     return value if isinstance(value, dict) else {}
 
 
 def _find_end(node: yaml.Node) -> int:
-    """Return the offset after a node's last value. PyYAML's end of a block also covers the comments that follow it."""
+    """Return the text offset just after a YAML node's last value.
+
+    PyYAML's own end offset for a block cannot be used, because it includes the comments that follow the block.
+    """
     if isinstance(node, yaml.ScalarNode) or getattr(node, "flow_style", False):
         return int(node.end_mark.index)
     return _find_end(node.value[-1][1] if isinstance(node, yaml.MappingNode) else node.value[-1])

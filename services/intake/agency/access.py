@@ -19,9 +19,9 @@ AgencyCaller = Annotated[Caller, Depends(allow_roles(Role.AGENCY))]
 
 
 async def load_calling_agency(request: Request, caller: AgencyCaller) -> Agency:
-    """Return the agency of the request's token as it is now, so that a change or its end takes effect at once.
+    """Load the agency that the request's access token belongs to. Raise TokenRevoked if the operator has ended its access.
 
-    Raise TokenRevoked if it was ended.
+    The agency is loaded for every request, so a change of its rights takes effect before its token expires.
     """
     work = await get_service_node(request).begin_unit_of_work()
     agency = await find_agency(work, caller.agency.name) if caller.agency else None

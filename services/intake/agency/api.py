@@ -50,7 +50,7 @@ async def change_agency(
 
 @router.post("/{name}/renewals", summary="Renew an agency's secrets")
 async def renew_agency_secrets(name: str, by: OperatorRequestWithoutDryRun) -> AgencySecretsResponse:
-    """Issue new secrets. The former ones stay valid for a day, or until the next renewal."""
+    """Issue a new client secret and webhook secret. The old ones stay valid for a day, or until the next renewal."""
     return await _build_secrets(by, name, await by.execute(handlers.renew_secrets, name))
 
 

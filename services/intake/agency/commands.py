@@ -17,13 +17,13 @@ from shared.web.commands import JOIN_INTO_LINE, STORABLE_TEXT_PATTERN, Command
 from shared.web.printed_text import REQUIRE_PRINTABLE
 
 RESERVED_NAMES = ("admin", *SERVICES)
-"""Reglament's own Kafka users."""
+"""The names of Reglament's own Kafka users. An agency cannot have one of them, because its name is its Kafka user name."""
 MAX_PROCEDURES = 50
-"""The access token lists them, and must fit into an HTTP header."""
+"""The most procedures that one agency can have. Its access token lists them all, and must fit into an HTTP header."""
 EXAMPLE_PROCEDURE = "karaganda-2019/new-business-ideas"
 MAX_PORT = 65535
 HOST_PATTERN = re.compile(rb"(?!https?$)(\w[\w-]{0,62}\.)*\w[\w-]{0,62}\.?|[0-9a-fA-F.]*:[0-9a-fA-F:.]+")
-"""A host name or an IP address. `https` is what a scheme that was pasted twice leaves as the host."""
+"""Matches a host name or an IP address, except `http` and `https`, which result from pasting a URL's scheme twice."""
 
 
 def _validate_name(name: str) -> str:
@@ -33,7 +33,10 @@ def _validate_name(name: str) -> str:
 
 
 def _validate_url(text: str) -> str:
-    """Return the URL unchanged, because an issuer is compared character by character. Raise InvalidAgencyUrl."""
+    """Return the URL, or raise InvalidAgencyUrl.
+
+    The URL is not normalised, because a token issuer's URL is later compared character by character.
+    """
     try:
         url = httpx.URL(text)
         host = url.host
@@ -109,10 +112,10 @@ class AddAgency(_AgencyConnection):
 
 
 class ChangeAgency(_AgencyConnection):
-    """Change an agency. A field that is left out keeps its value, and a list replaces the whole list.
+    """Change an agency's settings. An omitted field keeps its value, and a list replaces the whole list.
 
-    Null removes `hook`, `issuer`, `audience` or `keys`. Taking away `answers` or `portal` also removes what only that
-    right uses.
+    Null removes `hook`, `issuer`, `audience` or `keys`. Removing the right `answers` also removes `questions`. Removing
+    the right `portal` also removes `issuer`, `audience` and `keys`.
     """
 
     title: Title | None = None

@@ -1,4 +1,7 @@
-"""An agency's two secrets. They are derived from the installation's secret, so no database or backup holds them."""
+"""Derive and check an agency's OAuth client secret and its webhook signing secret.
+
+Both are derived from the installation's secret, so no database or backup holds them.
+"""
 
 import hmac
 from base64 import b64encode
@@ -22,7 +25,10 @@ def derive_hook_secret(secret: bytes, name: str, generation: int) -> str:
 
 
 def is_valid_client_secret(secret: bytes, agency: Agency, presented: str) -> bool:
-    """Compare the presented secret in constant time with the current one, and with the former one while it is valid."""
+    """Return whether `presented` is the agency's current client secret, or its previous one while that is still valid.
+
+    The comparison takes constant time.
+    """
     return any(
         hmac.compare_digest(presented.encode(), derive_client_secret(secret, agency.name, generation).encode())
         for generation in agency.list_valid_generations(datetime.now(UTC))

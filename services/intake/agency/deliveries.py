@@ -1,4 +1,4 @@
-"""Read how the deliveries to agencies stand. The package `services.intake.delivery` writes that."""
+"""Read the status of each agency's webhook and Kafka deliveries, which the package `services.intake.delivery` stores."""
 
 from collections.abc import Sequence
 

@@ -11,11 +11,11 @@ from shared.identity.agencies import AgencyIdentity, AgencyRight, RegisterQuesti
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 FORMER_SECRETS_LIFETIME = timedelta(days=1)
-"""How long the secrets that a renewal replaced stay valid, so that the agency can switch without an outage."""
+"""How long an agency's old secrets stay valid after a renewal, so that it can switch to the new ones without an outage."""
 SECRETS_REPEAT_WINDOW = timedelta(minutes=5)
-"""How long a retry of the command that issued the secrets returns them again, in case its response was lost."""
+"""How long after issuing an agency's secrets a retry of the same command returns them, in case the response was lost."""
 RIGHTS_WITHOUT_PROCEDURE = frozenset({AgencyRight.EVALUATIONS, AgencyRight.PORTAL})
-"""The rights that need no procedure. A portal that names some may act only in those."""
+"""The rights that an agency can hold without a list of procedures. A portal that has a list may act only in those."""
 PORTAL_SETTINGS = ("issuer", "audience", "keys")
 _ACCOUNT_ID_NAMESPACE = UUID("0b9f6d0c-5a41-4d7e-8f0b-3c2a7e1d9a64")
 
@@ -47,9 +47,12 @@ class AgencySettings(BaseModel):
 
 
 class Agency(Aggregate):
-    """An agency. Its secrets are derived from its name and `generation`, so an ended agency's name is never reused.
+    """An outside organisation, such as a treasury, whose program connects to Reglament.
 
-    All its times are system time, because a demonstration's legal clock jumps by years.
+    The agency's secrets are derived from its name and from `generation`, a counter that each renewal increases. So the
+    name of an ended agency is never reused: the old secrets would work again.
+
+    All times are system time, because a demo's simulated legal clock jumps by years.
     """
 
     change_signal = "agencies"
@@ -122,7 +125,10 @@ class Agency(Aggregate):
         return procedure in self.settings.procedures
 
     def list_valid_generations(self, now: datetime) -> list[int]:
-        """Return the generations whose secrets are valid, the current one first. An ended agency has none."""
+        """Return the generation numbers of the agency's valid secrets, newest first. Each renewal starts a new generation.
+
+        An agency whose access was ended has no valid secrets.
+        """
         if self.is_ended:
             return []
         expires_at = self.former_secrets_expire_at
@@ -131,7 +137,7 @@ class Agency(Aggregate):
     # -- rules
 
     def change_settings(self, settings: AgencySettings) -> None:
-        """Replace the settings. A new hook address also ends a pause, which only the old address had asked for."""
+        """Replace the agency's settings. A new webhook URL also resumes a paused webhook, because the old URL caused the pause."""
         self._require_not_ended()
         validate_settings(settings)
         if settings.hook != self.settings.hook and self.is_hook_paused:
@@ -140,17 +146,21 @@ class Agency(Aggregate):
             self._apply_changed(settings)
 
     def renew_secrets(self, now: datetime) -> None:
-        """Start a new generation of secrets. Only the one before it stays valid, so a second renewal revokes that."""
+        """Replace the agency's secrets. The previous secrets stay valid for a day, but renewing again revokes them at once."""
         self._require_not_ended()
         self._apply_secrets_renewed(now)
 
     def pause_hook(self, address: str, now: datetime) -> None:
-        """Pause the hook because this address asked for it. Do nothing if the hook has another address by now."""
+        """Pause the webhook because the URL `address` answered 410 Gone. Do nothing if the webhook's URL has changed since."""
         if self.settings.hook == address and not self.is_hook_paused and not self.is_ended:
             self._apply_hook_paused(now)
 
     def resume_hook(self) -> None:
-        """End a pause. It is recorded even without one, because any change makes failing deliveries retry at once."""
+        """Resume a paused webhook.
+
+        The event is recorded even if nothing is paused, because any new event of the agency makes its failing
+        deliveries retry at once.
+        """
         self._require_not_ended()
         if self.settings.hook or self.settings.kafka:
             self._apply_hook_resumed()
@@ -160,7 +170,7 @@ class Agency(Aggregate):
             self._apply_ended(now)
 
     def require_secrets_just_issued(self, generation: int, now: datetime) -> None:
-        """Raise AgencySecretsAlreadyIssued unless this generation is the current one and only minutes old."""
+        """Raise AgencySecretsAlreadyIssued unless the secrets of this generation are current and were issued minutes ago."""
         if generation != self.generation or now > (self.renewed_at or self.added_at) + SECRETS_REPEAT_WINDOW:
             raise refusals.AgencySecretsAlreadyIssued
 
@@ -193,13 +203,20 @@ class Agency(Aggregate):
         self.ended_at = at
 
     def _replace_portal_session(self) -> None:
-        """End the session that the tokens of a portal's users share, so that none outlives the settings behind it."""
+        """Replace the session id that all tokens issued to a portal's users share, so that the earlier tokens can be revoked.
+
+        Otherwise those tokens would keep working after the agency was changed or ended.
+        """
         self.ended_portal_session = self.portal_session if self.has_right(AgencyRight.PORTAL) else None
         self.portal_session = uuid5(self.portal_session, "next")
 
 
 def validate_settings(settings: AgencySettings) -> None:
-    """Refuse settings in which a right lacks what it needs, or something is given without the right that uses it."""
+    """Check that an agency's rights and its other settings agree.
+
+    Most rights need a procedure. The right `answers` needs questions, and the right `portal` needs an issuer, an
+    audience and keys. A setting that only one right uses is refused if the agency lacks that right.
+    """
     if not settings.procedures and not RIGHTS_WITHOUT_PROCEDURE.issuperset(settings.rights):
         raise refusals.AgencyNeedsProcedure
     if (AgencyRight.ANSWERS in settings.rights) != bool(settings.questions):

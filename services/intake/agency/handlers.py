@@ -13,7 +13,10 @@ from shared.web.commands import ActorContext
 
 
 async def add_agency(work: UnitOfWork, _: ActorContext, command: AddAgency) -> str:
-    """Add an agency and return the generation of its secrets. The idempotency record keeps that, not the secrets."""
+    """Add an agency and return the generation number from which its secrets are derived.
+
+    The result is stored for retries of the command, so it must not contain the secrets themselves.
+    """
     if await find_agency(work, command.name):
         raise AgencyNameTaken(name=command.name)
     settings = command.build_settings()
@@ -34,7 +37,7 @@ async def change_agency(work: UnitOfWork, acting: ActorContext, name: str, comma
 
 
 async def renew_secrets(work: UnitOfWork, _: ActorContext, name: str) -> str:
-    """Renew an agency's secrets and return their new generation."""
+    """Renew an agency's secrets and return the generation number from which the new ones are derived."""
     agency = await load_agency(work, name)
     agency.renew_secrets(datetime.now(UTC))
     work.save_aggregate(agency)
@@ -42,7 +45,7 @@ async def renew_secrets(work: UnitOfWork, _: ActorContext, name: str) -> str:
 
 
 async def pause_hook(work: UnitOfWork, name: str, address: str) -> str:
-    """Pause a hook whose address has answered 410. The delivery loop runs this command, not the operator."""
+    """Pause an agency's webhook after its URL answered 410 Gone. The delivery loop runs this command, not the operator."""
     agency = await load_agency(work, name)
     agency.pause_hook(address, datetime.now(UTC))
     work.save_aggregate(agency)
@@ -64,7 +67,10 @@ async def end_agency(work: UnitOfWork, _: ActorContext, name: str) -> str:
 
 
 async def _require_known_procedures(work: UnitOfWork, procedures: Iterable[str]) -> None:
-    """Raise UnknownAgencyProcedure. An expired act's procedure is allowed, because its cases are still in the feed."""
+    """Raise UnknownAgencyProcedure if one of these procedures was never published.
+
+    A procedure of an expired act is allowed, because agencies can still read the events of its cases.
+    """
     known = {edition.code for edition in await load_regulation_edition_contents(work.store)}
     for procedure in procedures:
         if procedure not in known:

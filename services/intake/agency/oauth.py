@@ -19,9 +19,10 @@ MAX_FORM_FIELDS = 50
 
 
 class OAuthError(Exception):
-    """A refused token request. OAuth clients expect their own error format instead of problem+json.
+    """An error that refuses a request for an OAuth access token.
 
-    `description` is for the agency's developer. The standard allows only ASCII in it, without quotes or backslashes.
+    It is returned in OAuth's error format, which OAuth clients expect, instead of the usual problem+json. `description`
+    is a message for the agency's developer. RFC 6749 allows only ASCII in it, without quotes or backslashes.
     """
 
     def __init__(
@@ -32,7 +33,7 @@ class OAuthError(Exception):
 
 
 def read_token_form(request: Request) -> dict[str, str]:
-    """Return the request's parameters. One without a value counts as absent. Raise OAuthError."""
+    """Return the form parameters of an OAuth token request, without the empty ones. Raise OAuthError for a malformed form."""
     body = request.state.body
     if body and request.headers.get("content-type", "").partition(";")[0].strip().lower() != FORM_MEDIA_TYPE:
         raise OAuthError("invalid_request", f"Send the parameters as {FORM_MEDIA_TYPE}.")
@@ -46,9 +47,9 @@ def read_token_form(request: Request) -> dict[str, str]:
 
 
 async def authenticate_client(request: Request, form: Mapping[str, str]) -> Agency:
-    """Return the agency whose credentials the request has. Raise OAuthError.
+    """Return the agency whose client id and secret the token request contains, or raise OAuthError.
 
-    An unknown agency, an ended one and a wrong secret get the same answer.
+    An unknown agency, an agency whose access was ended and a wrong secret all get the same error.
     """
     name, presented = _read_client_credentials(request, form)
     node, secret = get_service_node(request), request.app.state.secret

@@ -17,9 +17,9 @@ MEMBER_PATTERN = re.compile(r"[ -~]{1,3000}")
 
 
 def extract_public_signing_keys(key_set: dict[str, Any]) -> KeySet:
-    """Return the set's signing keys with only the members that verification needs. Raise InvalidPortalKeys.
+    """Return a JSON Web Key Set reduced to its signing keys, and to the fields needed to verify a signature.
 
-    Identity providers also publish encryption keys and certificate chains, which are left out.
+    Identity providers also publish encryption keys and certificate chains, which are left out. Raise InvalidPortalKeys.
     """
     keys = key_set.get("keys")
     if not isinstance(keys, list) or len(keys) > MAX_KEYS:

@@ -1,4 +1,4 @@
-"""Load agencies from the event store. They have no read model, so a change takes effect with its commit."""
+"""Load agencies directly from the event store. There is no read model, so a change takes effect as soon as it commits."""
 
 import re
 
@@ -8,7 +8,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.access_log import AgencyReader
 
 AGENCY_NAME_PATTERN = re.compile(r"[a-z][a-z0-9-]{0,62}")
-"""An agency's name is also its Kafka user and a part of its topic's name."""
+"""Matches a valid agency name. It is strict, because the name is also a Kafka user name and part of a topic's name."""
 SELECT_AGENCY_STREAMS_SQL = "select stream from events where type = 'agency.added' order by stream"
 
 

@@ -18,13 +18,16 @@ class AgencyNameTaken(Refused):
 
 
 class AgencyEnded(Refused):
-    """The agency was ended, which cannot be undone."""
+    """The operator has permanently ended this agency's access, so the agency can no longer be changed."""
 
     param_names = ("name",)
 
 
 class AgencySecretsAlreadyIssued(Refused):
-    """The command took effect earlier. Its secrets are not returned again, so that a replayed request cannot read them."""
+    """The request repeats an earlier one that issued an agency's secrets, and is too late to get them again.
+
+    This keeps somebody who replays a recorded request from reading the secrets.
+    """
 
 
 class AgencyLacksRight(Forbidden):
@@ -34,14 +37,14 @@ class AgencyLacksRight(Forbidden):
 
 
 class InvalidAgencyName(Refused, ValueError):
-    """The name cannot serve as a Kafka user and as part of a topic's name."""
+    """The agency's name is reserved, or is not valid as a Kafka user name and as part of a topic's name."""
 
     status = 422
     param_names = ("reserved",)
 
 
 class InvalidAgencyUrl(Refused, ValueError):
-    """The URL is malformed, holds credentials or a fragment, or lacks TLS although it leaves this machine."""
+    """The URL is malformed, contains credentials or a fragment, or uses plain HTTP for a host other than this machine."""
 
     status = 422
 
@@ -75,7 +78,7 @@ class AnswersRightAndQuestionsGoTogether(Refused):
 
 
 class PortalRightAndSettingsGoTogether(Refused):
-    """The agency has the right `portal` but lacks an issuer, audience or keys, or has one of them without the right."""
+    """An agency with the right `portal` needs an issuer, an audience and keys. An agency without it must have none of them."""
 
     status = 422
     field = "/issuer"

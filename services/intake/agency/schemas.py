@@ -11,14 +11,14 @@ from shared.identity.agencies import AgencyRight, RegisterQuestion
 
 
 class AgencyDeliveryResponse(BaseModel):
-    """How the delivery of an agency's events stands."""
+    """The status of the delivery of events to one agency, by webhook or by Kafka."""
 
     transport: Literal["hook", "kafka"]
     delivered_at: datetime | None = Field(None, description="When an event was last confirmed")
     failing_since: datetime | None = Field(None, description="Set from a failure until the next success")
     reason: str | None = Field(None, description="Why the last attempt failed", examples=["http-500", "timeout"])
     retry_at: datetime | None = Field(
-        None, description="The next attempt, unless it is paused or has just been asked for"
+        None, description="When the next attempt is due. Null while paused, or if an immediate retry was requested"
     )
 
 
@@ -40,7 +40,7 @@ class AgencyResponse(BaseModel):
     added_at: datetime
     renewed_at: datetime | None
     former_secrets_expire_at: datetime | None = Field(description="Set while the former secrets are still valid")
-    hook_paused_at: datetime | None = Field(description="Set from the hook's answer 410 until the operator resumes it")
+    hook_paused_at: datetime | None = Field(description="When the webhook answered 410 Gone. Null once it is resumed")
     deliveries: list[AgencyDeliveryResponse] = Field(description="One for its hook and one for Kafka, if it uses them")
     ended_at: datetime | None
     version: int
@@ -63,7 +63,7 @@ class AgencyResponse(BaseModel):
 
 
 class AgencySecretsResponse(BaseModel):
-    """What the operator hands to the agency's developer. No other route returns the secrets."""
+    """An agency's new credentials, which the operator hands to the agency's developer. They cannot be read again later."""
 
     client_id: str = Field(examples=["treasury"])
     client_secret: str = Field(description="Gets access tokens")

@@ -27,7 +27,7 @@ ENTRY_KIND_BY_EVENT_CLASS: dict[type[DomainEvent], SecurityEntryKind] = {
 
 
 def record_agency_security_entry(event: DomainEvent, agency: Agency, work: UnitOfWork) -> None:
-    """Record what the operator did. New settings are recorded with the access that they give."""
+    """Record a change to an agency in the security log. For new settings, the entry lists the rights and procedures."""
     details = {"agency": agency.name}
     if isinstance(event, Agency.Added | Agency.Changed):
         details |= {"rights": " ".join(event.settings.rights), "procedures": " ".join(event.settings.procedures)}
@@ -38,9 +38,9 @@ def record_agency_security_entry(event: DomainEvent, agency: Agency, work: UnitO
 
 
 async def record_agency_login(pool: DbPool, agency: Agency) -> None:
-    """Record that the agency got a token, once an hour for each address.
+    """Record in the security log that an agency got an access token, at most once an hour for each IP address.
 
-    A program needs a new token every five minutes, and an entry for each would bury the entries about people.
+    An agency needs a new token every five minutes. Logging each one would make the entries about people hard to find.
     """
     account, kind = agency.account, SecurityEntryKind.LOGIN
     recent = SecurityLogFilter(account, [kind], datetime.now(UTC) - LOGIN_ENTRY_INTERVAL, None)

@@ -25,7 +25,10 @@ from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.problem import PROBLEM_MEDIA_TYPE
 
 AGENCY_TOKEN_LIFETIME = timedelta(minutes=5)
-"""Short, because services other than intake learn of an agency's end or lost right only when its token expires."""
+"""How long an agency's access token is valid.
+
+It is short, because only intake checks an agency's current rights. The other services trust the token until it expires.
+"""
 MAX_TOKEN_REQUEST_BYTES = 32_000
 NO_CACHE_HEADERS = {"Cache-Control": "no-store", "Pragma": "no-cache"}
 FORM_FIELD_DESCRIPTIONS = {

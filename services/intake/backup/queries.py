@@ -1,4 +1,4 @@
-"""Read the record of the last backup, for the System page and for the metric behind the alerts."""
+"""Read when the last backup was taken, for the portal's System page and for the metric that the backup alerts use."""
 
 from datetime import timedelta
 
@@ -7,7 +7,10 @@ from shared.kernel.store.event_store import EventStore
 from shared.telemetry.metrics import LAST_BACKUP_AT
 
 MAX_BACKUP_AGE = timedelta(hours=26)
-"""A day, and two hours for the backup itself. The alert `BackupOverdue` has the same limit."""
+"""The age at which the last backup is overdue: one day, plus two hours to take the next backup.
+
+The alert `BackupOverdue` has the same limit.
+"""
 SELECT_LAST_BACKUP_SQL = """select taken_at, is_encrypted, greatest(now() - taken_at, '0') as age
   from backups order by taken_at desc limit 1"""
 

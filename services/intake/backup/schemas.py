@@ -6,7 +6,7 @@ from pydantic import BaseModel, Field
 
 
 class BackupResponse(BaseModel):
-    """A full backup that `reglament backup` completed. Whether its files still exist is not known."""
+    """A full backup that `reglament backup` completed. Reglament does not check whether the backup's files still exist."""
 
     taken_at: datetime = Field(description="System time")
     age_seconds: int

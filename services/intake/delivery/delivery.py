@@ -1,4 +1,4 @@
-"""The loop that sends one agency's feed to one address: in order, at least once, and without giving up."""
+"""The loop that sends one agency's events to its webhook or Kafka topic: in order, at least once, with unlimited retries."""
 
 import asyncio
 import logging
@@ -29,9 +29,10 @@ SAVED_POLL_SECONDS = 0.05
 
 
 class Delivery:
-    """One agency's delivery by one transport. It holds no database connection while it sends or waits.
+    """Sends one agency's events by one transport (webhook or Kafka).
 
-    It only changes `progress` in memory, and sets `needs_saving` after each attempt.
+    It holds no database connection while it sends or waits. It updates `progress` only in memory, and sets
+    `needs_saving` after each attempt so that the supervisor stores the progress.
     """
 
     def __init__(
@@ -54,11 +55,11 @@ class Delivery:
         progress.switch_to_channels(self.channels)
 
     def can_continue_for(self, agency: Agency) -> bool:
-        """Return False if the agency's address or its part of the feed has changed, so that nothing more may be sent."""
+        """Return False if this delivery must stop, because the agency's address or the kinds of event it may read have changed."""
         return self.address == self.transport.find_address(agency) and self.channels == set(list_channels(agency))
 
     def update_agency(self, agency: Agency) -> None:
-        """Take over a change, such as new secrets or the end of a pause, without interrupting a running attempt."""
+        """Use the agency's new state, such as renewed secrets or a resumed webhook, without interrupting a running attempt."""
         self.agency = agency
         self._agency_changed.set()
 
@@ -84,7 +85,10 @@ class Delivery:
                 return
 
     async def _try_next_page(self, sender: Sender) -> None:
-        """Send the next page, or record why not. An error in one agency's delivery must not stop the others."""
+        """Send the agency's next page of events, or record why sending failed.
+
+        All errors are caught, because an error in one agency's delivery must not stop the others.
+        """
         try:
             if await sender.connect():
                 await self._start_from_first_event()
@@ -106,7 +110,11 @@ class Delivery:
             self._record_failure(INTERNAL_ERROR_REASON)
 
     async def _start_from_first_event(self) -> None:
-        """Rewind, and wait until that is stored. Otherwise a crash after the first page would skip the later ones."""
+        """Reset the delivery's checkpoint to the first event, and wait until the new checkpoint is stored.
+
+        Without the wait, a crash after the first page would resume from the old checkpoint and skip the events in
+        between.
+        """
         self.progress.rewind()
         self._needs_saving.set()
         while not self._is_saved(self.progress):  # noqa: ASYNC110 - this happens once per topic
@@ -127,7 +135,7 @@ class Delivery:
             self._clear_failure()
             self._needs_saving.set()
         progress.checkpoint, progress.last_event = page.end, None
-        self._clear_failure()  # narrower rights may have taken the failing event away
+        self._clear_failure()  # the agency may have lost the right to the event that was failing
 
     async def _send_batch(self, sender: Sender, events: Sequence[AgencyEvent]) -> None:
         self._sent_version = self.agency.version
@@ -174,6 +182,10 @@ class Delivery:
 
 
 def _drop_confirmed_events(events: list[PlacedEvent], last_event: UUID | None) -> list[PlacedEvent]:
-    """Return the events after `last_event`, if that is among those at the first position."""
+    """Return a page's events without those that the receiver has already confirmed.
+
+    Several events can share the page's first position in the event store. `last_event` is the last of them that was
+    confirmed, if any.
+    """
     ids = [placed.event.id for placed in takewhile(lambda placed: placed.place == events[0].place, events)]
     return events[ids.index(last_event) + 1 :] if last_event in ids else events

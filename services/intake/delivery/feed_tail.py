@@ -1,4 +1,4 @@
-"""Read the feed's newest events once for all deliveries, so that the number of queries does not grow with agencies."""
+"""Read the newest events for all agencies in one query, so that more agencies do not cause more queries."""
 
 import asyncio
 from time import monotonic
@@ -13,13 +13,16 @@ from shared.kernel.subscriptions.notify import wait_for_wakeup
 
 PAGE_SIZE = 500
 MAX_SHARED_ROWS_AGE_SECONDS = 2.0
-"""Older rows are read again, because a person whose sum they show may have been erased."""
+"""How long deliveries may share rows that were read once. Older rows could show the sums of a person who was erased since."""
 WAIT_SECONDS = 60.0
 REBUILD_POLL_SECONDS = 1.0
 
 
 class FeedTail:
-    """Follows the end of the feed. `channels` must hold the channels of all agencies that read from it."""
+    """Reads new rows of the agencies' event feed as they appear, and shares them among all deliveries.
+
+    The owner must set `channels` to all channels (event types per procedure) that any of the agencies reads.
+    """
 
     def __init__(self, node: ServiceNode) -> None:
         self._node = node
@@ -45,9 +48,9 @@ class FeedTail:
         return self._end == position
 
     async def wait_for_page(self, agency: Agency, channels: frozenset[str], after: EventStorePosition) -> FeedPage:
-        """Wait until the feed goes beyond `after`, and return the agency's next page, which may have no events.
+        """Wait until the feed has rows after the position `after`, and return the agency's next page, which may have no events.
 
-        A delivery that has fallen behind reads its own pages until it has caught up.
+        A delivery that has fallen behind cannot use the shared rows, so it queries the database until it has caught up.
         """
         while self._end is None or self._end <= after:
             await self._advanced.wait()

@@ -19,9 +19,9 @@ from shared.tls import allow_self_made_certificate_authority
 
 MAX_RESPONSE_BYTES = 64 * 1024
 BODY_TIMEOUT_SECONDS = 1.0
-"""How long to wait for the rest of a response after its headers. It is read only to keep the connection usable."""
+"""How long to wait for a response's body after its headers. The body is read only so that the connection can be reused."""
 MAX_IDLE_SECONDS = 60.0
-"""A connection that was unused for longer is replaced, because a firewall may have dropped it silently."""
+"""A connection that was idle for longer than this is replaced, because a firewall may have dropped it silently."""
 
 
 class InvalidResponse(Exception):
@@ -70,7 +70,7 @@ class KeepAliveClient:
 
 
 class _Connection(asyncio.Protocol):
-    """One connection. asyncio calls its protocol methods, and the response parser its `on_…` methods."""
+    """One HTTP connection to a webhook receiver. asyncio calls the protocol methods; httptools calls the `on_…` methods."""
 
     transport: asyncio.Transport
 
@@ -117,7 +117,7 @@ class _Connection(asyncio.Protocol):
         self._finish()
 
     def data_received(self, data: bytes) -> None:
-        if self._finished is None or self._finished.done():  # it must not be taken for the next request's response
+        if self._finished is None or self._finished.done():  # unrequested data must not pass for the next response
             self.transport.abort()
             return
         self._received_bytes += len(data)

@@ -15,13 +15,17 @@ from shared.transport.feed_topic import FeedTopic, open_feed_topic
 
 @dataclass
 class KafkaTransport:
-    """`cluster` is None in an installation without Kafka. A delivery then fails, so that the operator sees why."""
+    """Delivers each agency's events to its own Kafka topic.
+
+    `cluster` is None in an installation without Kafka. Every delivery then fails with the reason `no-kafka`, which the
+    operator sees.
+    """
 
     cluster: KafkaCluster | None
     name: str = "kafka"
     max_batch_size: int = 500
     max_retry_delay_seconds: float = 30
-    """Short, because the installation's own Kafka needs no sparing, and the operator waits to see the topic fill."""
+    """The delay is short, because frequent retries do not harm our own Kafka, and the operator is waiting for the events."""
 
     def find_address(self, agency: Agency) -> str | None:
         return agency.name if agency.settings.kafka else None
@@ -34,7 +38,7 @@ class KafkaTransport:
 
 
 class KafkaSender:
-    """Writes one agency's topic. If the topic or the whole cluster is replaced, the feed is written again."""
+    """Writes events to one agency's Kafka topic. If the topic or the cluster is recreated, all events are written again."""
 
     def __init__(self, cluster: KafkaCluster | None, agency_name: str) -> None:
         self._cluster, self._agency_name = cluster, agency_name
@@ -66,7 +70,10 @@ class KafkaSender:
 
     @asynccontextmanager
     async def _disconnect_on_failure(self) -> AsyncIterator[None]:
-        """Close the clients after any error, so that no unacknowledged event stays queued, and name Kafka's errors."""
+        """Close the Kafka clients after any error, so that no unacknowledged event stays queued.
+
+        Kafka's errors and network errors are raised as DeliveryFailed, with a reason for the operator.
+        """
         try:
             yield
         except Exception as error:

@@ -1,7 +1,7 @@
-"""How far each delivery has come, and how that is stored.
+"""Store how far the delivery of events to each agency has got, and when a failed delivery is retried.
 
-The checkpoint is a row of `cursors`. A restore from a backup deletes it, because it may change the order of the stored
-events. The delivery then starts again from the first event.
+A delivery's checkpoint is a row of the table `cursors`. Restoring a backup deletes that row, because a restore may
+change the order of the stored events. The delivery then starts again from the first event.
 """
 
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.event_store import START_POSITION, EventStore, EventStorePosition
 
 RETRY_DELAYS_SECONDS = (5, 30, 300, 1800, 3600)
-"""The waits after the first, second and later failures in a row. The last one repeats."""
+"""How long to wait after the first, second and later consecutive delivery failures. The last delay repeats."""
 SELECT_PROGRESS_SQL = "select * from agency_deliveries left join cursors using (name) where name = $1"
 SAVE_PROGRESS_SQL = """with checkpoints as (
   insert into cursors select name, tx, position from json_populate_recordset(null::cursors, $1)
@@ -30,12 +30,12 @@ on conflict (name) do update set
 
 @dataclass
 class DeliveryProgress:
-    """The state of one agency's delivery by one transport. All times are system time.
+    """The state of the delivery of events to one agency by one transport (webhook or Kafka). All times are system time.
 
-    - `checkpoint`: all events up to this position are confirmed.
-    - `last_event`: several events can share a position. If only some of those at the next position are confirmed, this
-      is the last of them.
-    - `channels`: the part of the feed for which the checkpoint holds.
+    - `checkpoint`: the receiver has confirmed all events up to this position in the event store.
+    - `last_event`: several events can share the next position. If only some of them are confirmed, this is the id of
+      the last confirmed one.
+    - `channels`: the channels (event types per procedure) that the agency was reading when the checkpoint was set.
     - `failures`: how many attempts have failed since the last success, or since the operator changed the agency.
     - `agency_version`: the agency's version at the last failure.
     """
@@ -52,7 +52,10 @@ class DeliveryProgress:
     agency_version: int = 0
 
     def switch_to_channels(self, channels: frozenset[str]) -> None:
-        """Start again from the first event if the agency may now read more, because the checkpoint has passed that."""
+        """Set the channels (event types per procedure) that the agency reads.
+
+        If one of them is new, start again from the first event, because that channel's earlier events were never sent.
+        """
         if not channels.issubset(self.channels):
             self.rewind()
         self.channels = sorted(channels)
@@ -70,7 +73,7 @@ class DeliveryProgress:
         self.failing_since, self.reason, self.failures, self.retry_at = None, None, 0, None
 
     def compute_seconds_until_retry(self, agency_version: int, now: datetime) -> float:
-        """Return how long to wait. After any change of the agency, such as a new address, there is no wait."""
+        """Return the seconds until a failed delivery is retried. Return 0 if the agency has changed since the failure."""
         if self.retry_at is None or agency_version != self.agency_version:
             return 0
         return max(0, (self.retry_at - now).total_seconds())

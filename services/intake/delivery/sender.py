@@ -1,4 +1,4 @@
-"""What the delivery loop needs from a way of sending events to an agency, such as webhooks or Kafka."""
+"""The interfaces that each way of sending events to an agency, such as webhooks or Kafka, must implement."""
 
 from collections.abc import Sequence
 from typing import Protocol
@@ -23,10 +23,10 @@ class Sender(Protocol):
     """Sends one agency's events to one address. Its calls never overlap, and any of them may be cancelled."""
 
     async def connect(self) -> bool:
-        """Prepare to send, so that a fault shows even while there are no events. Raises DeliveryFailed.
+        """Connect to the receiver, so that a failure is noticed even while there are no events. Raise DeliveryFailed.
 
-        It is called before each page. Return True on finding that the receiver has nothing, like a new Kafka topic.
-        The delivery then starts from the first event.
+        This is called before each page of events. Return True if the receiver turns out to be empty, as a new Kafka
+        topic is. The delivery then starts again from the first event.
         """
 
     async def send(self, agency: Agency, events: Sequence[AgencyEvent], /) -> None:
@@ -39,7 +39,7 @@ class Sender(Protocol):
 
 
 class Transport(Protocol):
-    """A way of delivery. An agency's checkpoint for it is named `<name>:<agency>`."""
+    """A way to deliver events to agencies, such as webhooks or Kafka. Each agency's checkpoint is named `<name>:<agency>`."""
 
     name: str
     max_batch_size: int

@@ -1,7 +1,8 @@
-"""Start, update and stop the deliveries as the operator changes the agencies.
+"""Start, update and stop the deliveries of events to agencies, as the operator changes the agencies.
 
-One worker runs all deliveries, so that they share their reads and writes. It holds a PostgreSQL advisory lock on one
-connection of its own, and saves the progress on that connection. A worker that has lost the lock thus cannot save.
+One worker runs all deliveries, so that they share their reads and writes. That worker holds a PostgreSQL advisory lock
+on a dedicated connection, and saves the progress on the same connection. So a worker that has lost the lock cannot
+save.
 """
 
 import asyncio
@@ -30,17 +31,17 @@ LOCK_SESSION_TIMEOUT = "30s"
 """PostgreSQL frees the lock of a worker that has been frozen or cut off for this long."""
 HEARTBEAT_SECONDS = 10.0
 MIN_SAVE_INTERVAL_SECONDS = 1.0
-"""The events that were confirmed during this time before a crash are sent again."""
+"""Delivery progress is saved at most this often. After a crash, the events confirmed since the last save are sent again."""
 FINAL_SAVE_TIMEOUT_SECONDS = 2.0
 AGENCY_POLL_SECONDS = 30.0
-"""The agencies are read when one changes. They are also read this often, because a notification can be lost."""
+"""How often the agencies are reloaded without a change notification, because a notification can be lost."""
 
 Destinations = dict[str, tuple[Agency, Transport]]
-"""Which agency uses which transport, by the name of its checkpoint."""
+"""The agency and the transport of each delivery, by the name of the delivery's checkpoint."""
 
 
 async def run_deliveries(node: ServiceNode, transports: Sequence[Transport]) -> None:
-    """Deliver the agencies' events until cancelled. While no agency needs that, no connection is held."""
+    """Deliver events to agencies until cancelled. Hold a database connection only while some agency uses a webhook or Kafka."""
     changed = node.store.change_signals[Agency.change_signal]
     while True:
         changed.clear()
@@ -70,7 +71,7 @@ async def _find_destinations(node: ServiceNode, transports: Sequence[Transport])
 
 
 class _DeliverySupervisor:
-    """Runs the deliveries of the worker that holds the lock."""
+    """Runs all agencies' deliveries, in the one worker that holds the delivery lock."""
 
     def __init__(self, node: ServiceNode, transports: Sequence[Transport], connection: DbConnection) -> None:
         self._node, self._transports, self._connection = node, transports, connection
@@ -141,7 +142,11 @@ class _DeliverySupervisor:
             await asyncio.sleep(MIN_SAVE_INTERVAL_SECONDS)
 
     async def _save_changed_progress(self) -> None:
-        """Save what has changed. The statement also runs if that is nothing, to keep the lock's session alive."""
+        """Save the progress of the deliveries that have changed.
+
+        The SQL statement runs even if none has, because PostgreSQL would close an idle session and release the delivery
+        lock.
+        """
         changed = {name: replace(p) for name, p in self._progress.items() if not self._is_saved(p)}
         await save_progress(self._connection, list(changed.values()))
         self._saved |= changed

@@ -32,7 +32,7 @@ REASON_BY_ERROR_CLASS: dict[type[Exception], str] = {
     ConnectionClosed: "connection-closed",
     InvalidResponse: "invalid-response",
 }
-"""The first class that matches an error gives the reason."""
+"""The failure reason that the operator sees for each kind of webhook error. The first matching class is used."""
 
 
 @dataclass
@@ -60,7 +60,7 @@ class WebhookSender:
         self._signers_by_generation: dict[int, Webhook] = {}
 
     async def connect(self) -> bool:
-        """Do nothing, because a receiver cannot be asked anything without posting an event."""
+        """Do nothing, because the only way to test a webhook receiver is to post an event to it."""
         return False
 
     async def send(self, agency: Agency, events: Sequence[AgencyEvent]) -> None:
@@ -80,7 +80,10 @@ class WebhookSender:
         self._client.close()
 
     def _build_headers(self, agency: Agency, event_id: str, body: bytes) -> dict[str, str]:
-        """Return the headers, with a signature for each valid secret. The time is never the demonstration's legal time."""
+        """Return a webhook's HTTP headers, with one signature for each of the agency's valid secrets.
+
+        The timestamp is system time, even in a demo with a simulated clock.
+        """
         now = datetime.now(UTC)
         signers = (self._get_signer(agency.name, generation) for generation in agency.list_valid_generations(now))
         return {
@@ -97,7 +100,10 @@ class WebhookSender:
         return self._signers_by_generation[generation]
 
     async def _pause_hook(self, agency: Agency) -> bool:
-        """Pause the hook. Return False while the service refuses commands, so that 410 is retried like other failures."""
+        """Pause the agency's webhook after a 410 Gone response, and return True.
+
+        Return False if the service is refusing commands. The delivery is then retried as after any other failure.
+        """
         try:
             await self._node.execute_command(partial(pause_hook, name=agency.name, address=self._address), SYSTEM_ACTOR)
         except Refused:

@@ -1,4 +1,4 @@
-"""The routes by which another agency reads personal data. Each records the reading before it returns anything."""
+"""REST routes by which an outside agency reads personal data. Each route logs the access before it returns any data."""
 
 from collections.abc import Collection, Iterable, Mapping
 from functools import partial
@@ -52,9 +52,10 @@ router = APIRouter(prefix=AGENCIES_API_PREFIX, tags=["people"])
 async def list_case_people(
     request: Request, application: UUID, agency: CurrentAgency, cursor: Cursor = None, limit: PageSize = 100
 ) -> Page[NamedPersonResponse]:
-    """Return the applicant, or the people on the case's list. Erased people are left out, so a page may be short.
+    """Return the applicant, or the people on the case's list of recipients.
 
-    It needs the right `people`, or `answers` and a question in this case that the agency has not answered yet.
+    Erased people are left out, so a page may have fewer items than `limit`. The agency needs the right `people`. The
+    right `answers` is enough while the case has a question that the agency has not answered yet.
     """
     require_right(agency, AgencyRight.PEOPLE, AgencyRight.ANSWERS)
     work, case = await _load_agency_case(request, agency, application)
@@ -69,9 +70,9 @@ async def list_case_people(
     "/lookups", summary="Find out whether a person has help", dependencies=[Depends(allow_without_idempotency_key)]
 )
 async def look_up_person(request: Request, agency: CurrentAgency, command: LookUpPerson) -> LookupResponse:
-    """Return the help under the agency's procedures that is in force on any day of the year. It needs the right `lookup`.
+    """Return the benefits and grants that a person had on any day of the given year, under the agency's procedures.
 
-    The person is shown the lookup even if it finds nothing.
+    The agency needs the right `lookup`. The person can see that they were looked up, even if nothing was found.
     """
     require_right(agency, AgencyRight.LOOKUP)
     work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
@@ -95,7 +96,10 @@ async def list_case_benefits(
     cursor: Cursor = None,
     limit: PageSize = 100,
 ) -> Page[GivenBenefitResponse]:
-    """People who got nothing or were erased are left out, so a page may be short. It needs the right `benefits`."""
+    """Return the benefit or grant that each person received in a case. The agency needs the right `benefits`.
+
+    People who received nothing or were erased are left out, so a page may have fewer items than `limit`.
+    """
     require_right(agency, AgencyRight.BENEFITS)
     work, case = await _load_agency_case(request, agency, application)
     people, next_cursor = await load_people_page(work, case, cursor, limit)
@@ -108,7 +112,10 @@ async def list_case_benefits(
 async def get_filed_application(
     request: Request, application: UUID, agency: CurrentAgency, language: RequestLanguage
 ) -> FilingResponse:
-    """It needs the right `applications`, and is not found after an erasure or an annulment."""
+    """Return an application with its later corrections. The agency needs the right `applications`.
+
+    The response is 404 if the applicant's data was erased or the application was annulled.
+    """
     work, case = await _load_filing(request, agency, application)
     others = await _record_filing_reading(request, agency, work, case)
     return build_filing_response(case, others, f"{AGENCIES_API_PREFIX}/cases/{application}/application", language)
@@ -141,7 +148,10 @@ async def download_filed_scan(request: Request, application: UUID, digest: str, 
 
 
 async def _load_agency_case(request: Request, agency: Agency, application: UUID) -> tuple[UnitOfWork, Case]:
-    """Load a case of the agency's procedures. Any other id gets the same NotFound, whether or not it is a case."""
+    """Load a case that belongs to one of the agency's procedures.
+
+    Raise NotFound both for an unknown id and for another procedure's case, so the agency cannot tell which cases exist.
+    """
     work = await get_service_node(request).begin_unit_of_work()
     try:
         case = await load_case(work, application)
@@ -161,11 +171,13 @@ async def _load_filing(request: Request, agency: Agency, application: UUID) -> t
 
 
 async def _record_filing_reading(request: Request, agency: Agency, work: UnitOfWork, case: Case) -> dict[str, UUID]:
-    """Record a reading of everybody whom the application names, and return the ids of the others by IIN.
+    """Record that an agency read an application. Return the ids of the representative and household members, by IIN.
 
-    Who lives with the applicant is sensitive, so the others are only in the access log, and on no topic. The case is not
-    theirs, so they are shown the reading without it. They are looked up again after the entry is written: whoever is
-    erased before that is left out, and a later erasure finds the entry.
+    Who lives with the applicant is sensitive. So these other people are recorded only in the access log, and not in a
+    Kafka event. They can see that their data was read, but not in which case.
+
+    They are looked up again after the log entry is written. A person erased before that is left out of the result, and
+    a later erasure finds the entry and is passed on to the agency.
     """
     secret = get_installation_secret(request)
     others = await identify_other_people(work, secret, case)
@@ -186,12 +198,12 @@ async def _record_reading(request: Request, agency: Agency, people: Collection[D
 
 
 async def _publish_disclosure(request: Request, agency: Agency, people: Collection[DisclosedPerson]) -> None:
-    """Let an erasure of these people reach the agency, even one that happens while this request is running."""
+    """Publish `NamesDisclosed`, so that the agency is told if one of these people is erased, even during this request."""
     publish = partial(publish_names_disclosed, agency=agency.name, people=people)
     await get_service_node(request).execute_command(publish, SYSTEM_ACTOR)
 
 
 async def _log_access(request: Request, agency: Agency, people_by_subject: Mapping[UUID, list[UUID] | None]) -> None:
-    """Show the reading to the people and to the auditor."""
+    """Write the agency's access to the access log, where the people concerned and the auditor can see it."""
     pool, route = get_service_node(request).store.pool, request.scope["route"].path
     await record_agency_access(pool, build_access_log_reader(agency), people_by_subject, route)

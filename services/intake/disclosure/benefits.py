@@ -1,4 +1,4 @@
-"""Tell the social protection records who was given what in a case."""
+"""Build the list of the benefits that each person was granted in a case, for an outside agency such as social protection."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -20,13 +20,17 @@ from shared.texts.languages import Language
 async def load_benefits(
     work: UnitOfWork, case: Case, people: Sequence[CasePerson], language: Language
 ) -> dict[UUID, GivenBenefitResponse]:
-    """Return what these people were granted, by person. Those who got nothing are left out."""
+    """Return the benefit that each of these people was granted in the case, by person id. People without one are left out."""
     grants = await _load_grants(work, case, people)
     return {p.id: _describe_grant(case, p, grants[p.id], language) for p in people if p.id in grants}
 
 
 async def _load_grants(work: UnitOfWork, case: Case, people: Sequence[CasePerson]) -> dict[UUID, Grant]:
-    """Raise ListStillBeingGranted instead of returning a part of an approved list as if it were the whole."""
+    """Return what each of these people was granted in the case, by person id.
+
+    Raise ListStillBeingGranted if an approved list of recipients is only partly processed, because an incomplete result
+    would look complete.
+    """
     if not case.procedure.people:
         grant = get_applicant_grant(case)
         return {case.person: grant} if grant else {}

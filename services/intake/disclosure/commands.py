@@ -1,4 +1,4 @@
-"""The request body of a lookup. It is a body, because URLs are logged."""
+"""The request body with which an agency looks up a person's benefits. The IIN is in the body, because URLs are logged."""
 
 from pydantic import Field
 

@@ -1,4 +1,4 @@
-"""Build a filed application for the regional workplace, and find the people whom it names besides the applicant."""
+"""Build the response that shows a filed application to an outside agency, and identify the other people named in it."""
 
 from typing import Any
 from uuid import UUID
@@ -30,16 +30,16 @@ ERASED_SINCE_REGISTRATION_SQL = (
 
 
 async def identify_other_people(work: UnitOfWork, secret: bytes, case: Case) -> dict[str, UUID]:
-    """Return the ids of the representative and the household's members, by IIN.
+    """Return the person ids of the applicant's representative and household members, by IIN.
 
-    Their data is encrypted with the applicant's key, so it outlives their own erasure. Those who were erased since the
-    registration are therefore left out here.
+    People who were erased after the application was registered are left out. Their data in the application is still
+    readable, because it is encrypted with the applicant's key instead of their own.
     """
     named: list[Relative | Representative] = [*case.registered.household, *filter(None, [get_representative(case)])]
     streams = {p.number.text: account_stream_id(secret, p.number.text) for p in named if p.number.text}
     if not streams:
         return {}
-    # The accounts are read first, so that nobody counts as present under the id that follows their erasure.
+    # Read the accounts before the erasures. Otherwise a person erased in between would be returned under a new id.
     await work.prefetch_events((), streams.values())
     rows = await work.store.pool.fetch(ERASED_SINCE_REGISTRATION_SQL, [*streams.values()], case.subject)
     erased = {row["stream"] for row in rows}
@@ -47,7 +47,7 @@ async def identify_other_people(work: UnitOfWork, secret: bytes, case: Case) -> 
 
 
 async def identify_person(work: UnitOfWork, secret: bytes, number: str) -> UUID:
-    """Return the id under which readings about this IIN or BIN are recorded: its account's, or else a pseudonym."""
+    """Return the id that the access log uses for this IIN or BIN: the account's id, or a pseudonym if there is no account."""
     account = await find_account_by_iin_or_bin(work, secret, number)
     if account and not account.erased:
         return account.account
@@ -55,7 +55,10 @@ async def identify_person(work: UnitOfWork, secret: bytes, number: str) -> UUID:
 
 
 def build_filing_response(case: Case, others: dict[str, UUID], path: str, language: Language) -> FilingResponse:
-    """Build the application that is served at `path`. Besides the applicant, it names only the people in `others`."""
+    """Build the response that shows a filed application to an agency. `path` is the response's own URL path.
+
+    The representative and the household members are included only if their IINs are in `others`.
+    """
     registered, representative = case.registered, get_representative(case)
     return FilingResponse(
         number=registered.number,
@@ -90,7 +93,10 @@ def build_filing_response(case: Case, others: dict[str, UUID], path: str, langua
 
 
 def is_filed_scan(case: Case, digest: str) -> bool:
-    """Return whether the file is one of the application's current documents, and not a report's or a replaced one."""
+    """Return whether the file with this digest is one of the application's current documents.
+
+    A file that was later replaced, or that belongs to a report, is not.
+    """
     return any(digest in _list_digests(document) for document in list_filed_application_documents(case))
 
 

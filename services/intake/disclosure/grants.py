@@ -1,4 +1,4 @@
-"""Work out what a case grants to each person, and for which days. Lookups and the list of benefits both use it."""
+"""Work out what a case grants to each person, and for which period, to answer outside agencies' requests."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -26,7 +26,10 @@ ONE_DAY = timedelta(days=1)
 
 @dataclass(frozen=True, slots=True)
 class Grant:
-    """What one person was granted, from the day `since` to the day `until`. A business grant has no `gives`."""
+    """What one person was granted, for the period from `since` to `until`.
+
+    `gives` describes the benefit, and is None for a business grant. `status` is the state of the benefit's payments.
+    """
 
     since: date
     until: date
@@ -44,9 +47,9 @@ class Grant:
 
     @property
     def last_day_in_force(self) -> date:
-        """Return the benefit's last day: `until`, or the day before a stop.
+        """The last day on which the benefit applies: `until`, or the day before the benefit was stopped.
 
-        The day is before `since` if the whole benefit was stopped.
+        If the benefit was stopped from its very beginning, this day is before `since`.
         """
         return min(self.until, self.status.since - ONE_DAY) if self.status and self.status.since else self.until
 
@@ -55,9 +58,10 @@ class Grant:
 
 
 def get_applicant_grant(case: Case) -> Grant | None:
-    """Return what the applicant was granted, once the case has ended. A business grant has only the day of that end.
+    """Return what the applicant was granted, or None if the case has not ended with a grant.
 
-    A benefit that a successor has replaced is left out, because the successor's covers the same months.
+    The period of a business grant is the single day on which the case ended. If the decision was made again in a new
+    case that replaced the benefit, return None, because the new case covers the same months.
     """
     ended = case.progress.ended
     if ended is None or get_register_outcome(case) != "granted" or case.is_erased or is_disowned(case):
@@ -74,9 +78,10 @@ def get_applicant_grant(case: Case) -> Grant | None:
 async def load_list_grants(
     work: UnitOfWork, case: Case, part: int, people: Collection[UUID]
 ) -> dict[UUID, Grant] | None:
-    """Return the grants of those of these people who got one, or None if their batch of the list is not granted yet.
+    """Return what each of `people` was granted in batch number `part` of a case's list of recipients.
 
-    The people's keys must be loaded.
+    People who received nothing are left out. Return None if the batch has not been granted yet. The caller must have
+    loaded the people's encryption keys.
     """
     if get_register_outcome(case) in ("refused", "withdrawn") or is_disowned(case):
         return {}

@@ -1,4 +1,4 @@
-"""Find under which of an agency's procedures a person has help. The person's account names their cases and lists."""
+"""Find the benefits and grants that a person has under an agency's procedures, from the cases listed in their account."""
 
 from collections.abc import Collection
 
@@ -13,7 +13,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 async def find_help(
     work: UnitOfWork, account: Account, procedures: Collection[str], year: int
 ) -> list[HelpPeriodResponse]:
-    """Return the help that was in force on any day of the year, oldest first. An erased person has none."""
+    """Return the person's benefits and grants that applied on any day of the year, oldest first. An erased person has none."""
     if account.erased:
         return []
     applications = dict.fromkeys((*account.applications, *account.list_part_by_application))

@@ -1,4 +1,4 @@
-"""Read whom a case is about: its applicant, or the people on its list. Erased people are left out."""
+"""Load the people whom a case is about: its applicant, or the people on its list of recipients. Erased people are left out."""
 
 from typing import Annotated, NamedTuple
 from uuid import UUID
@@ -17,7 +17,7 @@ ListPosition = Annotated[int, Field(ge=0, lt=2**31)]
 
 
 class CasePerson(NamedTuple):
-    """A person whom a case is about. `part` is their batch of the case's list, or None for the applicant."""
+    """A person whom a case is about. `part` is the number of their batch in the list of recipients, or None for the applicant."""
 
     id: UUID
     named: NamedPersonResponse
@@ -27,7 +27,7 @@ class CasePerson(NamedTuple):
 async def load_people_page(
     work: UnitOfWork, case: Case, cursor: str | None, limit: int
 ) -> tuple[list[CasePerson], str | None]:
-    """Return the people at the next `limit` positions, and the cursor of the following page.
+    """Return one page of the people whom a case is about, and the cursor of the next page.
 
     A case that was registered under the wrong IIN is about nobody.
     """
@@ -43,7 +43,7 @@ async def load_people_page(
 
 
 def name_applicant(case: Case) -> NamedPersonResponse:
-    """Return the number and the corrected name of an applicant who was not erased."""
+    """Return the applicant's IIN or BIN and their name, with any later correction. The applicant must not be erased."""
     applicant = case.registered.applicant
     name = case.corrected_fields.get("applicant.name", applicant.name.text)
     return NamedPersonResponse(number=applicant.number.text, name=name)

@@ -1,7 +1,7 @@
-"""Log the readings of payment orders, and pass an erasure on to the agencies that were given the person's data.
+"""Log agencies' access to payment orders, and tell agencies when a person whose data they received is erased.
 
-A reading and an erasure may reach the event store in either order. Each has a handler that looks for the other, so the
-later one always finds the earlier.
+The event that discloses a person's data and the event that erases the person may be stored in either order. The handler
+of each event searches for the other, so the agency is told in both orders.
 """
 
 import json
@@ -31,10 +31,10 @@ async def when_an_order_is_read_then_log_the_reading(work: UnitOfWork, row: Even
 
 
 async def when_a_person_is_erased_then_tell_agencies(work: UnitOfWork, row: EventRow) -> None:
-    """Pass the erasure on to every agency that was given this person's data.
+    """Tell every agency that received this person's data that the person has been erased.
 
-    `NamesDisclosed` does not list the members of a household, so the access log is searched too. It has a person
-    under a pseudonym if they had no account at the time of the reading.
+    `NamesDisclosed` events do not list household members, so the access log is searched too. That log lists a person
+    under a pseudonym if they had no account when their data was read.
     """
     pool, erased = work.store.pool, UUID(row.subject)
     for found in await pool.fetch(DISCLOSURES_OF_PERSON_SQL, json.dumps([row.subject])):

@@ -1,4 +1,7 @@
-"""What other agencies are told about people. Each field is named here, so that no new field of a case gets out by itself."""
+"""Response bodies that give personal data to outside agencies.
+
+Each field is listed explicitly, so that a field added to a case is never disclosed by accident.
+"""
 
 from datetime import date
 from typing import Literal
@@ -13,7 +16,7 @@ class NamedPersonResponse(BaseModel):
 
 
 class HelpPeriodResponse(BaseModel):
-    """Help that a person has or had under one case. It states neither the sum nor the category."""
+    """The period of a benefit or grant that a person received in one case. The sum and the category are not disclosed."""
 
     case: UUID = Field(description="The case's id, which is the `subject` of its events")
     number: str = Field(description="The case's number", examples=["SZK/2015/000001"])
@@ -21,7 +24,7 @@ class HelpPeriodResponse(BaseModel):
     provider: str = Field(examples=["sozak-social"])
     since: date = Field(description="The first day of the help")
     until: date = Field(description="The last day of the help")
-    stopped: bool = Field(description="Whether a stop ended it earlier than was granted")
+    stopped: bool = Field(description="Whether the help was stopped before the end of the granted period")
 
 
 class LookupResponse(BaseModel):
@@ -34,7 +37,7 @@ class BenefitStopResponse(BaseModel):
 
 
 class GivenBenefitResponse(BaseModel):
-    """What one person was granted. It does not say what has been paid."""
+    """The benefit or grant that one person was awarded in a case. It does not say how much has been paid so far."""
 
     person: NamedPersonResponse
     kind: str | None = Field(description="The benefit's code; null for a business grant", examples=["sanatorium"])

@@ -1,4 +1,4 @@
-"""The token route's grant by which a portal exchanges its user's ID token for an applicant's token (RFC 8693)."""
+"""OAuth token exchange (RFC 8693): an outside portal exchanges its user's ID token for an applicant's access token."""
 
 from collections.abc import Mapping
 from datetime import timedelta
@@ -25,7 +25,10 @@ OWN_AUDIENCE = "reglament"
 
 
 async def exchange_id_token(request: Request, portal: Agency, form: Mapping[str, str]) -> OAuthTokenResponse:
-    """Issue a token with the applicant's role alone, whatever roles the user's account has. Raise OAuthError."""
+    """Verify the ID token of an outside portal's user, and issue an access token for that user. Raise OAuthError.
+
+    The access token has only the applicant role, even if the user's account has other roles.
+    """
     if not portal.has_right(AgencyRight.PORTAL):
         raise OAuthError("unauthorized_client", "Token exchange needs the right portal.")
     _validate_parameters(form)

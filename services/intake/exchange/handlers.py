@@ -33,10 +33,11 @@ DISCLOSED_SINCE_SQL = (
 async def find_or_open_account(
     node: ServiceNode, secret: bytes, portal: Agency, user: IdTokenClaims, language: Language
 ) -> Account:
-    """Return the user's account, after opening or naming it if needed.
+    """Return the account of an outside portal's user. Open the account, or set its missing name, if needed.
 
-    Unlike a login by certificate, this neither activates the cabinet nor voids a counter's password. The portal's word
-    must not change the holder's other ways in, or make a notice count as delivered.
+    Unlike a login by certificate, this does not activate the cabinet or cancel a password set with a clerk's code. A
+    login through a portal must not affect the user's other ways to log in, or make a notice in the cabinet count as
+    delivered.
     """
     while True:
         account = await accounts.find_account_by_iin_or_bin(await node.begin_unit_of_work(), secret, user.iin)
@@ -55,9 +56,10 @@ async def _open_named_account(work: UnitOfWork, secret: bytes, user: IdTokenClai
 
 
 async def record_exchange(node: ServiceNode, portal: Agency, account: Account, route: str) -> None:
-    """Record an exchange as a login, and as a disclosure to the holder and to the applicants whom they represent.
+    """Record that an outside portal got an access token for this account.
 
-    The portal can now read these people's cases, so it is also told if one of them is erased later.
+    It is logged as a login, and as access to the data of the account's holder and of the applicants whom the holder
+    represents. The portal can now read these people's cases, so it will be told if one of them is erased.
     """
     pool, person = node.store.pool, account.account
     represented = await _load_represented_cases(await node.begin_unit_of_work(), account)

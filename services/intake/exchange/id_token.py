@@ -19,9 +19,12 @@ ALGORITHMS_BY_KEY_TYPE = {
     "Ed25519": ("EdDSA",),
     "Ed448": ("EdDSA",),
 }
-"""Only asymmetric algorithms, because the keys are public. An elliptic key's type is its curve."""
+"""The signature algorithms that an ID token may use, by key type or, for an elliptic-curve key, by curve.
+
+All are asymmetric, because anybody can know a portal's registered keys.
+"""
 MAX_CLOCK_SKEW_SECONDS = 60
-"""How far the identity provider's clock may be ahead. An expired token gets no such allowance."""
+"""How far the identity provider's clock may be ahead of ours. An expired token is refused without this tolerance."""
 REASON_BY_ERROR: dict[type[Exception], str] = {
     jwt.InvalidSignatureError: "has a wrong signature",
     jwt.ExpiredSignatureError: "has expired",
@@ -35,7 +38,11 @@ REASON_BY_ERROR: dict[type[Exception], str] = {
 
 
 class IdTokenRefused(OAuthError):
-    """RFC 8693, section 2.2.2, gives every defect of the subject token one error code. The reason never quotes a claim."""
+    """The ID token that a portal sent is invalid.
+
+    RFC 8693, section 2.2.2, requires the error code `invalid_request` for every such defect. `reason` must not quote
+    the token's claims, which are personal data.
+    """
 
     def __init__(self, reason: str) -> None:
         super().__init__("invalid_request", f"The ID token {reason}.")
@@ -88,9 +95,9 @@ def _decode_signed_token(token: str, portal: AgencySettings) -> dict[str, Any]:
 
 
 def _select_key(header: dict[str, Any], portal: AgencySettings) -> dict[str, str]:
-    """Return the registered key that fits the header. A key or URL in the header itself is never used.
+    """Return the portal's registered key that matches the ID token's header. A key or URL in the header itself is never used.
 
-    As in OpenID Connect, `kid` is needed only to choose among several keys.
+    As in OpenID Connect, the header needs a key id (`kid`) only if several keys would match.
     """
     keys = portal.keys["keys"] if portal.keys else []
     named = [key for key in keys if "kid" not in header or key.get("kid", header["kid"]) == header["kid"]]

@@ -1,4 +1,4 @@
-"""Which events of the feed an agency gets."""
+"""Decide which events an agency may read from the agencies' event feed, and whether it may see sums of money."""
 
 from collections.abc import Iterable
 
@@ -16,7 +16,10 @@ from shared.identity.agencies import AgencyRight
 
 
 def list_channels(agency: Agency) -> list[str]:
-    """Return the channels of the feed's table that the agency's rights, procedures and questions open."""
+    """Return the feed channels that the agency may read, given its rights, procedures and questions.
+
+    A channel is one type of event within one scope, usually a procedure.
+    """
     permitted = (data for data in EVENT_DATA_CLASSES if agency.has_right(*map(AgencyRight, data.rights)))
     channels = {format_channel(data, scope) for data in permitted for scope in _list_scopes(agency, data)}
     return [*channels, format_channel(PersonErasedData, agency.name)]

@@ -33,8 +33,10 @@ async def list_agency_events(
         int, Query(ge=1, le=MAX_PAGE_SIZE, description="A page may be a little longer")
     ] = DEFAULT_PAGE_SIZE,
 ) -> AgencyEventPage:
-    """The events of one case come in causal order. An unknown cursor is answered with 410: read again from the start,
-    and drop the events whose ids you have.
+    """Return the next page of the agency's events. The events of one case come in causal order.
+
+    An unknown cursor gets the status 410. In that case, read again from the start and skip the event ids that you
+    already have.
     """
     node = get_service_node(request)
     start = await decode_feed_cursor(node.store, after) if after else START_POSITION

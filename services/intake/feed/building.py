@@ -1,7 +1,7 @@
-"""The subscription that fills the feed's table, in the order of the event store.
+"""Fill the table of the agencies' event feed, processing the event store in order.
 
-A subject is folded with all events that it has by then, even those beyond the batch. While the feed catches up with old
-cases, each of them is therefore folded once.
+When a subject, such as a case, has a new event, its feed rows are computed ("folded") from all of its stored events,
+including those after the current batch. So while the feed catches up with old cases, each case is computed only once.
 """
 
 import asyncio
@@ -34,7 +34,7 @@ READ_FOLD_INPUT_SQL = f"""select * from (
   {READ_EVENTS_BY_SUBJECT_SQL} and type <> '{PeopleListed.name()}'
   union all {SELECT_EVENTS_SQL} where stream = any((select $2::text[])::text[])
 ) events where tx < pg_snapshot_xmin(pg_current_snapshot())"""
-"""Reads only the part of the event store whose order is final."""
+"""Reads the events of some subjects, except those that an older open transaction could still precede in the store's order."""
 SELECT_NEWEST_POSITION_SQL = (
     f"select tx, position from events where {EVENT_FILTER} order by tx desc, position desc limit 1"
 )
@@ -42,7 +42,7 @@ IS_FAR_BEHIND_SQL = (
     f"select exists(select from events where (tx, position) > ($1, $2) order by tx, position offset {BATCH_SIZE})"
 )
 MIN_FOLDS_FOR_WORKER_PROCESSES = 300
-"""While the feed catches up, worker processes take over after this many subjects, so that requests are not slowed."""
+"""After a lagging feed has processed this many subjects, it moves the work to worker processes, to keep requests fast."""
 
 
 class FeedBuilder:
@@ -54,9 +54,9 @@ class FeedBuilder:
         self._folds_while_behind = 0
 
     async def process_batch(self, batch: SubscriptionBatch) -> bool:
-        """Fold the subjects that have new events, and commit the rows. Return whether the feed is still far behind.
+        """Compute and commit the feed rows of the subjects, such as cases, that have new events in this batch.
 
-        Raises CheckpointMovedByAnotherWorker.
+        Return whether the feed is still far behind the event store. Raise CheckpointMovedByAnotherWorker.
         """
         is_behind: bool = await self.store.pool.fetchval(IS_FAR_BEHIND_SQL, *batch.last)
         BYPASS_CACHE.set(is_behind)
@@ -76,7 +76,10 @@ class FeedBuilder:
         self._workers, self._folds_while_behind = None, 0
 
     async def _find_changed_subjects(self, batch: SubscriptionBatch) -> dict[str, EventStorePosition]:
-        """Return the position of each subject's newest event. A dead-lettered subject waits for the operator's retry."""
+        """Return the subjects whose feed rows must be computed again, each with the position of its newest event.
+
+        A dead-lettered subject is left out until the operator retries it.
+        """
         newest = {row.subject: row.global_position for row in batch.rows if row.subject and is_feed_input(row)}
         if batch.has_held_events:
             arrived = map(_get_subject, batch.rows)  # any event may fill the gap in a stream
@@ -101,9 +104,9 @@ class FeedBuilder:
 
 
 async def find_newest_position(store: EventStore) -> EventStorePosition:
-    """Return the position that the feed must reach to hold everything that is committed now.
+    """Return the event store position that the feed must reach to include every event committed so far.
 
-    Unlike the store's head, it counts the events that an older open transaction still hides from subscriptions.
+    This includes events that subscriptions cannot read yet because an older transaction is still open.
     """
     row = await store.pool.fetchrow(SELECT_NEWEST_POSITION_SQL)
     return row.global_position if row else START_POSITION
@@ -120,7 +123,10 @@ async def fold_in_this_process(tasks: Iterable[FoldTask], context: ProjectionCon
 async def load_fold_input(
     store: EventStore, vault: KeyVault, subjects: Sequence[str], folded: Mapping[str, EventStorePosition]
 ) -> tuple[list[FoldTask], ProjectionContext]:
-    """Load the events, keys and editions of these subjects. `folded` says how far each was folded before."""
+    """Load the events, encryption keys and editions that are needed to compute the feed rows of these subjects.
+
+    `folded` gives the position up to which each subject's events have already been processed.
+    """
     cases = {subject: case for subject in subjects if (case := find_case_of_list_batch(subject))}
     streams = [f"{RETRY_STREAM_PREFIX}{subject}" for subject in subjects]
     rows = await store.pool.fetch(READ_FOLD_INPUT_SQL, list({*subjects, *cases.values()}), streams) if subjects else []

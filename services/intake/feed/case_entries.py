@@ -1,4 +1,4 @@
-"""Work out a case's feed entries: fold the case after each settled event, and report what has changed."""
+"""Compute a case's entries in the agencies' event feed: replay its events in causal order, and report what each changes."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -35,14 +35,17 @@ PAYMENT_EVENT_CLASSES = (
     GrantStopped,
     GrantResumed,
 )
-"""These events name nothing that they depend on, so the feed reports them only while the case has ended."""
+"""Events about payments. The feed holds them back until the case has ended.
+
+They list no causal dependencies, so they could otherwise appear before the decision that granted the money.
+"""
 
 IdentifiedEvent = tuple[UUID, PublicFact]
 
 
 @dataclass
 class _CaseState:
-    """A case after some of its events. It is folded only when something is asked of it."""
+    """The state of a case after its first few events. The state is computed only when a property needs it."""
 
     case: Case
 
@@ -56,9 +59,10 @@ class _CaseState:
         return {opened.step.code: set(opened.missing_parts) for opened in self.case.progress.open_steps}
 
     def absorb_event(self, event: CaseEvent) -> bool:
-        """Return True if the event changes no action and no end, so that this state also stands for the next one.
+        """Return True if the event neither completes an action nor ends the case, so that this state can be reused after it.
 
-        That holds for an event that is no step, and for a part of an open step, such as a signature, except the last.
+        That is true of an event that belongs to no step. It is also true of one part of an open step, such as one of
+        several signatures, unless it is the last part. Such a part is recorded here as no longer missing.
         """
         if event.step is None or event.body.ends:
             return not event.body.ends
@@ -75,14 +79,18 @@ class _CaseState:
 
 
 class CaseReporter:
-    """Reports one case. `events` are its settled events, and those of one batch of its list, in causal order."""
+    """Computes the feed entries of one case.
+
+    `events` are the case's events in causal order, without those that still wait for a dependency. They may include the
+    events of one batch of the case's list of recipients.
+    """
 
     def __init__(self, case: Case, events: Sequence[IdentifiedEvent]) -> None:
         self.case, self.events = case, events
         self.deferred_payments: list[IdentifiedEvent] = []
 
     def report_from(self, first: int) -> Iterator[tuple[int, FeedEntry]]:
-        """Yield each entry with the index of the event that releases it, from the index `first` on."""
+        """Yield the feed entries for `events[first:]`, each with the index of the event after which it can be reported."""
         state = self._build_state(first)
         has_payments = any(isinstance(body, PAYMENT_EVENT_CLASSES) for _, body in self.events[:first])
         start = 0 if has_payments and not state.end else first  # only a replay tells which payments still wait
@@ -163,7 +171,10 @@ class CaseReporter:
         return None
 
     def _report_stop_of_share(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
-        """Report that one listed person's benefit was stopped or resumed, without saying whose."""
+        """Return the entry for stopping or resuming one listed recipient's benefit, or None if the event does neither.
+
+        The entry does not identify the person.
+        """
         previous = self._find_previous_change(cause, share)
         before, after = previous.standing.since if previous else None, share.standing.since
         if after == before:
@@ -176,7 +187,10 @@ class CaseReporter:
         return next((body for body in self._walk_back_from(resumption) if isinstance(body, GrantStopped)), None)
 
     def _was_sent_back_before(self, event_id: UUID, share: ShareChanged) -> bool:
-        """Compare with the person's previous change, because events of earlier releases have no `reports_return`."""
+        """Return whether the person's previous `ShareChanged` event already recorded a returned payment.
+
+        Events of earlier releases have no `reports_return`, so only this comparison shows whether a return is new.
+        """
         previous = self._find_previous_change(event_id, share)
         return previous is not None and previous.sent_back
 

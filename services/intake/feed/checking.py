@@ -1,4 +1,4 @@
-"""The feed's part of `reglament verify`: compute its rows again, and compare them with the stored rows."""
+"""Check the agencies' event feed for `reglament verify`: compute its rows again and compare them with the stored rows."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -21,7 +21,10 @@ COMPARED_COLUMNS = ("ordinal", "channel", "id", "type", "about", "data")
 async def check_feed(
     store: EventStore, vault: KeyVault, after: str, limit: int
 ) -> tuple[list[ConsistencyProblem], str | None]:
-    """Check one page of subjects. Return the differences, and the page's last subject unless it is the last page."""
+    """Compare the stored and the recomputed feed rows for one page of subjects, such as cases.
+
+    Return the differences, and the value of `after` for the next page, which is None after the last page.
+    """
     subjects = [row["subject"] for row in await store.pool.fetch(SELECT_EVENT_SUBJECT_IDS_PAGE_SQL, after, limit)]
     checkpoint = await projections.find_checkpoint(store)
     tasks, context = await load_fold_input(store, vault, subjects, {})
@@ -42,7 +45,10 @@ async def check_feed(
 def _group_by_subject(
     json_rows: Iterable[str], checkpoint: EventStorePosition, keys: KeyRing
 ) -> Mapping[str, Sequence[tuple[Any, ...]]]:
-    """Return the rows up to the checkpoint in a comparable form. A sum is encrypted differently each time."""
+    """Return the feed rows up to the checkpoint, grouped by subject, as tuples that can be compared.
+
+    Sums are decrypted, because encrypting the same sum twice gives different results.
+    """
     rows_by_subject = defaultdict[str, list[tuple[Any, ...]]](list)
     for row in map(from_json, json_rows):
         place = EventStorePosition(int(row["tx"]), row["position"])

@@ -1,7 +1,8 @@
-"""The cursors that agencies keep. A cursor names the last stored event that its page has passed.
+"""Encode and decode the cursors with which agencies page through their event feed.
 
-It is the event's id mixed with its position. After a restore, a lost event may arrive again at another position. Its old
-cursor is then unknown, because other events may now lie before it.
+A cursor identifies the last stored event that a page covered: it is the event's id XOR the event's position. After a
+backup is restored, a lost event may be stored again at another position. Its old cursor is then refused, because
+continuing from that event could skip others that now come before it.
 """
 
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""Says what the feed reports of a hearing, a complaint and a cancelled decision. Grounds and texts are left out."""
+"""Convert events about hearings, complaints and cancelled decisions to events for agencies, without grounds or free text."""
 
 from typing import Any
 
@@ -20,7 +20,10 @@ DescribedEvent = tuple[type[feed.CaseEventData], dict[str, Any]]
 
 
 def describe_dispute_event(case: Case, body: PublicFact) -> DescribedEvent | None:
-    """Return the class and the own fields of the feed's event, or None if the event is about something else."""
+    """Return the data class and fields of the agencies' event for a hearing, a complaint or a cancelled decision.
+
+    Return None for any other event. The caller adds the fields that all events of a case share.
+    """
     match body:
         case RefusalIntended() | AnnouncementDelivered():
             return feed.RefusalAnnouncedData, {"object_until": body.object_until, "refuse_from": body.refuse_from}

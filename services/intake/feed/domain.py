@@ -1,7 +1,7 @@
-"""The record of an operator's retries of a dead-lettered subject of the feed.
+"""The aggregate that records the operator's retries of a subject, such as a case, whose feed rows failed to compute.
 
-Readers have passed the places at which the subject's events belonged. A retry is therefore an event in the event store:
-its position is the new place of those events, and stays so after a rebuild.
+Agencies have already read past the positions where the failed rows belonged. So the retry is stored as an event, and
+the rows appear at that event's position. A rebuild of the feed puts them at the same position.
 """
 
 from eventsourcing.domain import event

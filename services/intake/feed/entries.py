@@ -1,4 +1,4 @@
-"""Entries of the stored feed. An entry is one event, worked out once for all agencies."""
+"""Entries of the agencies' event feed. Each entry is one event, computed once and shared by all agencies that may read it."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -9,12 +9,13 @@ from shared.contracts.agency_events import AgencyEventData
 
 @dataclass(frozen=True, slots=True)
 class FeedEntry:
-    """One feed event before it has a place.
+    """One event for agencies, before it gets its position in the feed.
 
-    - `cause`: the id of the integration event that it reports. It does not depend on the order of arrival.
-    - `scope`: which agencies it is for, beside their rights: usually the procedure.
-    - `key_owner`: the person or provider whose key encrypts the sum.
-    - `derived_with_key`: the person whose encrypted field gave the entry. After their erasure, a rebuild leaves it out.
+    - `cause`: the id of the integration event that the entry reports. It is the same in whatever order events arrive.
+    - `scope`: usually the procedure's code. Only agencies that have this scope and the necessary right get the entry.
+    - `key_owner`: the person or provider whose key encrypts the entry's sum of money.
+    - `derived_with_key`: the person from whose encrypted data the entry was computed. After that person is erased, a
+      rebuild leaves the entry out.
     """
 
     cause: UUID
@@ -31,7 +32,10 @@ class FeedEntry:
 
 
 def format_channel(data_class: type[AgencyEventData], scope: str) -> str:
-    """Return the key by which the table is indexed. An agency reads a known set of channels, and scans no other."""
+    """Return the name of a feed channel: an event type together with a scope, which is usually a procedure.
+
+    The feed's table is indexed by channel, so a query for one agency reads only that agency's rows.
+    """
     return f"{data_class.name} {scope}"
 
 

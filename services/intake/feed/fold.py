@@ -1,7 +1,8 @@
-"""Compute the feed's rows for one subject: a case, a batch of a case's list, a pay list, an evaluation or an erasure.
+"""Compute the rows of the agencies' event feed by replaying ("folding") the stored events of one subject.
 
-The rows are a pure function of the event store, so a rebuild gives the same events at the same places. The computation
-has no side effects, and can run in worker processes.
+A subject is a case, a batch of a case's list of recipients, a pay list, an evaluation or an erasure. The rows depend
+only on the event store, so a rebuild gives the same rows at the same positions. The computation has no side effects,
+and can run in worker processes.
 """
 
 from collections import Counter
@@ -43,9 +44,10 @@ PlacedEntry = tuple[EventStorePosition, FeedEntry]
 
 
 class FoldTask(NamedTuple):
-    """A subject's stored events in the order of the event store, and the position up to which they were folded before.
+    """The input for computing the feed rows of one subject, such as a case.
 
-    The events of a list's batch include those of its case.
+    `rows` are the subject's events in the order of the event store. For a batch of a list of recipients, they include
+    the events of the case. `folded_until` is the position up to which the events were already processed.
     """
 
     subject: str
@@ -54,7 +56,11 @@ class FoldTask(NamedTuple):
 
 
 class FoldResult(NamedTuple):
-    """The subject's new rows as JSON. `folded_until` is None if the fold failed, and `hold` then has the error."""
+    """The result of computing the feed rows of one subject, such as a case.
+
+    `json_rows` are the new rows. `folded_until` is the position of the last processed event. If the computation failed,
+    `folded_until` is None and `hold` has the error.
+    """
 
     subject: str
     json_rows: list[str]
@@ -64,20 +70,21 @@ class FoldResult(NamedTuple):
 
 
 def is_feed_input(row: EventRow) -> bool:
-    """Return whether this integration event can add to the feed, by itself or by releasing a later one."""
+    """Return whether this integration event can produce a feed entry, or can unblock an event that waits for it."""
     return row.type in LIST_BATCH_EVENT_NAMES or row.type in CASELESS_EVENT_NAMES or is_case_event(row)
 
 
 def find_case_of_list_batch(subject: str) -> str | None:
-    """Return the application's id if the subject is a batch of its list of recipients."""
+    """Return the application's id if `subject` names a batch of an application's list of recipients, or else None."""
     application, _, part = subject.partition(":")
     return application if part.isdecimal() and application.count("-") == 4 else None
 
 
 def fold_subject(task: FoldTask, context: ProjectionContext) -> FoldResult:
-    """Compute the rows that follow `folded_until`. A failure is returned as a dead letter, so other subjects go on.
+    """Compute one subject's feed rows for the events after `task.folded_until`.
 
-    The operator's retry moves all earlier entries to the retry's own place, which no reader has passed.
+    An error is returned as a dead letter instead of being raised, so that other subjects are still processed. After the
+    operator retries a subject, its earlier rows move to the position of the retry, which no agency has read past yet.
     """
     last = task.rows[-1]
     retried_at = max(
@@ -97,7 +104,7 @@ def fold_subject(task: FoldTask, context: ProjectionContext) -> FoldResult:
 
 
 def fold_in_worker(tasks: Sequence[FoldTask], context: ProjectionContext) -> list[FoldResult]:
-    """Fold subjects whose rows were converted to tuples, because a stored row cannot be sent to another process."""
+    """Compute feed rows in a worker process. The events arrive as tuples, because database rows cannot be pickled."""
     return [
         fold_subject(
             task._replace(rows=cast("list[EventRow]", [PicklableEventRow(*row) for row in task.rows])), context
@@ -144,7 +151,10 @@ def _parse(row: EventRow, keys: KeyRing) -> PublicFact:
 
 
 def _report_caseless_event(row: EventRow, keys: KeyRing) -> Iterator[FeedEntry]:
-    """Yield the entries of an evaluation, an erasure or a pay list. A pay list has one per procedure, with one id."""
+    """Yield the feed entries for an approved evaluation, an erasure or a pay list.
+
+    A pay list gives one entry per procedure. These entries share one id, and are merged when an agency reads them.
+    """
     subject, body = row.subject or "", _parse(row, keys)
     if isinstance(body, EvaluationApproved):
         sheet = EvaluationApprovedData(bin=body.bin, period=body.period, part=body.part, total=body.total, max=body.max)
@@ -161,7 +171,11 @@ def _report_caseless_event(row: EventRow, keys: KeyRing) -> Iterator[FeedEntry]:
 
 
 def _build_hold(subject: str, waiting: Sequence[WaitingEvent]) -> EventHoldBackRequest | None:
-    """Return what `reglament stuck` shows of the subject. A batch of a list is folded again when its case changes."""
+    """Return the record of a subject's first waiting event, which `reglament stuck` shows, or None if no event waits.
+
+    A batch of a list of recipients also waits for its case, so that a change of the case makes the feed process it
+    again.
+    """
     if not waiting:
         return None
     row, awaits = waiting[0]
@@ -191,7 +205,10 @@ def _serialize(subject: str, placed: Sequence[PlacedEntry], keys: KeyRing) -> It
 
 
 def _encrypt_sum(tenge: str | None, owner: UUID | None, keys: KeyRing) -> dict[str, Any]:
-    """Return the columns of a sum. Deleting the owner's key makes it unreadable, without a change to the row."""
+    """Return the feed table's columns for a sum of money, encrypted with the key of `owner`.
+
+    Erasing the owner deletes that key, which makes the sum unreadable without changing the row.
+    """
     if not tenge or owner is None or not keys.has_key(owner):
         return {}
     return {"key_owner": owner, "encrypted_sum": keys.seal(owner, tenge, SUM_PADDING_BYTES)}

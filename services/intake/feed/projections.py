@@ -1,7 +1,10 @@
-"""The feed's tables, their queries, and how they are emptied and written.
+"""The database tables of the event feed that outside agencies read, and the functions that create, read and write them.
 
-`views.feed` holds the entries. `views.feed_subjects` says up to which position each subject has been folded. Entries may
-lie beyond the subscription's checkpoint, but readers see only those up to it, and none is ever added before it.
+`views.feed` has the events for agencies. `views.feed_subjects` records, for each subject (such as a case), the event
+store position up to which its events have been processed.
+
+Agencies see only the rows up to the feed's checkpoint, although later rows may already exist. No row is ever inserted
+before the checkpoint, so an agency cannot miss one.
 """
 
 import hashlib
@@ -24,7 +27,7 @@ from shared.kernel.subscriptions.subscription import CheckpointMovedByAnotherWor
 
 FEED_NAME = "feed"
 FOLD_VERSION = 1
-"""Increase it when the fold starts to write different rows. The next start then builds the feed again."""
+"""Increase this number when a code change alters the feed's rows. The feed is then rebuilt at the next start."""
 CREATE_TABLES_SQL = """drop table if exists views.feed, views.feed_subjects;
 create table views.feed(
   tx xid8 not null, -- the place: a position in the event store
@@ -65,9 +68,10 @@ from built, page_end left join lateral (
     select * from views.feed where (channel, tx, position) = (p.channel, p.tx, p.position) offset 0
   ) entry
 ) entries on true order by entries.tx, entries.position, subject, ordinal"""
-"""Finds the page's places in the index, then reads their rows. The cost depends on the page, not on the table.
+"""Reads one page of the feed: first the rows' positions from the index, then the rows. Its cost depends only on the page.
 
-It has no upper bound in an index scan. After a restore all events share one `tx`, and such a scan may read them all.
+The index scans deliberately have no upper bound. After a restore all events share one `tx`, and a scan with an upper
+bound may then read them all.
 """
 SELECT_STORED_ROWS_SQL = "select to_json(f)::text as row from views.feed f where subject = any($1::text[])"
 COUNT_ROWS_SQL = "select count(*) from views.feed"
@@ -86,11 +90,14 @@ RELEASE_HELD_EVENTS_SQL = (
     f"delete from held where reader = '{FEED_NAME}' and subject = any($1::text[])"
     " and (subject, fact, position) not in (select * from unnest($2::text[], $3::uuid[], $4::bigint[]))"
 )
-"""Keeps the rows that still stand, with their age. A dead letter differs from a wait of the same event by its position."""
+"""Deletes the records of deferred or dead-lettered events that no longer apply. The others stay, and so keep their age.
+
+The position is compared too, because only the position distinguishes a dead letter from a deferral of the same event.
+"""
 
 
 async def find_checkpoint(store: EventStore) -> EventStorePosition:
-    """Return the position up to which the feed is complete. It is the start if the tables are missing or outdated."""
+    """Return the event store position up to which the feed is complete, or START_POSITION if it has no up-to-date tables."""
     row = await store.pool.fetchrow(SELECT_CHECKPOINT_SQL)
     return row.global_position if row else START_POSITION
 
@@ -100,7 +107,10 @@ async def has_current_tables(store: EventStore) -> bool:
 
 
 async def create_empty_tables(store: EventStore) -> None:
-    """Replace the tables and move the checkpoint to the start, in one transaction. The checkpoint's row is its lock."""
+    """Recreate the feed's tables and reset its checkpoint, in one transaction.
+
+    The checkpoint is written first, because its row lock keeps other workers from writing to the feed meanwhile.
+    """
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(SET_CHECKPOINT_SQL, FEED_NAME, *START_POSITION)
         await connection.execute(CREATE_TABLES_SQL)
@@ -111,9 +121,9 @@ async def create_empty_tables(store: EventStore) -> None:
 async def read_progress(
     store: EventStore, checkpoint: EventStorePosition, subjects: Sequence[str]
 ) -> tuple[str, dict[str, EventStorePosition]]:
-    """Return the version of the checkpoint's row, and the position up to which each known subject has been folded.
+    """Return the row version of the feed's checkpoint, and the position up to which each of these subjects is processed.
 
-    Raises CheckpointMovedByAnotherWorker if the feed is no longer at this checkpoint.
+    New subjects are left out. Raise CheckpointMovedByAnotherWorker if the feed is no longer at `checkpoint`.
     """
     rows = await store.pool.fetch(SELECT_PROGRESS_SQL, subjects, *checkpoint)
     if not rows:
@@ -124,9 +134,10 @@ async def read_progress(
 async def commit_results(
     store: EventStore, batch: SubscriptionBatch, row_version: str, results: Sequence[FoldResult]
 ) -> None:
-    """Write the results and move the checkpoint.
+    """Write the computed feed rows and advance the feed's checkpoint, in one transaction.
 
-    Raises CheckpointMovedByAnotherWorker if a worker or a rebuild has touched it since `read_progress`.
+    Raise CheckpointMovedByAnotherWorker if another worker or a rebuild has written the checkpoint since `row_version`
+    was read.
     """
     async with store.pool.acquire() as connection, connection.transaction():
         if await connection.execute(MOVE_CHECKPOINT_SQL, row_version, *batch.after, *batch.last) != "UPDATE 1":

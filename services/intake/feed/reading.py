@@ -1,4 +1,4 @@
-"""Read an agency's events from the stored feed. Paging, webhooks and Kafka all get them from here."""
+"""Read an agency's events from the feed's table. The paging API, webhooks and Kafka delivery all use this module."""
 
 from collections.abc import Collection, Iterator, Sequence
 from decimal import Decimal
@@ -23,14 +23,17 @@ TYPES_WITH_SUM = frozenset(data.get_type() for data in EVENT_DATA_CLASSES if "su
 
 
 class PlacedEvent(NamedTuple):
-    """An event and its place. Several events may share a place, and a reader moves past it only after the last."""
+    """An event for agencies, with its position (`place`) in the feed.
+
+    Several events may share a position, so a reader must handle all of them before it moves its checkpoint there.
+    """
 
     place: EventStorePosition
     event: AgencyEvent
 
 
 class FeedPage(NamedTuple):
-    """`end` is where the next page starts. `is_full` says that the page ends before the part that is built so far."""
+    """One page of an agency's events. The next page starts after `end`. `is_full` is True if the feed continues after `end`."""
 
     events: list[PlacedEvent]
     end: EventStorePosition
@@ -38,7 +41,7 @@ class FeedPage(NamedTuple):
 
 
 class FeedRows(NamedTuple):
-    """The stored entries of some channels between two positions. Several agencies can take their pages from them."""
+    """The feed's stored rows between two positions, read once so that pages for several agencies can be built from them."""
 
     channels: Collection[str]
     start: EventStorePosition
@@ -48,16 +51,17 @@ class FeedRows(NamedTuple):
     keys: KeyRing
 
     def build_page(self, agency: Agency, channels: Collection[str], after: EventStorePosition) -> FeedPage:
-        """Return the events after a position in `channels`, which must be the agency's."""
+        """Return the page of an agency's events after the position `after`. `channels` must be those that the agency may read."""
         entries = [row for row in self.entries if row["channel"] in channels and row.global_position > after]
         events = _build_events(entries, self.keys if can_see_sums(agency) else None) if entries else ()
         return FeedPage(list(events), self.end, self.is_full)
 
 
 async def read_feed_page(node: ServiceNode, agency: Agency, after: EventStorePosition, limit: int) -> FeedPage:
-    """Return the agency's events after a position. A page ends between places, so it may be a little over the limit.
+    """Return one page of the agency's events after the position `after`.
 
-    If the feed is not built as far as `after`, the page is empty and ends at `after`.
+    Events that share a position are never split between pages, so a page may have slightly more than `limit` events. If
+    the feed is not built as far as `after`, the page is empty and ends at `after`.
     """
     channels = set(list_channels(agency))
     rows = await read_feed_rows(node, channels, after, limit, with_sums=can_see_sums(agency))
@@ -67,7 +71,7 @@ async def read_feed_page(node: ServiceNode, agency: Agency, after: EventStorePos
 async def read_feed_rows(
     node: ServiceNode, channels: Collection[str], after: EventStorePosition, limit: int, *, with_sums: bool
 ) -> FeedRows:
-    """Read a page of entries and, if `with_sums`, the keys that decrypt their sums."""
+    """Read one page of the feed's rows. If `with_sums` is true, also load the keys that decrypt their sums of money."""
     try:
         rows = await node.store.pool.fetch(SELECT_PAGE_SQL, list(channels), *after, limit)
     except (UndefinedTableError, UndefinedColumnError):  # the worker has yet to create this release's tables
@@ -99,7 +103,10 @@ def _build_events(entries: Sequence[EventRow], keys: KeyRing | None) -> Iterator
 
 
 def _build_data(rows: Sequence[EventRow], keys: KeyRing | None) -> dict[str, Any]:
-    """Return an event's data, with its sum if there are keys. A pay list has one row for each of its procedures."""
+    """Return the `data` field of one event for agencies. Its sum of money is included only if `keys` is given.
+
+    A pay list is stored as one row per procedure, so the line counts and sums of its rows are added up.
+    """
     data: dict[str, Any] = from_json(rows[0].data)
     if len(rows) > 1:
         data["lines"] = sum(from_json(row.data)["lines"] for row in rows)

@@ -1,8 +1,8 @@
 """Put the integration events of one case into causal order, whatever the order in which they arrived.
 
-An event is settled once the earlier versions of its stream, and the events that it depends on, are settled. Its place in
-the feed is the position in the event store at which the last of them arrived. A reader that has passed the event's own
-position therefore misses nothing.
+An event is "settled" once it has arrived and all earlier events of its stream and all its causal dependencies are
+settled. Its position in the feed is the event store position of whichever of these events arrived last. So an event
+that had to wait never appears at a position that an agency has already read past.
 """
 
 from collections import Counter
@@ -28,7 +28,10 @@ class WaitingEvent(NamedTuple):
 def settle_events(
     rows: Iterable[EventRow], dependencies: Mapping[UUID, Sequence[UUID]]
 ) -> tuple[list[SettledEvent], list[WaitingEvent]]:
-    """Return the settled events in causal order, and those that still wait. `rows` are in the order of arrival."""
+    """Return the events whose dependencies have all arrived, in causal order, and the events that still wait for one.
+
+    `rows` must be in the order of arrival.
+    """
     settled: dict[UUID, SettledEvent] = {}
     versions = Counter[str]()
     unsettled: list[EventRow] = []

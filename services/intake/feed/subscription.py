@@ -1,7 +1,7 @@
-"""The feed as a read model of the intake service: it is built, rebuilt, checked and retried like the others.
+"""Run the agencies' event feed as a read model of the intake service, which can be rebuilt, checked and retried.
 
-Unlike them, it is built in the order of the event store and can be read meanwhile. It does not exist until the
-installation has an agency.
+Unlike other read models, the feed is built in the order of the event store, and can be read during a rebuild. It is not
+built until the installation has an agency.
 
 Why: docs/decisions/0038-store-the-agencies-feed.md
 """
@@ -37,15 +37,15 @@ HAS_AGENCY_SQL = """select exists(
 An agency that the system added, such as the demonstration's mock, cannot read the feed, because nobody has its secret.
 """
 PAUSE_BETWEEN_BATCHES_SECONDS = 0.25
-"""Under load, the events of this period share one batch. That saves most of the feed's CPU time."""
+"""The feed pauses this long after a batch, so that under load more events share the next. That saves most of its CPU time."""
 AGENCY_POLL_SECONDS = 5.0
-"""A notification of the first agency can be lost, so the dormant feed also looks for one this often."""
+"""How often the feed checks whether the first agency has been added, in case the notification about it was lost."""
 READER_POLL_SECONDS = 0.05
 STALL_TIMEOUT_SECONDS = 30.0
 
 
 class AgencyFeed:
-    """The feed of one intake process. Get it with `get_agency_feed`."""
+    """Builds, rebuilds and checks the event feed for outside agencies. Each intake process has one; see `get_agency_feed`."""
 
     name = projections.FEED_NAME
 
@@ -54,7 +54,7 @@ class AgencyFeed:
         self._committed = asyncio.Event()
 
     async def run(self) -> None:
-        """Wait for the first agency, then keep the table up to date."""
+        """Wait until the installation has an agency, then keep the feed's table up to date."""
         await self._wait_for_first_agency()
         if not await projections.has_current_tables(self.store):
             await self._start_again()
@@ -132,13 +132,17 @@ class AgencyFeed:
         return await check_feed(self.store, self.node.vault, after, limit)
 
     async def retry(self, subject: str) -> None:
-        """Fold a dead-lettered subject again. One that only waits for other events needs no retry."""
+        """Compute the feed rows of a dead-lettered subject, such as a case, again. Do nothing for any other subject."""
         if subject in await self._list_dead_lettered_subjects():
             await self.node.execute_command(partial(request_retry, subject=subject), SYSTEM_ACTOR)
             await self.wait_until_built(await find_newest_position(self.store), STALL_TIMEOUT_SECONDS)
 
     async def _start_again(self) -> None:
-        """Empty the tables. Dead letters are retried first, or their events would appear at places that readers passed."""
+        """Empty the feed's tables, so that the feed is built again.
+
+        First record a retry of each dead-lettered subject. Otherwise its events would appear at positions that agencies
+        have already read past.
+        """
         for subject in await self._list_dead_lettered_subjects():
             await self.node.execute_command(partial(request_retry, subject=subject), SYSTEM_ACTOR)
         await projections.create_empty_tables(self.store)

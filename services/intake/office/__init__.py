@@ -1,1 +1,1 @@
-"""The address, hours and telephone of offices, which their heads and the operator keep."""
+"""The address, opening hours and telephone number of each office. The office's head or the operator enters them."""

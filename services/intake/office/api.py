@@ -1,4 +1,4 @@
-"""REST routes that set and show how the public finds and reaches offices."""
+"""REST routes to read and set an office's public details: its address, opening hours and telephone number."""
 
 from typing import Annotated
 
@@ -47,5 +47,5 @@ async def get_office_details(request: Request, office: OfficeCode, language: Req
 async def set_office_details(
     office: OfficeCode, by: HeadOrOperatorRequest, command: SetOfficeDetails
 ) -> CommandAcceptedResponse:
-    """Pages, letters and new documents show the details. Stored documents keep those with which they were made."""
+    """Set the details that pages, letters and new documents show for this office. Existing documents do not change."""
     return await by.execute(handlers.set_office_details, office, command)

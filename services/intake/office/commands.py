@@ -24,7 +24,7 @@ EligibilityText = Annotated[str, TRIM_TEXT, Field(max_length=MAX_ELIGIBILITY_LEN
 
 
 class OfficeTextInput(Command):
-    """One line in up to three languages. A language that is left out repeats the Russian, or else another one."""
+    """One line of text in up to three languages. A missing language gets the Russian text, or else the Kazakh or English."""
 
     kk: PrintedLine = ""
     ru: PrintedLine = ""
@@ -38,7 +38,7 @@ class OfficeTextInput(Command):
 
 
 class EligibilityTextInput(OfficeTextInput):
-    """Who qualifies for a service, in up to three languages. It may have several lines."""
+    """A text that says who qualifies for a service, in up to three languages. It may have several lines."""
 
     kk: EligibilityText = ""
     ru: EligibilityText = ""
@@ -54,7 +54,10 @@ OfficeText = Annotated[OfficeTextInput, _EXPAND_SINGLE_TEXT]
 
 
 class SetOfficeDetails(Command):
-    """Set how the public finds and reaches an office. A text is one string for all languages, or `{kk, ru, en}`."""
+    """Set an office's address, opening hours, telephone number and other public details.
+
+    Each text is either one string for all languages, or an object `{kk, ru, en}`.
+    """
 
     address: OfficeText = Field(examples=["Шолаққорған ауылы, Жібек жолы көшесі, 12"])
     hours: OfficeText = Field(description="Displayed only; it moves no deadline", examples=["09:00–18:30"])

@@ -12,10 +12,10 @@ from shared.procedure.display_names import get_display_names
 
 @dataclass
 class Office:
-    """A provider or another office.
+    """A provider, or another office that takes part in a provider's procedures.
 
-    - `services`: the short names of the services that it provides, by `act/procedure`.
-    - `providers`: the providers with which it works. A provider is among its own.
+    - `services`: the short names of the public services that this office provides, by `act/procedure`.
+    - `providers`: the codes of the providers whose acts name this office. For a provider, this includes its own code.
     """
 
     code: str

@@ -12,7 +12,7 @@ from shared.web.commands import ActorContext
 
 
 async def set_office_details(work: UnitOfWork, acting: ActorContext, code: str, command: SetOfficeDetails) -> str:
-    """Publish the details, unless they are unchanged. Only the office's own head and the operator may set them."""
+    """Publish an office's address, hours and other details if they have changed. Only its head or the operator may do so."""
     if acting.caller.has_role(Role.OPERATOR):
         work.actor = build_event_actor(acting.caller, Role.OPERATOR)
     else:

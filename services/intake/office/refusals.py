@@ -16,7 +16,7 @@ class TextInOneLanguageRequired(Refused, ValueError):
 
 
 class ServiceOfAnotherOffice(Refused):
-    """An eligibility text names a service that this office does not provide."""
+    """The request describes who qualifies for a service that this office does not provide."""
 
     status = 422
     field = "/eligibility"

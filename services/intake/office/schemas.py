@@ -17,7 +17,7 @@ class OfficeTranslationsResponse(BaseModel):
 
 
 class OfficeDetailsResponse(BaseModel):
-    """An office's details in the caller's language. They are null until somebody enters them."""
+    """An office's address, hours and other public details, in the caller's language. Details not entered yet are null."""
 
     office: str = Field(examples=["sozak-social", "akim/shu"])
     title: str

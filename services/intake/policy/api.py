@@ -37,5 +37,8 @@ async def list_policies(
 async def switch_policy(
     provider: str, name: Policy, by: OperatorRequestWithoutDryRun, command: SwitchPolicy
 ) -> CommandAcceptedResponse:
-    """The change applies to running cases too. The provider's head and the auditors are told if a policy goes off."""
+    """Switch one of a provider's policies on or off. The change also applies to cases in progress.
+
+    When a policy is switched off, the provider's head and the auditors are notified.
+    """
     return await by.execute(handlers.switch_policy, provider, name, command)

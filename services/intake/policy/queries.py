@@ -16,7 +16,7 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
 SWITCH_OFF_WARNING_PERIOD = timedelta(days=30)
-"""How long the head and the auditor are warned after a policy was switched off. We chose it to outlast a holiday."""
+"""How long pages warn the provider's head and the auditor that a policy was switched off. It should outlast a vacation."""
 
 
 async def list_provider_policies(work: UnitOfWork, language: Language) -> list[ProviderPolicyResponse]:

@@ -9,7 +9,7 @@ from shared.case.policies import Policy
 
 
 class PolicySwitchedOffResponse(BaseModel):
-    """The last time that a policy was switched off. It stays here after the policy is switched on again."""
+    """When and by whom a policy was last switched off. It is still returned after the policy is switched on again."""
 
     at: datetime = Field(description="System time")
     by: Official | None = Field(description="The operator; null if the token in the server's data folder was used")

@@ -34,7 +34,10 @@ answers_router = APIRouter(prefix=AGENCIES_API_PREFIX, tags=["questions"])
 async def ask_question(
     application: UUID, by: ExecutorCommandRequest, command: commands.AskQuestion
 ) -> CommandAcceptedResponse:
-    """The answer comes later, and appears in the application's `questions`. No time limit waits for it."""
+    """Ask outside agencies a question about the applicant.
+
+    The answer arrives later and appears in the application's `questions`. The case's deadlines keep running meanwhile.
+    """
     return await by.execute(handlers.ask_question, application, command)
 
 
@@ -58,7 +61,10 @@ async def list_case_questions(
 async def answer_question(
     request: Request, application: UUID, asked: UUID, agency: CurrentAgency, command: commands.AnswerQuestion
 ) -> CommandAcceptedResponse:
-    """Post to the path in the `answer` of `question.asked`. The same answer again changes nothing, so it needs no key."""
+    """Record an agency's answer to a question. The `answer` field of the event `question.asked` gives this route's path.
+
+    Repeating the same answer changes nothing, so the request needs no idempotency key.
+    """
     require_right(agency, AgencyRight.ANSWERS)
     issuer = DocumentIssuer(
         CommandSignatureRecorder(request.app.state.notary, request.app.state.secret), is_demo_installation(request)

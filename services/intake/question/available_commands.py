@@ -1,4 +1,4 @@
-"""Offers an executor the questions that some agency answers in this case."""
+"""Build the command with which an executor asks outside agencies about an applicant, listing the questions they can answer."""
 
 from services.intake.agency.queries import list_agencies
 from services.intake.question import api, rules

@@ -1,7 +1,7 @@
-"""Command handlers that put a question to other agencies and record their answers.
+"""Command handlers that ask outside agencies a question about an applicant, and record their answers.
 
-Questions have no aggregate: the case's own events hold their state. An answer and an official's command append to the
-same stream, so of two that race, the second is decided again on the result of the first.
+Questions have no aggregate: the case's own events hold their state. An agency's answer and an official's command append
+to the same stream. If they run concurrently, one gets a version conflict and is retried with the other's result.
 """
 
 from dataclasses import replace
@@ -35,7 +35,7 @@ from shared.web.commands import ActorContext
 
 
 async def ask_question(work: UnitOfWork, acting: ActorContext, application: UUID, command: AskQuestion) -> str:
-    """Put a question to the agencies that answer it. Do nothing while the same question waits for its answer."""
+    """Ask outside agencies a question about the applicant. Do nothing if the same question is still unanswered in this case."""
     case, code = await load_current_case(work, acting, application), command.question
     await authorize_official(work, acting.caller, case, Role.EXECUTOR, work.now)
     case.require_case_not_ended()
@@ -53,7 +53,7 @@ async def ask_question(work: UnitOfWork, acting: ActorContext, application: UUID
 async def answer_question(
     work: UnitOfWork, agency: Agency, application: UUID, asked: UUID, command: AnswerQuestion, issuer: DocumentIssuer
 ) -> str:
-    """Record an agency's answer, and refuse the application if that leaves its fee unpaid."""
+    """Record an agency's answer. If the answer shows that the application's fee is unpaid, start refusing the application."""
     case = await _load_case_of_agency(work, agency, application)
     answered = record_answer(work, agency, case, asked, command)
     if answered and (answered.question, answered.answer) == (FEE_QUESTION, "no"):
@@ -64,7 +64,10 @@ async def answer_question(
 def record_answer(
     work: UnitOfWork, agency: Agency, case: Case, asked: UUID, command: AnswerQuestion
 ) -> QuestionAnswered | None:
-    """Record an agency's answer and return it. The same answer again changes nothing, even after the case has ended."""
+    """Record an agency's answer to a question, and return the new event.
+
+    Return None if the agency has already given the same answer, even if the case has ended since.
+    """
     question = _get_question(case, asked)
     if question.asked.question not in agency.settings.questions:
         raise refusals.QuestionIsForOtherAgencies
@@ -91,7 +94,11 @@ def record_answer(
 
 
 async def _load_case_of_agency(work: UnitOfWork, agency: Agency, application: UUID) -> Case:
-    """Load a case of one of the agency's procedures. Raise UnknownQuestion, which does not say whether a case exists."""
+    """Load a case that belongs to one of the agency's procedures.
+
+    Raise UnknownQuestion both for an unknown id and for another procedure's case, so the agency cannot tell which cases
+    exist.
+    """
     try:
         case = await load_case(work, application)
     except (UnknownApplication, EventDependencyMissing):
@@ -109,7 +116,11 @@ def _get_question(case: Case, asked: UUID) -> CaseQuestion:
 
 
 async def _refuse_if_unpaid(work: UnitOfWork, case: Case, answered: QuestionAnswered, issuer: DocumentIssuer) -> None:
-    """Refuse for the unpaid fee. If the applicant must be heard first, only announce that, and leave it to the check."""
+    """Refuse the application if the payment gateways' answers show that its fee is unpaid.
+
+    If the applicant has the right to a hearing first, only announce the intended refusal. The official who checks the
+    application then decides.
+    """
     fee, question = case.procedure.fee, _get_question(case, answered.asked)
     gateways = rules.select_answering_agencies(await list_agencies(work), case, FEE_QUESTION)
     if not (fee and question.asked.amount and rules.must_refuse_as_unpaid(case, question, gateways)):

@@ -4,7 +4,7 @@ from shared.refusal import Forbidden, NotFound, Refused
 
 
 class QuestionDoesNotApply(Refused):
-    """The question makes no sense for this kind of applicant, or the case has no fee that is still to be confirmed."""
+    """The question does not apply to this kind of applicant, or it asks about a fee and the case has no unconfirmed fee."""
 
     field = "/question"
 
@@ -16,18 +16,18 @@ class NoAgencyAnswersQuestion(Refused):
 
 
 class UnknownQuestion(NotFound):
-    """The agency's procedures have no such case, or the case has no such question."""
+    """The case does not exist in the agency's procedures, or it has no question with this id."""
 
 
 class QuestionIsForOtherAgencies(Forbidden):
-    """The question is not among those that the agency answers."""
+    """The operator has not allowed this agency to answer this kind of question."""
 
 
 class QuestionAlreadyAnswered(Refused):
-    """The agency has already given a different answer."""
+    """The agency has already given a different answer to this question."""
 
     field = "/answer"
 
 
 class QuestionClosed(Refused):
-    """The case has ended or was annulled, so it needs no answer."""
+    """The question can no longer be answered, because its case has ended or was annulled."""

@@ -1,4 +1,4 @@
-"""Which questions can be asked in a case, which agencies answer them, and when an answer refuses the application."""
+"""Rules for questions to outside agencies: which can be asked in a case, who answers, and when an answer causes a refusal."""
 
 from collections.abc import Iterable
 
@@ -17,7 +17,10 @@ QUESTIONS_BY_APPLICANT_KIND: dict[str, tuple[QuestionCode, ...]] = {
 
 
 def list_applicable_questions(case: Case) -> list[QuestionCode]:
-    """Return the questions that make sense in this case. A list of people has none, because it is not about its sender."""
+    """Return the questions that outside agencies can be asked in this case.
+
+    A case for a list of recipients has none, because the questions are about the applicant, who only submits the list.
+    """
     if case.procedure.people:
         return []
     fee = find_fee_status(case)
@@ -34,11 +37,15 @@ def is_waiting_for_answer(case: Case, code: QuestionCode) -> bool:
 
 
 def must_refuse_as_unpaid(case: Case, question: CaseQuestion, gateways: Iterable[Agency]) -> bool:
-    """Return whether the answers to this question about the fee refuse the application.
+    """Return whether the application must be refused because the payment gateways report its fee as unpaid.
 
-    Every gateway must have said `no`, because the applicant pays through only one. An applicant who could not be told
-    the amount is not refused, and an official's admission or refusal is not overturned. Nor is a case that has been
-    with another service: the refusal names no handover, so every service would ignore it as written too late.
+    Every gateway must have answered `no`, because the applicant may have paid through any one of them. Even then, the
+    application is not refused in these situations:
+
+    - The fee's amount was unknown, so the applicant could not be told what to pay.
+    - An official has already admitted or refused the application.
+    - The case has ever been handed over to another service. The refusal would not refer to that handover, so every
+      service would ignore it as outdated.
     """
     fee, status = case.procedure.fee, find_fee_status(case)
     if not (fee and status and status.state == "unpaid" and question.asked.amount):

@@ -6,7 +6,7 @@ from services.intake.application.answers import CaseFeeResponse, CaseQuestionRes
 
 
 class CaseQuestionsResponse(BaseModel):
-    """The `questions` and the `fee` of the application, without the rest of it."""
+    """The questions that outside agencies were asked in a case, with their answers, and the status of the case's fee."""
 
     items: list[CaseQuestionResponse] = Field(description="Oldest first")
     fee: CaseFeeResponse | None = Field(description="Only if the procedure has a fee")

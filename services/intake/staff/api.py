@@ -115,7 +115,7 @@ async def search_accounts(
 async def get_account(
     request: Request, account: UUID, caller: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> PersonShown:
-    """Return an account. An operator gets nobody's applications, and no name or address of a citizen."""
+    """Return an account. An operator is not shown any account's applications, or a citizen's name and email address."""
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await accounts.load_account_by_id(work, account)
     await log_data_access(request, caller, [account])

@@ -1,4 +1,4 @@
-"""The auditor's routes to officials' names and to the history of an account's roles."""
+"""REST routes with which an auditor reads officials' names and the history of an account's roles."""
 
 from typing import Annotated
 from uuid import UUID
@@ -25,7 +25,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["staff"])
 async def list_names_of_officials(
     request: Request, _: AuditorCaller, account: Annotated[list[UUID], Query(max_length=MAX_ACCOUNTS_PER_REQUEST)]
 ) -> list[Official]:
-    """Accounts of citizens and of erased people are left out."""
+    """Return the names of the officials who hold these accounts. Accounts of citizens and of erased people are left out."""
     officials = await load_officials(await get_service_node(request).begin_unit_of_work(), set(account))
     return [official for official in officials.values() if official.name != UNKNOWN_NAME_PLACEHOLDER]
 
@@ -34,7 +34,10 @@ async def list_names_of_officials(
 async def list_role_history(
     request: Request, account: UUID, _: AuditorCaller, language: RequestLanguage
 ) -> list[RolePeriodResponse]:
-    """The list comes from the account's events, so it also reaches further back than the security log."""
+    """Return the periods in which an account held each role.
+
+    They are read from the account's events, so they include changes that are older than the security log.
+    """
     work = await get_service_node(request).begin_unit_of_work()
     periods = await read_role_periods(work, await accounts.load_account_by_id(work, account))
     titles = build_provider_and_office_titles(await load_regulation_edition_contents(work.store))

@@ -53,9 +53,9 @@ async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str
 
 
 async def is_holder_withheld(work: UnitOfWork, caller: Caller, account: Account) -> bool:
-    """Return whether the caller must not learn who holds this account.
+    """Return whether the name and email address of this account's holder must be hidden from the caller.
 
-    An operator manages officials, current and former, by name. A citizen is only an account to an operator.
+    An operator may see the names of current and former officials, but not those of citizens.
     """
     if can_read_every_case(caller, CasePart.SUMMARY) or account.official_roles:
         return False

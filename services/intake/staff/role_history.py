@@ -1,4 +1,4 @@
-"""Reads from an account's events in which periods it held each role, and who granted and revoked it."""
+"""Read from an account's events when it held each role, and who granted and revoked the role."""
 
 import json
 from collections.abc import Iterable

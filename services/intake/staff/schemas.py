@@ -56,7 +56,9 @@ class PersonShown(AccountResponse):
     named_in: list[ApplicationIdAndNumber] = Field(
         description="Applications in which they are a representative or on a list"
     )
-    pseudonym: UUID = Field(description="The access log's subject for readings from before the account was opened")
+    pseudonym: UUID = Field(
+        description="The id under which the access log lists this person before the account existed"
+    )
     withheld: bool = Field(False, description="`name` and `email` are null, because the caller is only an operator")
 
 

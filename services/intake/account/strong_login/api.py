@@ -33,7 +33,10 @@ from shared.web.idempotency import allow_without_idempotency_key
 MY_SECOND_FACTOR_PATH = "/accounts/me/second-factor"
 WITH_TICKET = [Depends(allow_anyone), Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
 WITH_PASSWORD = [Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
-"""These routes take no idempotency key: each code works once, and a response with secrets must not be stored."""
+"""The dependencies of the routes that ask a logged-in user for their password again.
+
+These routes take no idempotency key, because each code works only once and a response with secrets must not be stored.
+"""
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 
@@ -50,7 +53,10 @@ async def log_in_with_second_factor(request: Request, command: commands.LogInWit
 
 @router.post("/second-factor/enrolments", summary="Get a TOTP secret and its QR code", dependencies=WITH_TICKET)
 async def begin_enrolment(request: Request, command: commands.BeginEnrolment) -> schemas.EnrolmentResponse:
-    """Return the same secret for the same ticket. Nothing changes until the secret is confirmed."""
+    """Return a new TOTP secret for the ticket. The same ticket always gives the same secret.
+
+    The account does not change until the user confirms the secret with a code.
+    """
     work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
     account, _ = await handlers.load_ticket_holder(work, secret, TicketPurpose.ENROL, command.ticket)
     return schemas.build_enrolment_response(account, tickets.derive_totp_secret(secret, command.ticket))
@@ -132,7 +138,7 @@ async def remove_my_second_factor(request: Request, caller: AnyCaller, command: 
 
 @router.post("/accounts/{account}/second-factor/reset", summary="Reset an official's second factor; all sessions end")
 async def reset_second_factor(request: Request, account: UUID, by: OperatorCommandRequest) -> CommandAcceptedResponse:
-    """Remove a lost second factor. The holder is told, and enrols again at the next login."""
+    """Remove the second factor of an official who has lost it. The official is notified, and can then set up a new one."""
     accepted = await by.execute(handlers.reset_second_factor, account)
     await sessions.revoke_sessions(get_service_node(request).store.pool, account, by.actor_context.account)
     return accepted

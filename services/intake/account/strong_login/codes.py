@@ -1,4 +1,4 @@
-"""TOTP codes and recovery codes. TOTP follows the system clock, never the clock used for legal deadlines."""
+"""Check TOTP codes, and create recovery codes. TOTP uses the system clock, never the clock used for legal deadlines."""
 
 import re
 import secrets
@@ -16,14 +16,14 @@ from shared.identity.digests import normalize_one_time_code
 TOTP_DIGITS = 6
 TOTP_STEP_SECONDS = 30
 TOTP_DRIFT_STEPS = 1
-"""By how many steps a phone's clock, or a slow typist, may differ from the server's clock."""
+"""How many 30-second steps early or late a TOTP code may be. This allows for a wrong phone clock and for slow typing."""
 RECOVERY_CODES_PER_ACCOUNT = 10
 RECOVERY_CODE_BYTES = 15
-"""A code this long cannot be found from its digest, so the digest needs no salt and no slow hash."""
+"""A recovery code of this length cannot be guessed from its stored digest, so the digest needs no salt and no slow hash."""
 
 
 def build_totp(secret: str) -> TOTP:
-    """Return the generator for a base 32 secret, with the only parameters that every authenticator app supports."""
+    """Return the TOTP code generator for a base 32 secret. It uses the only parameters that all authenticator apps support."""
     return TOTP(b32decode(secret), TOTP_DIGITS, SHA1(), TOTP_STEP_SECONDS)  # noqa: S303 - HMAC-SHA1 is not broken
 
 
@@ -33,7 +33,7 @@ def is_totp_code(code: str) -> bool:
 
 
 def find_totp_step(secret: str, code: str) -> int | None:
-    """Return the time step near the present whose code this is, or None."""
+    """Return the number of the 30-second time step that this TOTP code belongs to, or None if no step near now matches."""
     totp, typed = build_totp(secret), normalize_one_time_code(code).encode()
     current_step = int(time()) // TOTP_STEP_SECONDS
     for step in range(current_step + TOTP_DRIFT_STEPS, current_step - TOTP_DRIFT_STEPS - 1, -1):

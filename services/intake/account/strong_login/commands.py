@@ -36,7 +36,10 @@ class ConfirmEnrolment(Command):
 
 
 class Reauthenticate(Command):
-    """The caller's password and, if they have a second factor, a code. A session alone cannot change the factor."""
+    """The caller's password and, if they have a second factor, a TOTP or recovery code.
+
+    They are asked for again, because being logged in is not enough to change the second factor.
+    """
 
     password: str = Field(min_length=1, max_length=200, examples=["correct horse battery"])
     code: SecondFactorCode = ""

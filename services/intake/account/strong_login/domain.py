@@ -69,7 +69,10 @@ class SecondFactor(Aggregate):
         self._apply_enrolled(secret, step, recovery_digests)
 
     def use_totp_code(self, step: int | None) -> None:
-        """Use up the code of this time step and of all earlier ones. Raise SecondFactorWrong for a replay or None."""
+        """Accept the TOTP code of this time step. Afterwards, it and the codes of all earlier steps are refused.
+
+        Raise SecondFactorWrong if the code is already refused, or if `step` is None because the code matched no step.
+        """
         if step is None or step <= self.last_step:
             raise SecondFactorWrong
         self._apply_totp_code_accepted(step)

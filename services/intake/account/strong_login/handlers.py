@@ -41,7 +41,10 @@ async def load_ticket_holder(
 async def confirm_enrolment(
     work: UnitOfWork, secret: bytes, command: ConfirmEnrolment, recovery_codes: Sequence[str]
 ) -> str:
-    """Enrol the secret that belongs to the ticket. Raise LoginTicketNoLongerValid or SecondFactorWrong."""
+    """Switch on the second factor, with the TOTP secret that is derived from the login ticket.
+
+    Raise LoginTicketNoLongerValid or SecondFactorWrong.
+    """
     account, factor = await load_ticket_holder(work, secret, TicketPurpose.ENROL, command.ticket)
     totp_secret = tickets.derive_totp_secret(secret, command.ticket)
     factor.enrol(

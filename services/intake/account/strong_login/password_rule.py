@@ -1,4 +1,4 @@
-"""The rule that every new password must meet under the `strong-login` policy, whoever sets it and however."""
+"""Refuse weak new passwords while the `strong-login` policy is on. The rule applies to every way of setting a password."""
 
 from services.intake.account.domain import Account
 from services.intake.account.strong_login.policy import is_password_rule_enforced

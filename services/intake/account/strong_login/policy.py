@@ -8,15 +8,16 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 ROLES_OUTSIDE_PROVIDERS = (Role.APPLICANT, Role.REPRESENTATIVE, Role.EVALUATOR, Role.EVALUATED_BODY, Role.REPORTER)
-"""Roles that give no power over a provider's cases, so no provider's policy governs their login."""
+"""Roles that cannot act on a provider's cases as officials. The `strong-login` policy requires no second factor for them."""
 RoleScopes = set[str | None]
-"""Codes of providers and offices. None is the scope of a role that names neither, such as the operator's."""
+"""The codes of the providers and offices at which roles are held. None stands for a role without one, such as operator."""
 
 
 async def load_covered_scopes(work: UnitOfWork) -> RoleScopes:
-    """Return the providers that have the policy on, and the offices of their acts.
+    """Return the codes of the providers that have the `strong-login` policy on, and of the offices that their acts name.
 
-    A role without a provider reaches all providers, so one provider with the policy is enough to cover it.
+    If any provider has the policy on, the result also contains None. None stands for the roles that apply to all
+    providers, such as operator.
     """
     policies = await load_policies(work)
     if not policies.is_on_anywhere(Policy.STRONG_LOGIN):
@@ -39,9 +40,10 @@ async def is_strong_login_required(work: UnitOfWork, account: Account) -> bool:
 
 
 async def is_password_rule_enforced(work: UnitOfWork, account: Account) -> bool:
-    """Return True if the policy is on at a provider where this account has a role or a case.
+    """Return True if the `strong-login` policy is on at a provider where this account has a role or a case.
 
-    An account with neither may get one anywhere, so one provider with the policy is enough.
+    For an account with no role and no case, return True if any provider has the policy on, because the account may
+    later be used there.
     """
     if not (covered := await load_covered_scopes(work)):
         return False

@@ -1,4 +1,4 @@
-"""End the sessions that a password alone opened, when the `strong-login` policy starts to cover their holders."""
+"""When the `strong-login` policy is switched on, end the affected officials' sessions that had no second factor."""
 
 from services.intake.account import accounts, sessions
 from services.intake.account.strong_login.policy import get_role_scopes, load_covered_scopes
@@ -14,7 +14,7 @@ OFFICIALS_BY_SESSION_WAY_SQL = """select distinct sessions.account from sessions
 
 
 async def when_strong_login_is_switched_on_then_end_password_sessions(work: UnitOfWork, row: EventRow) -> None:
-    """End the covered sessions now, so that their access tokens do not work until they expire.
+    """End the password-only sessions of the officials whom the policy now covers, which revokes their access tokens at once.
 
     The sessions are deleted outside the reaction's transaction. That is safe, because a repeat finds nothing to do.
     """

@@ -12,7 +12,7 @@ class SecondFactorNotSetUp(Unauthenticated):
 
 
 class LoginTicketNoLongerValid(Unauthenticated):
-    """The ticket was already used, has expired, or was not issued by this installation for this step."""
+    """The login ticket was already used, has expired, or was not issued by this installation for this step of the login."""
 
 
 class SecondFactorWrong(Refused):
@@ -35,4 +35,4 @@ class SecondFactorOnlyForOfficials(Forbidden):
 
 
 class CannotResetOwnSecondFactor(Forbidden):
-    """An operator cannot reset their own second factor, because a reset asks for no code."""
+    """An operator cannot reset their own second factor, because that would let them remove it without entering a code."""

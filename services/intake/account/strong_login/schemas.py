@@ -47,13 +47,17 @@ class RecoveryCodesResponse(BaseModel):
 
 
 class EnrolledSessionResponse(SessionTokensResponse):
-    """The session that a confirmed enrolment starts, with the account's recovery codes."""
+    """The response to confirming a new second factor: the tokens of a new session, and the account's recovery codes."""
 
     recovery_codes: RecoveryCodes
 
 
 def build_enrolment_response(account: Account, totp_secret: str) -> EnrolmentResponse:
-    """Build the response. The app labels the entry with only the last digits of the IIN, as apps sync to clouds."""
+    """Return a TOTP secret as text, as a link and as a QR code.
+
+    The label that the authenticator app shows has only the last four digits of the IIN, because such apps often copy
+    their data to a cloud.
+    """
     uri = build_totp(totp_secret).get_provisioning_uri(f"...{(account.number.text or '')[-4:]}", "Reglament")
     qr_code = segno.make_qr(uri, error="m").svg_data_uri(light="white", omitsize=True)
     return EnrolmentResponse(secret=totp_secret, uri=uri, qr_code=qr_code)

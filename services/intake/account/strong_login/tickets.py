@@ -1,7 +1,8 @@
-"""Tickets: proof that the caller has just entered an account's password, good for one next step of the login.
+"""Login tickets. A ticket proves that the caller has just entered an account's password, and allows the next login step.
 
-A ticket is not a session and opens nothing else. It is not stored. It is signed together with the account's password
-id and the version of its second factor, so it is void once it was used or either of them has changed.
+A ticket is not a session, gives no other access and is not stored. Its signature covers the id of the account's
+password and the version of the account's second factor. So it becomes invalid when it is used, or when the password or
+the second factor changes.
 """
 
 import hmac
@@ -19,7 +20,7 @@ from services.intake.account.strong_login.refusals import LoginTicketNoLongerVal
 from shared.identity.digests import compute_keyed_digest
 
 TICKET_LIFETIME = timedelta(minutes=15)
-"""Long enough to install an authenticator app."""
+"""How long a login ticket is valid. The user must have time to install an authenticator app."""
 TICKET_PATTERN = re.compile(
     r"(?P<payload>(?P<account>[0-9a-f]{32})\.(?P<expiry>[0-9]{1,12})\.[0-9a-f]{32})\.[0-9a-f]{64}"
 )
@@ -50,7 +51,7 @@ def verify_ticket(secret: bytes, purpose: TicketPurpose, account: Account, facto
 
 
 def derive_totp_secret(secret: bytes, ticket: str) -> str:
-    """Return the TOTP secret, in base 32, that this ticket enrols. So an unconfirmed secret needs no storage."""
+    """Derive a new base 32 TOTP secret from a login ticket, so that it need not be stored before the user confirms it."""
     return b32encode(bytes.fromhex(compute_keyed_digest(secret, "totp-secret", ticket))[:TOTP_SECRET_BYTES]).decode()
 
 

@@ -1,4 +1,4 @@
-"""REST routes to read, check and amend a procedure's amounts, time limits, documents and requisites."""
+"""REST routes to read, check and amend a procedure's amounts, time limits, required documents and official details."""
 
 from fastapi import APIRouter, Depends, Request
 
@@ -36,7 +36,7 @@ async def check_procedure_values(
     language: RequestLanguage,
     check: CheckProcedureValues,
 ) -> ProcedureValuesResponse:
-    """Return the values as they would be published, with their amounts in tenge and the linter's findings."""
+    """Return the procedure's values with the proposed changes, each amount in tenge, and the linter's findings."""
     work = await begin_unit_of_work_for_reading(request, caller)
     return await handlers.show_values(work, f"{act}/{procedure}", check, language)
 
@@ -45,8 +45,9 @@ async def check_procedure_values(
 async def amend_procedure_values(
     act: str, procedure: str, by: OperatorCommandRequest, command: AmendProcedureValues
 ) -> CommandAcceptedResponse:
-    """Rewrite the act's archive with these values, and publish it.
+    """Write these values into the act's ZIP archive, and publish the archive.
 
-    Cases in progress keep their edition. Requisites are outside editions, so they apply to every new document at once.
+    Cases in progress keep their edition. But `requisites` (an organisation's address, bank account and signatory) are
+    not part of an edition, so they apply to every new document at once.
     """
     return await by.execute(handlers.amend_values, f"{act}/{procedure}", command)

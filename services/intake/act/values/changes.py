@@ -1,6 +1,6 @@
-"""Apply a region's values to a procedure's data. No I/O.
+"""Write a region's own amounts, time limits and required documents into a procedure's YAML data. No I/O.
 
-Only a value that differs is written, so confirming the present values does not change the edition's digest.
+Only changed values are written, so submitting the current values again does not change the edition's digest.
 """
 
 from collections.abc import Iterator, Mapping
@@ -26,11 +26,14 @@ from shared.validation_messages import describe_validation_errors
 
 AMOUNT_FIELDS = ("mci", "tenge", "valid")
 DEFAULT_BY_FIELD = {"up_to": False, "family": False, "required": True}
-"""The fields whose default is not null. A default is not written."""
+"""The default of each YAML field whose default is not null. A field that has its default is left out of the file."""
 
 
 def drop_source_text_details(data: Values) -> None:
-    """Remove what describes only the original act's text: its contradictions, and where it restates the actions."""
+    """Remove from a copied procedure the keys that describe only the legal text of the original act.
+
+    These keys list the original's contradictions, and the other places in its text that describe the same actions.
+    """
     for key in ("contradictions", "participants"):
         data.pop(key, None)
     for action in data["actions"]:
@@ -39,9 +42,10 @@ def drop_source_text_details(data: Values) -> None:
 
 
 def apply_values(data: Values, values: ProcedureValues, pointer: str = "/values") -> Procedure:
-    """Change a procedure's data in place, and return the resulting procedure. Requisites are not part of it.
+    """Write the requested values into a procedure's YAML data, in place, and return the resulting procedure.
 
-    Raise all errors together, each attached to its field below `pointer`.
+    `values.requisites` is not written, because organisations' details are in another file. All errors are raised
+    together, each attached to its request field under the JSON pointer `pointer`.
     """
     procedure, given = Procedure.model_validate(data), values.model_dump(mode="json", exclude_unset=True)
     current = read_values(procedure, {})
@@ -64,7 +68,10 @@ def apply_values(data: Values, values: ProcedureValues, pointer: str = "/values"
 
 
 def merge_requisites(current: Values, values: ProcedureValues) -> dict[str, Values]:
-    """Return all details of each party whose requisites change. `current` has the present details by party."""
+    """Merge the requested changes into the organisations' official details, such as address and bank account.
+
+    `current` has the present details by organisation. Return the full details of only those organisations that change.
+    """
     given = {party: value.model_dump(exclude_unset=True) for party, value in values.requisites.items()}
     return {
         party: {name: value for name, value in (current[party] | fields).items() if value is not None}
@@ -107,7 +114,11 @@ def _update_entries(entries: list[Values], current: Values, given: Values) -> No
 
 
 def _update_rule(rule: Values, current: Mapping[str, Any] | None, given: Values) -> None:
-    """Write the fields that differ. A rule without a paragraph is marked as assumed. `current` is None for a new rule."""
+    """Write the changed fields into one rule of a procedure's YAML data, such as a benefit or a time limit.
+
+    `current` has the rule's present values, or is None for a new rule. A rule that cites no paragraph of the act is
+    marked as `assumed`.
+    """
     if any(map(given.get, AMOUNT_FIELDS)):
         given = dict.fromkeys(AMOUNT_FIELDS) | given
     for name, value in given.items():
@@ -123,7 +134,10 @@ def _update_rule(rule: Values, current: Mapping[str, Any] | None, given: Values)
 
 
 def _update_time_limits(data: Values, procedure: Procedure, current: Values, given: Values) -> None:
-    """Change time limits. Another paragraph that stated the same limit keeps agreeing with it."""
+    """Write changed time limits into a procedure's YAML data.
+
+    If the data repeats the old limit for another paragraph of the act, that copy changes too, so the two still agree.
+    """
     limits = list_time_limits(procedure)
     for key, fields in given.items():
         limit = limits[key]
@@ -138,7 +152,10 @@ def _update_time_limits(data: Values, procedure: Procedure, current: Values, giv
 
 
 def _find_incomplete_values(data: Values, before: Procedure, given: Values) -> Iterator[tuple[str, Refused]]:
-    """Yield the errors that a form can cause, in words for a person who never sees the files."""
+    """Yield the JSON pointer and the error for each value that is missing or conflicts with the rest of the procedure.
+
+    These errors replace the YAML loader's messages, because a person who fills in the form never sees the files.
+    """
     benefits = data["gives"]["what"] if before.gives else []
     if before.gives and not benefits:
         yield "/gives", refusals.LastBenefitRemoved()
@@ -174,7 +191,7 @@ def _validate_procedure(data: Values, pointer: str) -> Procedure:
 
 
 def _find_field(data: Values, loc: YamlKeyPath) -> str:
-    """Return the field of `values` that a place in the procedure's data belongs to, or nothing for the whole."""
+    """Return the JSON pointer of the request field that matches a place in the procedure's YAML data, or "" if none does."""
     match tuple(loc):
         case ("gives", "what", int(index), *_):
             return f"/gives/{data['gives']['what'][index]['code']}"

@@ -1,6 +1,6 @@
-"""Request bodies with a procedure's values: its amounts, income threshold, time limits, documents and requisites.
+"""Request bodies that change a procedure's amounts, income threshold, time limits, required documents and official details.
 
-The names follow the regulation format. A field that is left out keeps its value, and null removes it.
+The field names are those of the regulation's YAML format. An omitted field keeps its value, and null removes the value.
 """
 
 import re
@@ -34,7 +34,10 @@ def format_plain_number(number: Decimal) -> str:
 
 
 def _read_multiple(value: object) -> object:
-    """Accept a number of MCI with a decimal comma, spaces between thousands, and its unit."""
+    """Normalise a typed number of monthly calculation indices (MCI), the unit in which acts state amounts.
+
+    The text may have a decimal comma, spaces between thousands, and the unit's name at the end.
+    """
     if not isinstance(value, str):
         return value
     text = _MCI_UNIT_PATTERN.sub("", normalize_pasted_text(value)).replace(" ", "").replace(",", ".")
@@ -46,7 +49,7 @@ def _read_multiple(value: object) -> object:
 
 
 def _read_paragraph(text: str) -> str:
-    """Return a reference such as `9.6`, «п. 9.6» or «приложение 1, §7» as the regulation format writes it."""
+    """Convert a typed paragraph reference, such as `9.6` or «приложение 1, §7», to the form `§9.6` or `annex 1 §7`."""
     if match := _TYPED_PARAGRAPH_PATTERN.fullmatch(normalize_pasted_text(text)):
         annex = match["annex"] or match["qosymsha"]
         paragraph = f"{f'annex {annex} ' if annex else ''}§{match['number']}"
@@ -79,14 +82,20 @@ class SourcedValue(Command):
 
 
 class AmountValue(SourcedValue):
-    """An amount in monthly calculation indices or in tenge. Giving one of the two removes the other."""
+    """An amount, either in tenge or in monthly calculation indices (`mci`), a unit whose value the state sets every year.
+
+    Setting one of the two fields removes the other.
+    """
 
     mci: Multiple | None = None
     tenge: Tenge | None = None
 
 
 class BenefitValue(AmountValue):
-    """A benefit, with the fields of `gives.what` in the regulation format. A new one needs a title and an amount."""
+    """A benefit that a procedure grants. The fields are those of `gives.what` in the regulation's YAML format.
+
+    A new benefit needs a title and an amount.
+    """
 
     title: ValueTitle | None = None
     valid: Term | None = None
@@ -110,7 +119,7 @@ class TimeLimitValue(SourcedValue):
 
 
 class DocumentValue(SourcedValue):
-    """A document that applicants bring. A new one needs a title."""
+    """A document that applicants submit with an application. A newly added document needs a title."""
 
     title: ValueTitle | None = None
     required: bool = True
@@ -128,7 +137,10 @@ class RequisitesValue(Command):
 
 
 class ProcedureValues(Command):
-    """The values that differ between regions. What is left out stays as it is."""
+    """The settings of a procedure that differ between regions, such as benefit amounts, time limits and required documents.
+
+    An omitted field keeps its current value.
+    """
 
     gives: dict[Code, BenefitValue | None] = Field(
         {},
@@ -152,17 +164,19 @@ class ProcedureValues(Command):
 
 
 class AmendProcedureValues(Command):
-    """Publish a new edition of a procedure with other values."""
+    """Publish a new edition of a procedure with changed amounts, time limits, required documents or official details."""
 
     values: ProcedureValues
     since: PlausibleDate | None = Field(
-        None, description="The first day of receipt to which it applies. By default it replaces the latest edition"
+        None, description="It applies to applications received from this day. By default it replaces the latest edition"
     )
 
 
 class CheckProcedureValues(Command):
-    """Show a procedure with other values, without publishing anything."""
+    """Preview a procedure with changed amounts, time limits or other settings, without publishing anything."""
 
     values: ProcedureValues = ProcedureValues()
     takeover: bool = Field(False, description="Show it as another region's copy, without the original's requisites")
-    since: PlausibleDate | None = Field(None, description="If it is in the future, tenge are calculated for this day")
+    since: PlausibleDate | None = Field(
+        None, description="If this day is in the future, amounts are converted to tenge at its rates"
+    )

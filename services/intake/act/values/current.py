@@ -1,4 +1,4 @@
-"""Read a procedure's values in the form in which the commands accept them."""
+"""Read a procedure's current amounts, time limits and other regional settings, in the format of `ProcedureValues`."""
 
 from collections.abc import Mapping
 from decimal import Decimal
@@ -18,11 +18,11 @@ Values = dict[str, Any]
 
 
 class TimeLimitEntry(NamedTuple):
-    """One time limit of a procedure.
+    """One time limit of a procedure, with its place in the procedure's YAML data.
 
-    - `path`: the place in the procedure's data of the mapping that holds the `term`.
-    - `rule`: the rule that cites the limit's paragraph. A limit for one outcome cites none of its own.
-    - `action`: None for the applicant's time to correct documents.
+    - `path`: the keys that lead to the YAML mapping that holds the `term`.
+    - `rule`: the rule that cites the act's paragraph for this limit. None for a limit in an action's `other_terms`.
+    - `action`: the action that the limit applies to. None for the applicant's time to correct documents.
     """
 
     path: tuple[str | int, ...]
@@ -34,7 +34,7 @@ class TimeLimitEntry(NamedTuple):
 
 
 def list_time_limits(procedure: Procedure) -> dict[str, TimeLimitEntry]:
-    """Return the procedure's time limits except the total, by their keys in `terms`."""
+    """Return a procedure's time limits by their keys in `ProcedureValues.terms`, without the limit for the whole service."""
     limits = {}
     for i, action in enumerate(procedure.actions):
         if action.term:
@@ -51,16 +51,19 @@ def list_time_limits(procedure: Procedure) -> dict[str, TimeLimitEntry]:
 
 
 def list_parties_with_requisites(procedure: Procedure) -> list[str]:
-    """Return the organisations whose requisites the procedure's documents print, from the provider to the higher body."""
+    """Return the codes of the organisations whose official details, such as the address, the procedure's documents print.
+
+    The provider comes first, then the other signers of contracts, then the higher body that hears complaints.
+    """
     parts = (part for _, step in procedure.steps.values() for part in step.parts if part != APPLICANT_PARTY_CODE)
     signers = (part for part in parts if part in SIGNER_ROLE_BY_CONTRACT_PARTY)
     return list(dict.fromkeys([PROVIDER_OFFICE_CODE, *signers, COMPLAINTS_PARTY_CODE]))
 
 
 def read_values(procedure: Procedure, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
-    """Return the procedure's values as JSON data.
+    """Return a procedure's amounts, time limits, required documents and official details as JSON data.
 
-    A value that the procedure could have but lacks is null. One that it cannot have is left out.
+    A setting is null if it applies to this procedure but is not set. It is left out if it does not apply.
     """
     values: Values = {}
     if gives := procedure.gives:
@@ -90,6 +93,6 @@ def _read_requisites(party: str, details: PartyOfficialDetails) -> Values:
 
 
 def _read_fields(rule: BaseModel, model: type[BaseModel]) -> Values:
-    """Return those fields of a rule that the request model has."""
+    """Return a procedure's rule, such as a benefit, as JSON data with only the fields that the request model `model` has."""
     fields = rule.model_dump(include=set(model.model_fields))
     return {name: commands.format_plain_number(v) if isinstance(v, Decimal) else v for name, v in fields.items()}

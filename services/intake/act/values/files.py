@@ -1,7 +1,7 @@
-"""Write a region's values into the files of its act.
+"""Write a region's own amounts, time limits and other settings into the YAML files of its act.
 
-The files stay the only source of an act. So an amendment made in the browser is in the archive that the operator
-downloads, and the act's templates and other requisites are published again unchanged.
+The files remain the only source of an act. So an amendment made in the browser is also in the archive that the operator
+downloads, and everything else in that archive is published again unchanged.
 """
 
 from collections.abc import Mapping
@@ -32,12 +32,15 @@ def find_procedure_file(folder: Path, procedure: str) -> Path | None:
 
 
 def list_uncompared_parts(path: Path) -> list[str]:
-    """Return what is still marked as copied in a procedure's file and in the files that its act's procedures share."""
+    """Return the YAML keys that were copied from another act and not yet compared with the region's own legal text.
+
+    The procedure's file is searched, and also the files that all procedures of its act share.
+    """
     return [part for file in (path, *_list_shared_files(path.parent)) for part in review_marks.list_marked_parts(file)]
 
 
 def write_values_of_copy(folder: Path, procedure: str, command: CopyLegalActForRegion) -> None:
-    """Write the region's values into a new copy of an act, and remove what describes only the original's text."""
+    """Write a region's own settings into a new copy of an act, and remove the keys that describe the original's legal text."""
     others = [code for code in dict.fromkeys(command.also) if code != procedure]
     if unknown := sorted(command.also_values.keys() - set(others)):
         raise ValueNotInProcedure().attach_to_field(f"/also_values/{unknown[0]}")
@@ -58,7 +61,10 @@ def write_values(
     is_new_copy: bool = False,
     pointer: str = "/values",
 ) -> None:
-    """Write the values into a procedure's file and the other files of its act. `requisites` are the present ones."""
+    """Write changed settings into a procedure's YAML file, and update the other files of its act to match.
+
+    `requisites` holds the current official details of each organisation, such as its address.
+    """
     folder, data = path.parent, load_yaml_file(path)
     if is_new_copy or "contradictions" in review_marks.list_marked_parts(path):
         drop_source_text_details(data)
@@ -75,12 +81,12 @@ def write_values(
 
 
 def dump_requisites(current: Values, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
-    """Return every detail of the parties in `current`, including those that the values cannot change."""
+    """Return the full official details of each organisation in `current`, including the fields that a request cannot change."""
     return {party: requisites.get(party, PartyOfficialDetails()).model_dump() for party in current["requisites"]}
 
 
 def write_first_day(folder: Path, since: date) -> None:
-    """Make the act's files an edition that starts on this day. Earlier editions stay in force until then."""
+    """Set the date from which the act in this folder is in force. Editions published earlier stay in force until that date."""
     act = load_yaml_file(folder / ACT_FILE_NAME)
     act["in_force"]["since"] = since
     update_yaml_file(folder / ACT_FILE_NAME, act)
@@ -104,7 +110,10 @@ def _write_requisites(folder: Path, provider: str, changed: Values) -> None:
 
 
 def _drop_outdated_display_names(folder: Path, before: Procedure, after: Procedure) -> None:
-    """Remove the display name and hint of a removed document or benefit, and of a renamed one, whose title they would hide."""
+    """Remove the display names and hints of the documents and benefits that were removed or got a new title.
+
+    Pages show a display name instead of the title, so an old display name would hide the new title.
+    """
     path = folder / DISPLAY_NAMES_FILE
     if not path.exists():
         return
@@ -119,7 +128,7 @@ def _drop_outdated_display_names(folder: Path, before: Procedure, after: Procedu
 
 
 def _get_titles(procedure: Procedure) -> dict[tuple[str, str], TrilingualName]:
-    """Return the titles of documents and benefits by their place in the file of display names."""
+    """Return the titles of a procedure's documents and benefits, keyed by (section, code) as in the file of display names."""
     benefits = {
         ("benefits", benefit.code): benefit.title for benefit in (procedure.gives.what if procedure.gives else ())
     }
@@ -127,7 +136,10 @@ def _get_titles(procedure: Procedure) -> dict[tuple[str, str], TrilingualName]:
 
 
 def _admit_new_citations(folder: Path, before: Procedure, after: Procedure) -> None:
-    """Raise the act's counts of paragraphs and list items to those that the operator has just cited."""
+    """Increase the numbers of paragraphs and list items that `act.yaml` declares, to include the newly cited paragraphs.
+
+    Otherwise the linter would report that a cited paragraph does not exist.
+    """
     data = load_yaml_file(folder / ACT_FILE_NAME)
     act = LegalAct.model_validate(data)
     old, new = ({cited for _, cited in find_invalid_citations(ProcedureLintInput(act, p))} for p in (before, after))

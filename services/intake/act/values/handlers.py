@@ -1,4 +1,4 @@
-"""Show a procedure's values, with or without proposed changes, and publish an amendment of them."""
+"""Show, preview and amend a procedure's regional settings, such as its amounts, time limits and required documents."""
 
 import asyncio
 import json
@@ -35,7 +35,10 @@ from shared.web.commands import ActorContext
 async def show_values(
     work: UnitOfWork, code: str, check: CheckProcedureValues, language: Language
 ) -> ProcedureValuesResponse:
-    """Return the values of a procedure's latest edition with the proposed changes. Raise NotFound or errors in values."""
+    """Return the regional settings of a procedure's latest edition, with the changes proposed in `check` applied.
+
+    Raise NotFound for an unknown procedure, or a validation error for each invalid change.
+    """
     latest = (await _load_editions(work, code))[-1]
     act, data = latest.edition.act, json.loads(latest.text)["procedure"]
     aggregate = await work.find_aggregate(LegalActAggregate, LegalActAggregate.create_id(act.code))
@@ -73,9 +76,10 @@ async def show_values(
 
 
 async def amend_values(work: UnitOfWork, acting: ActorContext, code: str, command: AmendProcedureValues) -> str:
-    """Write the values into the act's archive, and publish it as if the operator had uploaded it.
+    """Write changed amounts, time limits or other settings into the act's archive, and publish it like an uploaded one.
 
-    Raise NotFound, ActNotAmendable, StaleResourceVersion, AmendmentOutsideAct or errors in values.
+    Raise NotFound, ActNotAmendable, StaleResourceVersion, AmendmentOutsideAct or a validation error for each invalid
+    change.
     """
     editions = await _load_editions(work, code)
     latest = editions[-1].edition
@@ -99,7 +103,7 @@ async def _load_editions(work: UnitOfWork, code: str) -> list[PublishedEdition]:
 
 
 async def _load_requisites(work: UnitOfWork, edition: RegulationEdition) -> dict[str, PartyOfficialDetails]:
-    """Return the requisites that the procedure's documents print today, wherever they come from."""
+    """Return the official details, such as address and bank account, that the procedure's documents print, by organisation."""
     published = (await load_document_settings(work, edition.act.code)).requisites
     return {
         p: find_party_official_details(edition, p, published) for p in list_parties_with_requisites(edition.procedure)
@@ -107,14 +111,17 @@ async def _load_requisites(work: UnitOfWork, edition: RegulationEdition) -> dict
 
 
 def _list_copied_parts(edition: RegulationEdition) -> list[str]:
-    """Return the keys that a takeover would copy without asking."""
+    """Return the procedure's YAML keys that a copy for another region takes unchanged, so that the operator must review them."""
     keys = [key for key, value in edition.procedure if value and key not in PROCEDURE_KEYS_EXEMPT_FROM_REVIEW]
     has_eligibility = edition.procedure.code in get_custom_display_names(edition).eligibility
     return [*(["eligibility"] if has_eligibility else ()), *keys, *(["offices"] if edition.act.offices else ())]
 
 
 def _list_uncompared_parts(archive: bytes, procedure: str) -> list[str] | None:
-    """Return what is marked as copied, or None if the archive does not have the procedure."""
+    """Return the procedure's YAML keys that were copied from another act and have not been reviewed yet.
+
+    Return None if the archive does not contain the procedure.
+    """
     with TemporaryDirectory(prefix="reglament-act-") as temp_dir:
         path = files.find_procedure_file(unpack_act_bytes(archive, Path(temp_dir)), procedure)
         return files.list_uncompared_parts(path) if path else None

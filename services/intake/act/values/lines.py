@@ -1,4 +1,7 @@
-"""Describe a procedure's values in plain words, each with its amount in tenge and the linter's findings about it."""
+"""Describe a procedure's amounts, time limits and other settings in plain words for the operator.
+
+Each description also gives the amount in tenge, if there is one, and the linter's findings about the setting.
+"""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -40,12 +43,15 @@ PART_BY_MARKED_KEY = {
     **dict.fromkeys(("applicants", "channels", "calls", "portal", "people", "originals", "fee"), "filing"),
     **dict.fromkeys(("result", "given", "ends", "withdrawal", "corrections", "suspension", "extension"), "steps"),
 }
-"""The part under which a marked key of the act's files is named to the operator. Other keys are named as `other`."""
+"""Groups the YAML keys that still need review under the headings that the operator sees. Unlisted keys go under `other`."""
 
 
 @dataclass(frozen=True)
 class ValueDescriber:
-    """Describes the values of one edition in one language. Tenge are calculated for `day`."""
+    """Describes the amounts, time limits and other settings of one edition of a procedure, in one language.
+
+    Amounts are converted to tenge at the rates that are valid on `day`.
+    """
 
     edition: RegulationEdition
     entered: OperatorEnteredReferenceAmounts
@@ -53,7 +59,7 @@ class ValueDescriber:
     language: Language
 
     def build_lines(self, values: Values) -> dict[str, ValueLineResponse]:
-        """Return a line for each of `values`, which must be those of this edition."""
+        """Return a description of each setting, by its path in `values`. `values` must have been read from `self.edition`."""
         procedure = self.edition.procedure
         lines = {
             f"gives/{b.code}": self._describe_benefit(b) for b in (procedure.gives.what if procedure.gives else ())
@@ -87,7 +93,10 @@ class ValueDescriber:
         return {part: self._say(f"part-{part}") for part in sorted(parts, key=lambda part: part == "other")}
 
     def convert_to_tenge(self, multiple: Decimal, figure: str = MONTHLY_CALCULATION_INDEX_CODE) -> str | None:
-        """Return a multiple of a figure in tenge, or None if the figure is not known for the day."""
+        """Return `multiple` times a statutory reference amount, in tenge. Return None if that amount is unknown for `self.day`.
+
+        `figure` is the reference amount's code. The default is the monthly calculation index.
+        """
         amount = find_reference_amount(figure, self.day, self.entered)
         return str(round_to_tiyn(multiple * amount.tenge)) if amount else None
 
@@ -156,14 +165,14 @@ class ValueDescriber:
         return ValueLineResponse(title=title, says=says, hint=self._describe_start(limit.runs_from, limit.action))
 
     def _describe_start(self, start: TimeLimitStartPoint | None, action: PrescribedAction | None = None) -> str:
-        """Say when a time limit starts. A total that a region adds starts on receipt."""
+        """Return a phrase that says when a time limit starts. Without `start`, it starts when the application is received."""
         if start and (step := start.first or start.latest):
             earlier = self.edition.procedure.steps[step][0]
             return self._say("from-ready") if earlier == action else self._say("from-step", action=earlier.title)
         return self._say(f"from-{start.moment if start else 'receipt'}")
 
     def _iter_findings(self) -> Iterator[tuple[str, str]]:
-        """Yield each finding that another value would resolve, with that value's key. Those about steps are left out."""
+        """Yield (setting's key, message) for each linter finding that the operator can fix by changing a time limit."""
         report = lint_procedure(ProcedureLintInput(self.edition.act, self.edition.procedure))
         for finding in report.undeclared_lint_findings:
             match finding.rule:
@@ -178,7 +187,10 @@ class ValueDescriber:
                     yield f"terms/{finding.subject}", self._say(finding.rule, paragraphs=finding.paragraphs)
 
     def _describe_sums(self, sums: list[int]) -> str:
-        """Say what the steps' limits add up to, in the ways of counting that do not give the total."""
+        """Return the warning that the steps' time limits do not add up to the limit for the whole service.
+
+        `sums` has one sum for each way of counting that disagrees with that limit.
+        """
         assert self.edition.procedure.total
         unit = to_duration(self.edition.procedure.total.term).scale
         longest = self._format_term(Term.model_construct(None, **{unit: max(1, *sums)}))

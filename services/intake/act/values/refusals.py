@@ -4,11 +4,11 @@ from shared.refusal import Refused
 
 
 class ActNotAmendable(Refused):
-    """The procedure is not in an archive that was published here: it is built in, or is loaded from a folder."""
+    """The procedure cannot be amended through the API, because its act is built in or loaded from a folder, not uploaded."""
 
 
 class ValueNotInProcedure(Refused):
-    """The procedure has no such time limit, party or rule, and adding it would change its steps."""
+    """The request changes a time limit, organisation or rule that the procedure does not have and that cannot be added here."""
 
     status = 422
     field = "/values"
@@ -22,35 +22,35 @@ class ValueNeedsTitle(Refused):
 
 
 class ValueNeedsOneAmount(Refused):
-    """A benefit or ceiling has no amount, or has one both in MCI and in tenge."""
+    """A benefit, or the most that an applicant may request, needs exactly one amount: in tenge or in calculation indices."""
 
     status = 422
     field = "/values"
 
 
 class BenefitNeedsDay(Refused):
-    """A benefit for a list of people has no day of the year."""
+    """A benefit that is granted to a list of people needs the day of the year on which it is granted."""
 
     status = 422
     field = "/values"
 
 
 class LastBenefitRemoved(Refused):
-    """No benefit would be left to grant."""
+    """The request would remove the procedure's last benefit, so the procedure would have nothing to grant."""
 
     status = 422
     field = "/values"
 
 
 class DocumentNeededByStep(Refused):
-    """A document cannot be removed, because a step has the applicant bring it."""
+    """A document cannot be removed from the procedure, because one of its steps requires the applicant to bring it."""
 
     status = 422
     field = "/values"
 
 
 class LimitReachesExtension(Refused):
-    """A time limit is not shorter than the longest one to which the act allows extending it."""
+    """An action's time limit must be shorter than `longest`, the maximum to which the act allows it to be extended."""
 
     status = 422
     field = "/values"
@@ -58,7 +58,7 @@ class LimitReachesExtension(Refused):
 
 
 class ValueContradictsProcedure(Refused):
-    """The regulation format does not allow the value. `what` is the loader's message."""
+    """The changed value makes the procedure invalid. `what` is the error message of the regulation's YAML loader."""
 
     status = 422
     field = "/values"
@@ -79,12 +79,12 @@ class InvalidMultiple(Refused, ValueError):
 
 
 class AmbiguousMultiple(Refused, ValueError):
-    """A number of MCI such as `1,500` may mean one and a half or fifteen hundred."""
+    """An amount in monthly calculation indices is ambiguous: `1,500` may mean one and a half or fifteen hundred."""
 
     status = 422
 
 
 class InvalidParagraph(Refused, ValueError):
-    """The text is not a reference to a paragraph."""
+    """The text is not a reference to a paragraph of a legal act, such as `§9.6`."""
 
     status = 422

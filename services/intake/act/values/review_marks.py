@@ -1,4 +1,7 @@
-"""Find and remove the comments that mark what was copied from another act and not yet compared with the region's own."""
+"""Find and remove review marks in an act's YAML files.
+
+A review mark is a comment on a key that was copied from another act and not yet compared with the region's own text.
+"""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -11,7 +14,10 @@ ACTION_PART_PREFIX = "actions/"
 
 
 def list_marked_parts(path: Path) -> list[str]:
-    """Return the marked top-level keys of a file. A marked action is named `actions/CODE`."""
+    """Return the top-level keys of a YAML file that have a comment saying that they were copied and still need review.
+
+    An action with such a comment is returned as `actions/CODE`.
+    """
     return [part for line in path.read_text("utf-8-sig").splitlines() if (part := _find_marked_part(line))]
 
 
@@ -26,7 +32,10 @@ def remove_marks(path: Path, is_confirmed: Callable[[str], bool]) -> None:
 
 
 def list_confirmed_parts(current: Values, values: ProcedureValues) -> set[str]:
-    """Return the parts that these values confirm. A list is confirmed only if the values name all of its entries."""
+    """Return the copied YAML keys that need no more review, because the operator has submitted values for them.
+
+    A list, such as the benefits, counts only if values were submitted for all of its entries.
+    """
     lists = {"gives": set(values.gives), "documents": set(values.documents)}
     unnamed_actions = {key.partition(":")[0] for key in current["terms"].keys() - values.terms.keys()}
     return {

@@ -1,4 +1,4 @@
-"""The response that lists a procedure's values."""
+"""Response bodies that list a procedure's amounts, time limits and other regional settings."""
 
 from datetime import date
 from typing import Any
@@ -7,22 +7,24 @@ from pydantic import BaseModel, Field
 
 
 class ValueLineResponse(BaseModel):
-    """One value in plain words, in the caller's language."""
+    """One setting of a procedure, such as a benefit or a time limit, described in plain words in the caller's language."""
 
     title: str = Field(examples=["Low-income family"])
     says: str = Field(examples=["20 MCI, per family"])
-    hint: str | None = Field(None, description="A time limit's start, a threshold's figure, or a benefit's public text")
-    tenge: str | None = Field(None, description="The amount in tenge, if its figure is known", examples=["86500.00"])
+    hint: str | None = Field(
+        None, description="When a time limit starts, what an income threshold is based on, or a benefit's public text"
+    )
+    tenge: str | None = Field(None, description="The amount in tenge, if it can be calculated", examples=["86500.00"])
     findings: list[str] = Field([], description="The linter's findings about this value; they do not block publishing")
 
 
 class ProcedureValuesResponse(BaseModel):
-    """The amounts, income threshold, time limits, documents and requisites of a procedure's latest edition."""
+    """The amounts, income threshold, time limits, required documents and official details of a procedure's latest edition."""
 
     procedure: str = Field(examples=["abai-2027/hardship"])
     title: str
     amendable: bool = Field(description="False for an act that is built in or loaded from a folder")
-    version: int | None = Field(description="Send it as `If-Match` with an amendment, to overwrite nobody else's")
+    version: int | None = Field(description="Send it as `If-Match`, so that an amendment cannot overwrite a newer one")
     since: date = Field(description="The first day of this edition")
     for_list: bool = Field(description="Whether the benefits go to a list of people on a fixed day")
     mci: str | None = Field(description="The monthly calculation index in tenge, if it is known", examples=["4325.00"])

@@ -1,4 +1,4 @@
-"""REST routes with which the operator adds many officials from one table."""
+"""REST routes with which the operator uploads a spreadsheet of officials, to open their accounts and grant their roles."""
 
 import asyncio
 from collections import Counter
@@ -58,10 +58,11 @@ async def import_staff_table(
     new_codes: Annotated[bool, Form(description="Also replace one-time codes that are still valid")] = False,
     same_people: ConfirmedIins = "",
 ) -> StaffImportResponse:
-    """Read IIN, name, role and office from an XLSX or CSV file. Either list all wrong cells, or change all accounts.
+    """Open accounts and grant roles from an XLSX or CSV file with each official's IIN, name, role and office.
 
-    Everybody without a password gets a one-time code. No role is removed, and `operator` is never granted. Sending the
-    table again changes nothing. A dry run checks only the caller's access, and does not read the table.
+    If any cell is wrong, all wrong cells are listed and no account changes. Everybody without a password gets a
+    one-time code. No role is removed, and `operator` is never granted. Sending the same file again changes nothing. A
+    dry run checks only the caller's access, and does not read the file.
     """
     if by.optional_key is None:
         raise DryRunSucceeded(would_write=True)
@@ -102,7 +103,7 @@ async def download_staff_template(request: Request, caller: OperatorCaller, lang
 async def _read_table(
     by: CommandRequest, upload: UploadFile
 ) -> tuple[TableValidationResult, dict[str, list[StaffRow]]]:
-    """Return the result of the check and each person's rows. Raise TableHasInvalidRows."""
+    """Validate the uploaded staff spreadsheet. Return the validation result and the rows by IIN, or raise TableHasInvalidRows."""
     work = await begin_unit_of_work_for_reading(by.request, by.actor_context.caller)
     offices = build_office_directory(await load_regulation_edition_contents(work.store), work.now)
     rows_by_iin: dict[str, list[StaffRow]] = {}
@@ -120,9 +121,10 @@ async def _read_table(
 async def _describe_people(
     by: CommandRequest, table: handlers.StaffImport, outcomes: list[handlers.PersonOutcome], language: Language
 ) -> list[ImportedOfficialResponse]:
-    """Describe the accounts as they are now, and log the reading of those that existed before.
+    """Return the current state of each imported account, and log the operator's access to the accounts that already existed.
 
-    A retry may come much later, so a code that has since been used or replaced is left out.
+    A one-time code that was used or replaced after the import is left out. That can happen if the request is retried
+    later.
     """
     caller, secret = by.actor_context.caller, by.actor_context.secret
     work = await begin_unit_of_work_for_reading(by.request, caller)

@@ -1,4 +1,4 @@
-"""Find the role and the office that a table names by code or by a title in any language."""
+"""Find the office that a cell of a staff spreadsheet names, by its code or by its title in any language."""
 
 import re
 from collections import Counter, defaultdict
@@ -21,17 +21,18 @@ IMPORTABLE_ROLES = frozenset({*ROLES_REQUIRING_PROVIDER, *COMMISSION_OR_COUNCIL_
 
 
 def normalize_title(text: str) -> str:
-    """Return a title without what people type differently: case, punctuation and the Kazakh letters."""
+    """Normalise a role's or office's title for comparison, ignoring case, punctuation and the special Kazakh letters."""
     return " ".join(re.findall(r"[^\W_]+", fold_letters(re.sub("['’]", "", text))))
 
 
 @dataclass(frozen=True)
 class OfficeDirectory:
-    """The providers and offices at which a role can be granted, by their codes.
+    """An index of the providers and offices at which a role can be granted.
 
-    - `codes_by_name`: by normalised code or title. A settlement's name leads to all of its offices.
-    - `roles_by_office`: the roles that procedures need there.
-    - `current`: the offices of acts that have not expired.
+    - `codes_by_name`: the offices' codes, by normalised code or title. A settlement's name gives all of its offices.
+    - `roles_by_office`: the roles that procedures need at each office.
+    - `providers`: the codes of the providers.
+    - `current`: the codes of the offices whose acts have not expired.
     """
 
     codes_by_name: dict[str, set[str]]
@@ -40,7 +41,10 @@ class OfficeDirectory:
     current: frozenset[str]
 
     def find_grant(self, role: Role, office: str) -> AccountRoleGrant:
-        """Return the grant of a role at the office that a cell names. Raise a TableImportError rather than guess."""
+        """Return the grant of a role at the office that a spreadsheet cell names.
+
+        Raise a TableImportError if the office is missing, unknown or ambiguous, or does not fit the role.
+        """
         if not office:
             if role in ROLES_REQUIRING_PROVIDER:
                 raise refusals.StaffOfficeMissing(role=role)
@@ -77,7 +81,7 @@ def build_office_directory(editions: Sequence[RegulationEdition], now: datetime)
 
 
 def list_office_choices(editions: Iterable[RegulationEdition], language: Language) -> list[str]:
-    """Return the offices as a template offers them: by title, or by code where two have the same title."""
+    """Return the entries of the staff template's drop-down list of offices: each title, or the code if a title is not unique."""
     titles = {code: getattr(title, language) for code, title in build_provider_and_office_titles(editions).items()}
     counts = Counter(map(normalize_title, titles.values()))
     return [title if counts[normalize_title(title)] == 1 else code for code, title in titles.items()]

@@ -1,7 +1,7 @@
-"""Open the accounts of a table of staff and grant their roles, all in one transaction.
+"""Open the accounts in a staff spreadsheet and grant their roles, all in one transaction.
 
-It uses the account's own rules, so the security log and the holder's notices are those of the single commands. An
-import only adds: it never removes a role, changes a name or sets a password.
+An import produces the same security log entries and notices as the commands for a single account. It only adds: it
+never removes a role, changes a name or sets a password.
 """
 
 import json
@@ -29,11 +29,11 @@ from shared.web.commands import ActorContext
 
 @dataclass(frozen=True)
 class StaffImport:
-    """A valid table and the operator's choices.
+    """A validated staff spreadsheet, with the options that the operator chose for importing it.
 
-    - `rows_by_iin`: each person's rows, in the table's order.
-    - `confirmed_iins`: account holders who are the row's person although the name differs.
-    - `new_codes`: replace a code that is still valid, because the printed page was lost.
+    - `rows_by_iin`: each person's rows, in the spreadsheet's order.
+    - `confirmed_iins`: the IINs that the operator confirmed as correct, although their accounts have a different name.
+    - `new_codes`: whether to replace one-time codes that are still valid, for example because their printout was lost.
     """
 
     rows_by_iin: dict[str, list[StaffRow]]
@@ -42,9 +42,9 @@ class StaffImport:
 
 
 class PersonOutcome(NamedTuple):
-    """What an import did for one person. It is stored as the command's result, so it has no personal data.
+    """What a staff import did for one person. It is stored as the command's result, so it must contain no personal data.
 
-    `code` is the id from which a one-time code is derived.
+    `code` is the id from which the person's new one-time code is derived, if one was issued.
     """
 
     change: Literal["created", "updated", "unchanged"]
@@ -57,7 +57,10 @@ def parse_outcomes(result: str) -> list[PersonOutcome]:
 
 
 async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImport) -> str:
-    """Return each person's outcome, as JSON. Raise TableHasInvalidRows with the cells that existing accounts contradict."""
+    """Open the accounts and grant the roles in a staff spreadsheet. Return a JSON list with each person's `PersonOutcome`.
+
+    Raise TableHasInvalidRows if any cells conflict with existing accounts.
+    """
     await work.prefetch_events((), [accounts.account_stream_id(acting.secret, iin) for iin in table.rows_by_iin])
     problems = [problem for rows in table.rows_by_iin.values() for problem in await _check(work, acting, table, rows)]
     if problems:
@@ -76,10 +79,10 @@ async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImpor
 async def _check(
     work: UnitOfWork, acting: ActorContext, table: StaffImport, rows: Sequence[StaffRow]
 ) -> list[TableErrorWithLocation]:
-    """Return the errors in one person's rows.
+    """Return the errors in one person's spreadsheet rows that only a comparison with the existing account reveals.
 
-    A citizen's name is not compared here. A refusal leaves no trace, so it would let the operator test guesses at a
-    name that they may not read.
+    A citizen's name is not compared here. A refused import is not logged, so the operator could otherwise use it to
+    guess a name that they may not read.
     """
     first, problems = rows[0], []
     if (account := await accounts.find_account_by_iin_or_bin(work, acting.secret, first.iin)) is None:
@@ -102,9 +105,10 @@ def _has_other_name(account: Account, name: str) -> bool:
 def _update_account(
     work: UnitOfWork, account: Account, rows: Sequence[StaffRow], is_confirmed: bool, new_codes: bool
 ) -> PersonOutcome:
-    """Grant the rows' roles, and issue a code to a person who has no password.
+    """Grant one person the roles in their spreadsheet rows, and issue a one-time code if they have no password.
 
-    A citizen under a wholly different name gets nothing: the IIN may be mistyped, and that citizen can already log in.
+    Change nothing if the account has a wholly different name that the operator has not confirmed. The IIN may be
+    mistyped, and the roles would then go to an unrelated citizen.
     """
     if not is_confirmed and _has_other_name(account, rows[0].name):
         return PersonOutcome("unchanged", None, name_differs=True)

@@ -1,4 +1,4 @@
-"""Errors in a table of staff. None of them repeats a cell's content, which may name a person."""
+"""Errors in an uploaded spreadsheet of staff. No error quotes a cell's content, because it may name a person."""
 
 from shared.refusal import Refused
 from shared.tables.refusals import TableImportError
@@ -17,7 +17,7 @@ class UnknownStaffRole(TableImportError):
 
 
 class RoleNotImportable(TableImportError):
-    """A table never grants this role: it is the operator's, comes from applying, or needs an evaluated state body."""
+    """This role cannot be granted from a spreadsheet: it is the operator's, an applicant's, or tied to an evaluated state body."""
 
     param_names = ("role",)
 
@@ -27,30 +27,30 @@ class UnknownStaffOffice(TableImportError):
 
 
 class AmbiguousStaffOffice(TableImportError):
-    """Several offices have this title. `codes` are theirs."""
+    """Several offices have the title in this cell. `codes` lists the codes of those offices."""
 
     param_names = ("codes",)
 
 
 class StaffOfficeMissing(TableImportError):
-    """The role is held at an office, and the row names none."""
+    """The row's role must be granted at a specific office, but the row names no office."""
 
     param_names = ("role",)
 
 
 class RoleHasNoOffice(TableImportError):
-    """The role reaches the whole installation, so naming an office would promise a limit that does not exist."""
+    """The row names an office, but its role applies to the whole installation and cannot be limited to one office."""
 
     param_names = ("role",)
 
 
 class RoleUnusedAtOffice(TableImportError):
-    """No step gives this role anything to do at the office. `roles` are those that the office has."""
+    """No procedure uses the row's role at the row's office. `roles` lists the roles that are used there."""
 
     param_names = ("role", "roles")
 
 
 class IinRepeatedWithOtherName(TableImportError):
-    """An earlier row, in the cell `other`, has the same IIN with another name."""
+    """An earlier row has the same IIN with a different name. `other` is the address of that row's IIN cell."""
 
     param_names = ("other",)

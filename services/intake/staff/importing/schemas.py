@@ -10,7 +10,7 @@ from shared.web.table_uploads import TableAcceptedResponse
 
 
 class ImportedOfficialResponse(OfficialListItem):
-    """One person of the table, with the name and all the roles that the account has now."""
+    """One person from an imported staff spreadsheet, with the name and all the roles that their account has now."""
 
     row: int = Field(description="The person's first row in the table")
     change: Literal["created", "updated", "unchanged"] = Field(description="`updated` means that a role was added")
@@ -23,7 +23,7 @@ class ImportedOfficialResponse(OfficialListItem):
 
 
 class StaffImportResponse(TableAcceptedResponse):
-    """Every person of the table has an account with their roles."""
+    """The result of importing a staff spreadsheet: how many accounts were created, updated or unchanged, and each account."""
 
     created: int
     updated: int

@@ -31,13 +31,17 @@ from shared.texts.texts import get_display_name_for_code, load_display_names
 from shared.web.printed_text import require_printable_text
 
 MAX_STAFF_ROWS = 1000
-"""All accounts of a table are written in one transaction, which delays every subscriber while it is open."""
+"""The most rows in one staff spreadsheet. They are imported in one transaction, and all subscriptions wait until it ends."""
 MAX_NAME_LENGTH = 200
 _SHEET_NAME = TrilingualName(kk="Қызметкерлер", ru="Сотрудники", en="Staff")
 
 
 class StaffRow(RegulationModel):
-    """One valid row, with the places of its cells for the errors that only the event store can reveal."""
+    """One valid row of a staff spreadsheet.
+
+    `name_at` and `role_at` locate its cells, for reporting errors that are found later by comparing with existing
+    accounts.
+    """
 
     iin: str
     name: str
@@ -119,7 +123,7 @@ class _StaffRowParser:
         )
 
     def _read_name(self, row: TableRowReader, values: dict[str, str]) -> str:
-        """Return the row's name, under the rules of the command that opens one account."""
+        """Return the official's full name from a row, with the same checks as when the operator opens a single account."""
         codes = [code for code in people.NAME_COLUMN_CODES if code in values]
         name = " ".join(filter(None, map(values.get, codes)))
         for code in codes:
@@ -149,7 +153,10 @@ class _StaffRowParser:
 
 
 def _is_same_name(first: str, second: str) -> bool:
-    """Return whether two rows name one person. A shared surname is not enough: relatives work in one village."""
+    """Return whether two names can belong to one person: every word of the shorter name must match a word of the longer.
+
+    A shared surname is not enough, because relatives often work in the same village.
+    """
     fewer, more = sorted((first.replace(".", " ").split(), second.replace(".", " ").split()), key=len)
     return all(any(can_be_same_person(word, other) for other in more) for word in fewer)
 
