@@ -5,8 +5,8 @@ from zoneinfo import ZoneInfo
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
+from services.intake.act.available_commands import build_copy_example_command
 from services.intake.act.available_commands import list_available_commands as list_act_commands
-from services.intake.act.available_commands import offer_copy_of_example
 from services.intake.application.available_commands import build_register_application_command
 from services.intake.application.fee import show_fee_in_forms
 from services.intake.application.sum_ceiling import show_ceiling_in_forms
@@ -37,7 +37,7 @@ async def list_procedure_commands(
 ) -> list[AvailableCommandResponse]:
     work, code = await get_service_node(request).begin_unit_of_work(), f"{act}/{procedure}"
     available, editions = list[CandidateCommand](), await load_regulation_editions(work.store, code)
-    if not editions and caller.has_role(Role.OPERATOR) and (example := offer_copy_of_example(code, language)):
+    if not editions and caller.has_role(Role.OPERATOR) and (example := build_copy_example_command(code, language)):
         return await filter_available_commands(request, [example], zone=ZoneInfo("UTC"))
     if is_operator := caller.has_role(Role.OPERATOR) and editions:
         sibling_editions = [

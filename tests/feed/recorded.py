@@ -14,7 +14,7 @@ from uuid import UUID, uuid4
 from pydantic_core import from_json
 
 from deploy.postgres.binaries import find_postgres_binary
-from services.intake.feed.fold import FoldResult, FoldTask, fold_subject
+from services.intake.feed.fold import FeedRowsResult, FeedRowsTask, compute_subject_feed_rows
 from shared.case.projections import ProjectionContext
 from shared.contracts.common import PublicFact
 from shared.contracts.sensitive import DataOwner, EncryptionContext
@@ -52,13 +52,13 @@ class RecordedStore:
         rows.append(NewEventRow(uuid4(), stream, version, subject, event.name(), data, "{}", event.happened_at, source))
         return rows[-1]
 
-    def fold(self, rows: Sequence[NewEventRow], folded_until: EventStorePosition = START_POSITION) -> FoldResult:
+    def fold(self, rows: Sequence[NewEventRow], folded_until: EventStorePosition = START_POSITION) -> FeedRowsResult:
         """Fold a subject as if its events had arrived in this order. The subject is the case, or its list's batch."""
         stored = [PicklableEventRow._make((1, position, *row)) for position, row in enumerate(rows, 1)]
-        task = FoldTask(max(row.subject or "" for row in rows), cast("list[EventRow]", stored), folded_until)
-        return fold_subject(task, self.context)
+        task = FeedRowsTask(max(row.subject or "" for row in rows), cast("list[EventRow]", stored), folded_until)
+        return compute_subject_feed_rows(task, self.context)
 
-    def list_entries(self, result: FoldResult) -> list[dict[str, Any]]:
+    def list_entries(self, result: FeedRowsResult) -> list[dict[str, Any]]:
         """Return a fold's rows, with the decrypted sum in place of the encrypted one."""
         entries = [from_json(row) for row in result.json_rows]
         for entry in entries:

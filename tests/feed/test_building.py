@@ -57,8 +57,8 @@ async def test_worker_processes_build_the_same_feed(intake: FeedInstallation, mo
     agency = await intake.add_reader("cases", "terms", "money", **READER)
     async with run_in_background(intake.feed.run()):
         expected = await read_to_the_end(agency)
-        monkeypatch.setattr(building, "MIN_FOLDS_FOR_WORKER_PROCESSES", 0)
-        monkeypatch.delattr(building, "fold_in_this_process")
+        monkeypatch.setattr(building, "MIN_SUBJECTS_FOR_WORKER_PROCESSES", 0)
+        monkeypatch.delattr(building, "compute_feed_rows_in_this_process")
         assert (await intake.counter.operator.command(f"{INTAKE}/views/feed/rebuild"))["rows"] > len(expected[0])
         assert await read_to_the_end(agency) == expected
 
@@ -122,7 +122,7 @@ async def test_retry_ends_a_dead_letter_whose_last_event_still_waits(
     agency, operator = await intake.add_reader("cases"), intake.counter.operator
     async with run_in_background(intake.feed.run()):
         with monkeypatch.context() as patched:
-            patched.setattr("services.intake.feed.fold.settle_events", None)
+            patched.setattr("services.intake.feed.fold.order_events_causally", None)
             _, cursor = await read_to_the_end(agency)
         await operator.command(f"{INTAKE}/parked/feed/{signed.subject}/retry")
         assert await operator.get(f"{INTAKE}/parked") == []

@@ -38,8 +38,8 @@ class TestSecrets:
     def test_former_secrets_hold_for_one_day(self) -> None:
         agency = make_agency()
         agency.renew_secrets(NOW)
-        assert agency.list_valid_generations(NOW + timedelta(hours=23, minutes=59)) == [2, 1]
-        assert agency.list_valid_generations(NOW + timedelta(hours=24)) == [2]
+        assert agency.list_valid_secret_generations(NOW + timedelta(hours=23, minutes=59)) == [2, 1]
+        assert agency.list_valid_secret_generations(NOW + timedelta(hours=24)) == [2]
 
     def test_second_renewal_revokes_the_first_secrets_at_once(self) -> None:
         agency = make_agency()
@@ -51,7 +51,7 @@ class TestSecrets:
     def test_ended_agency_has_no_secrets_and_cannot_be_changed(self) -> None:
         agency = make_agency()
         agency.end(NOW)
-        assert agency.list_valid_generations(NOW) == []
+        assert agency.list_valid_secret_generations(NOW) == []
         for command in (partial(agency.renew_secrets, NOW), agency.resume_hook, partial(change, agency, title="Other")):
             with pytest.raises(refusals.AgencyEnded):
                 command()

@@ -9,9 +9,9 @@ from zipfile import ZipFile
 import pytest
 from httpx import Response
 
-from services.intake.act.values.changes import apply_values, drop_source_text_details
+from services.intake.act.values.changes import apply_values, drop_notes_on_original_act
 from services.intake.act.values.commands import ProcedureValues
-from services.intake.act.values.current import read_values
+from services.intake.act.values.current import read_procedure_values
 from services.intake.act.yaml_files import update_yaml_text
 from shared.documents.published import load_document_settings
 from shared.identity.roles import Role
@@ -38,9 +38,9 @@ async def read_file(counter: IntakeClient, act: str, name: str) -> str:
 def test_confirming_every_value_of_a_bundled_procedure_changes_nothing(procedures: dict[str, PublishedEdition]) -> None:
     for published in procedures.values():
         data = json.loads(published.text)["procedure"]
-        apply_values(data, ProcedureValues(**read_values(published.edition.procedure, {})))
+        apply_values(data, ProcedureValues(**read_procedure_values(published.edition.procedure, {})))
         assert data == json.loads(published.text)["procedure"]
-        drop_source_text_details(data)
+        drop_notes_on_original_act(data)
         assert apply_values(data, ProcedureValues()).contradictions == ()
 
 

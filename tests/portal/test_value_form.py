@@ -4,7 +4,7 @@ import json
 
 from services.intake.act.values.changes import apply_values
 from services.intake.act.values.commands import ProcedureValues
-from services.intake.act.values.current import read_values
+from services.intake.act.values.current import read_procedure_values
 from services.portal.region.value_form import fold_rows, to_inputs, to_values, unfold_row
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES
@@ -15,7 +15,7 @@ def test_form_that_is_sent_back_untouched_changes_no_bundled_procedure() -> None
         for language in LANGUAGES:
             data, inputs = (
                 json.loads(published.text)["procedure"],
-                to_inputs(read_values(published.edition.procedure, {}), language),
+                to_inputs(read_procedure_values(published.edition.procedure, {}), language),
             )
             apply_values(data, ProcedureValues(**to_values(inputs)))
             assert data == json.loads(published.text)["procedure"]
@@ -25,7 +25,7 @@ def test_folded_row_keeps_its_details_and_unfolding_keeps_what_was_typed() -> No
     published = next(p for p in load_all_editions().values() if p.edition.procedure.code == "hardship")
     data, original = (
         json.loads(published.text)["procedure"],
-        to_inputs(read_values(published.edition.procedure, {}), "ru"),
+        to_inputs(read_procedure_values(published.edition.procedure, {}), "ru"),
     )
     apply_values(data, ProcedureValues(**to_values(fold_rows(original))))
     assert data == json.loads(published.text)["procedure"]

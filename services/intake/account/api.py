@@ -16,7 +16,7 @@ from services.intake.access import (
     OperatorRequestWithoutDryRun,
 )
 from services.intake.account import accounts, certificate_login, commands, erasure, handlers, redeeming, sessions
-from services.intake.account.attempt_limiter import Attempt, build_caller_attempt, limit_failed_attempts
+from services.intake.account.attempt_limiter import LoginAttempt, build_caller_attempt, limit_failed_attempts
 from services.intake.account.login import get_authenticator, get_installation_secret, get_login_device
 from services.intake.account.password_codes import PASSWORD_CODE_LIFETIME
 from services.intake.account.schemas import (
@@ -226,7 +226,9 @@ async def _run_command_with_attempt_limit(
     """Run a command that an anonymous caller authorises with a one-time code, limiting failed guesses."""
     work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
     account = await accounts.find_account_by_iin_or_bin(work, secret, number)
-    attempt = Attempt(LoginWay.CODE, compute_iin_or_bin_digest(secret, number), account.account if account else None)
+    attempt = LoginAttempt(
+        LoginWay.CODE, compute_iin_or_bin_digest(secret, number), account.account if account else None
+    )
     async with limit_failed_attempts(work.store.pool, secret, attempt):
         return await execute_command(request, key, EventActor(None, Role.APPLICANT), command)
 

@@ -58,8 +58,8 @@ SECOND_FACTOR_FAILURE_LIMITS = (*FAILURE_LIMITS, FailureLimit("target", 20, time
 A stranger cannot use this limit to lock the holder out, because the correct password must be entered first.
 """
 MAX_STORED_FAILURES = 1_000_000
-KNOWN_SOURCE_LIFETIME = timedelta(days=90)
-MAX_KNOWN_SOURCES_PER_ACCOUNT = 20
+KNOWN_IP_ADDRESS_LIFETIME = timedelta(days=90)
+MAX_KNOWN_IP_ADDRESSES_PER_ACCOUNT = 20
 WRONG_SECRET_REFUSALS = (
     LoginFailed,
     OldPasswordWrong,
@@ -78,19 +78,19 @@ INSERT_FAILURE_SQL = "insert into failed_attempts(client, target, source) values
 DELETE_FAILURE_SQL = "delete from failed_attempts where id = $1"
 DELETE_CLIENT_FAILURES_SQL = "delete from failed_attempts where client = $1"
 DELETE_OLD_FAILURES_SQL = "delete from failed_attempts where at < now() - interval '1 day' or id <= $1"
-IS_KNOWN_SOURCE_SQL = (
+IS_KNOWN_IP_ADDRESS_SQL = (
     "select exists(select from known_sources where account = $1 and source = $2 and seen > now() - $3::interval)"
 )
-REMEMBER_SOURCE_SQL = """with forgotten as (
+REMEMBER_IP_ADDRESS_SQL = """with forgotten as (
     delete from known_sources where account = $1 and source in (
       select source from known_sources where account = $1 and source <> $2 order by seen desc offset $3::int - 1)
   )
   insert into known_sources(account, source) values($1, $2) on conflict (account, source) do update set seen = now()"""
-DELETE_KNOWN_SOURCES_SQL = "delete from known_sources where account = $1"
+DELETE_KNOWN_IP_ADDRESSES_SQL = "delete from known_sources where account = $1"
 
 
 @dataclass(frozen=True)
-class Attempt:
+class LoginAttempt:
     """An attempt to prove an identity, made by the current request.
 
     - `way`: the kind of proof, such as a password or a one-time code.
@@ -105,12 +105,12 @@ class Attempt:
     known_device: str | None = None
 
 
-def build_caller_attempt(caller: Caller) -> Attempt:
+def build_caller_attempt(caller: Caller) -> LoginAttempt:
     """Return the attempt of a logged-in user who enters their password again. Their session is a known device."""
-    return Attempt(LoginWay.PASSWORD, str(caller.account), caller.account, f"session {caller.session}")
+    return LoginAttempt(LoginWay.PASSWORD, str(caller.account), caller.account, f"session {caller.session}")
 
 
-class _CountKeys(NamedTuple):
+class _FailureCountKeys(NamedTuple):
     """The three keys under which a failed login attempt is counted, one per scope. Each is a keyed digest."""
 
     client: str
@@ -119,16 +119,16 @@ class _CountKeys(NamedTuple):
 
 
 @asynccontextmanager
-async def limit_failed_attempts(pool: DbPool, secret: bytes, attempt: Attempt) -> AsyncIterator[None]:
+async def limit_failed_attempts(pool: DbPool, secret: bytes, attempt: LoginAttempt) -> AsyncIterator[None]:
     """Run a block that checks a password or code, or raise TooManyRequests if too many attempts have failed.
 
     A wrong password or code is recorded in the security log. The attempt counts as failed until the block ends, so
     parallel attempts cannot exceed a limit. A success deletes the client's earlier failures, so the typing errors of
     colleagues who share one IP address do not add up.
     """
-    keys = await _build_count_keys(pool, secret, attempt)
+    keys = await _build_failure_count_keys(pool, secret, attempt)
     limits = FAILURE_LIMITS if attempt.way in (LoginWay.PASSWORD, LoginWay.CODE) else SECOND_FACTOR_FAILURE_LIMITS
-    failure_id, reached_scope = await _count_attempt(pool, keys, limits)
+    failure_id, reached_scope = await _store_attempt_within_limits(pool, keys, limits)
     try:
         yield
     except Refused as refusal:
@@ -159,24 +159,26 @@ async def record_failed_certificate_login(pool: DbPool, secret: bytes, account: 
 
     A signature cannot be guessed, so no login is blocked. The limit only keeps a stranger from flooding the log.
     """
-    key = compute_keyed_digest(secret, "certificate-attempts", _compute_source_digest(secret))
+    key = compute_keyed_digest(secret, "certificate-attempts", _compute_ip_address_digest(secret))
     with suppress(TooManyRequests):
-        failure_id, _ = await _count_attempt(pool, _CountKeys(key, key, key), FAILURE_LIMITS)
+        failure_id, _ = await _store_attempt_within_limits(pool, _FailureCountKeys(key, key, key), FAILURE_LIMITS)
         await write_security_entry(
             pool, SecurityEntryKind.LOGIN_FAILED, subject=account, way=LoginWay.CERTIFICATE, reason=refusal.code()
         )
         await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_FAILURES)
 
 
-async def record_failed_client_login(pool: DbPool, secret: bytes, name: str, account: UUID | None) -> None:
+async def record_failed_agency_login(pool: DbPool, secret: bytes, name: str, account: UUID | None) -> None:
     """Record in the security log that an outside agency tried to log in with a wrong client secret.
 
     Raise TooManyRequests instead if too many wrong secrets have come from the same IP address. The correct secret is
     never blocked, because 256 bits cannot be guessed. So a stranger cannot lock an agency out.
     """
-    source = compute_keyed_digest(secret, "client-attempts", _compute_source_digest(secret))
+    source = compute_keyed_digest(secret, "client-attempts", _compute_ip_address_digest(secret))
     client, way = compute_keyed_digest(secret, source, name), LoginWay.CLIENT_SECRET
-    failure_id, reached_scope = await _count_attempt(pool, _CountKeys(client, client, source), FAILURE_LIMITS)
+    failure_id, reached_scope = await _store_attempt_within_limits(
+        pool, _FailureCountKeys(client, client, source), FAILURE_LIMITS
+    )
     agency = name if account else None  # an unknown name may be a secret in the wrong place
     await write_security_entry(pool, SecurityEntryKind.LOGIN_FAILED, subject=account, way=way, agency=agency)
     if reached_scope:
@@ -186,16 +188,18 @@ async def record_failed_client_login(pool: DbPool, secret: bytes, name: str, acc
     await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_FAILURES)
 
 
-async def remember_source(pool: DbPool, secret: bytes, account: UUID) -> None:
+async def remember_login_address(pool: DbPool, secret: bytes, account: UUID) -> None:
     """Remember that the account's holder has logged in from the current request's IP address."""
-    await pool.execute(REMEMBER_SOURCE_SQL, account, _compute_source_digest(secret), MAX_KNOWN_SOURCES_PER_ACCOUNT)
+    await pool.execute(
+        REMEMBER_IP_ADDRESS_SQL, account, _compute_ip_address_digest(secret), MAX_KNOWN_IP_ADDRESSES_PER_ACCOUNT
+    )
 
 
-async def forget_sources(pool: DbPool, account: UUID) -> None:
-    await pool.execute(DELETE_KNOWN_SOURCES_SQL, account)
+async def forget_login_addresses(pool: DbPool, account: UUID) -> None:
+    await pool.execute(DELETE_KNOWN_IP_ADDRESSES_SQL, account)
 
 
-async def _build_count_keys(pool: DbPool, secret: bytes, attempt: Attempt) -> _CountKeys:
+async def _build_failure_count_keys(pool: DbPool, secret: bytes, attempt: LoginAttempt) -> _FailureCountKeys:
     """Return the keys under which a login attempt is counted.
 
     An attempt from a known device is counted by that device, separately from other users of the same IP address.
@@ -203,17 +207,17 @@ async def _build_count_keys(pool: DbPool, secret: bytes, attempt: Attempt) -> _C
     if attempt.known_device:
         trust, origin = "known-device", attempt.known_device
     else:
-        origin = _compute_source_digest(secret)
-        is_known = await pool.fetchval(IS_KNOWN_SOURCE_SQL, attempt.account, origin, KNOWN_SOURCE_LIFETIME)
+        origin = _compute_ip_address_digest(secret)
+        is_known = await pool.fetchval(IS_KNOWN_IP_ADDRESS_SQL, attempt.account, origin, KNOWN_IP_ADDRESS_LIFETIME)
         trust = "known-source" if is_known else "stranger"
-    return _CountKeys(
+    return _FailureCountKeys(
         client=compute_keyed_digest(secret, "attempts-of-client", attempt.way, attempt.target, origin),
         target=compute_keyed_digest(secret, "attempts-at-target", attempt.way, attempt.target, trust),
         source=compute_keyed_digest(secret, "attempts-from-source", origin, trust),
     )
 
 
-def _compute_source_digest(secret: bytes) -> str:
+def _compute_ip_address_digest(secret: bytes) -> str:
     """Return the keyed digest of the request's IP address.
 
     All addresses in one IPv6 /64 network get the same digest, because a single customer controls the whole network.
@@ -224,7 +228,9 @@ def _compute_source_digest(secret: bytes) -> str:
     )
 
 
-async def _count_attempt(pool: DbPool, keys: _CountKeys, limits: Sequence[FailureLimit]) -> tuple[int, str | None]:
+async def _store_attempt_within_limits(
+    pool: DbPool, keys: _FailureCountKeys, limits: Sequence[FailureLimit]
+) -> tuple[int, str | None]:
     """Store a login attempt as a failure, or raise TooManyRequests if a limit has already been reached.
 
     Return the new row's id. Also return the scope of the limit that this failure reaches, or None if it reaches none.

@@ -8,13 +8,13 @@ from shared.case.notice_channels import load_cabinet_access
 from shared.contracts.intake import CabinetAccessChanged
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-EVENTS_THAT_CHANGE_ACCESS = (
+EVENTS_THAT_CHANGE_CABINET_ACCESS = (
     Account.AccountActivatedByHolder,
     Account.PasswordSet,
     Account.OfficesAddedToPassword,
     Account.CounterPasswordVoided,
 )
-UNPUBLISHED_CABINETS_SQL = """
+CABINETS_WITHOUT_ACCESS_EVENT_SQL = """
 select activated.stream from events activated
   join events opened on opened.stream = activated.stream and opened.type in ('account.opened', 'account.opened-anew')
   where activated.type = 'account.claimed' and activated.stream > $1 and not exists(
@@ -33,12 +33,12 @@ async def publish_cabinet_access(work: UnitOfWork, account: Account) -> None:
         work.record_integration_event(str(account.account), event)
 
 
-async def publish_earlier_cabinets(work: UnitOfWork, after_stream: str) -> str:
+async def backfill_cabinet_access_events(work: UnitOfWork, after_stream: str) -> str:
     """Publish `CabinetAccessChanged` for one batch of the cabinets that were activated before that event type existed.
 
     Return the last account stream of the batch, or an empty string if there was nothing left.
     """
-    rows = await work.store.pool.fetch(UNPUBLISHED_CABINETS_SQL, after_stream)
+    rows = await work.store.pool.fetch(CABINETS_WITHOUT_ACCESS_EVENT_SQL, after_stream)
     streams: list[str] = list(dict.fromkeys(row["stream"] for row in rows))
     await work.prefetch_events((), streams)
     holders = [await work.load_aggregate(Account, stream) for stream in streams]

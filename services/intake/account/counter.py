@@ -26,9 +26,9 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.web.commands import ActorContext
 
-CONFIRMING_ROLES = (Role.HEAD, Role.CHANCELLERY)
+ROLES_THAT_CONFIRM_REQUESTS = (Role.HEAD, Role.CHANCELLERY)
 """The roles of the officials who confirm or decline a clerk's request."""
-ACCOUNTS_WITH_REQUESTS_SQL = """select distinct stream from events
+ACCOUNTS_WITH_CLERK_REQUESTS_SQL = """select distinct stream from events
   where type = 'account.counter-asked' and data::jsonb ->> 'office' = any($1::text[])
     and (data::jsonb ->> 'until')::timestamptz >= $2"""
 
@@ -38,7 +38,7 @@ def get_counter_office(case: Case) -> str:
     return case.registered.received_by or case.registered.provider
 
 
-async def is_in_use_elsewhere(work: UnitOfWork, account: Account, office: str) -> bool:
+async def is_account_used_outside_office(work: UnitOfWork, account: Account, office: str) -> bool:
     """Return whether the account is also used outside this office, so that one clerk must not change it alone.
 
     That is so if the holder is an official, or has a case that this office cannot read. It is also so if the holder's
@@ -54,7 +54,7 @@ async def is_in_use_elsewhere(work: UnitOfWork, account: Account, office: str) -
     )
 
 
-async def take_name_from_application(
+async def set_account_name_from_application(
     work: UnitOfWork, account: Account, name: str, language: Language, office: str | None
 ) -> None:
     """Set the account holder's name to the name in an application.
@@ -64,7 +64,7 @@ async def take_name_from_application(
     """
     if account.name is not None:
         is_unchanged = (account.name.text, account.language) == (name, language)
-        if is_unchanged or office is None or await is_in_use_elsewhere(work, account, office):
+        if is_unchanged or office is None or await is_account_used_outside_office(work, account, office):
             return
     account.set_name(Personal(person=account.account, text=name), language)
 
@@ -79,8 +79,8 @@ async def correct_name_at_counter(work: UnitOfWork, acting: ActorContext, case: 
     if account.official_roles or (account.name and account.name.text == name):
         return
     new_name = Personal(person=account.account, text=name)
-    if await is_in_use_elsewhere(work, account, office):
-        account.make_counter_request(_build_request(work, acting, case)._replace(name=new_name))
+    if await is_account_used_outside_office(work, account, office):
+        account.make_counter_request(_build_counter_request(work, acting, case)._replace(name=new_name))
     else:
         account.set_name(new_name, account.language)
     await save_account(work, account)
@@ -110,14 +110,14 @@ async def issue_password_code_at_counter(
     account = await accounts.load_account_by_id(
         work, representative.account if representative and representative.account else applicant
     )
-    request = _build_request(work, acting, case)
-    if account.is_in_use and await is_in_use_elsewhere(work, account, provider):
+    request = _build_counter_request(work, acting, case)
+    if account.is_in_use and await is_account_used_outside_office(work, account, provider):
         account.make_counter_request(request)
         await save_account(work, account)
     else:
         account.issue_password_code(request.id, request.until, application, offices=(provider,))
         await save_account(work, account)
-        await _publish_code_given(work, case, acting.account, account)
+        await _publish_password_code_given(work, case, acting.account, account)
     return case.subject
 
 
@@ -132,7 +132,7 @@ async def confirm_request(
     request = account.confirm_counter_request(command.request, application, acting.account, work.now)
     await save_account(work, account)
     if request.name is None:
-        await _publish_code_given(work, case, request.clerk, account)
+        await _publish_password_code_given(work, case, request.clerk, account)
     return case.subject
 
 
@@ -151,15 +151,17 @@ async def list_open_requests(work: UnitOfWork, caller: Caller) -> list[tuple[Acc
 
     The oldest request comes first.
     """
-    offices = [grant.provider for grant in caller.grants if grant.role in CONFIRMING_ROLES and grant.provider]
-    rows = await work.store.pool.fetch(ACCOUNTS_WITH_REQUESTS_SQL, offices, work.now) if offices else []
+    offices = [
+        grant.provider for grant in caller.grants if grant.role in ROLES_THAT_CONFIRM_REQUESTS and grant.provider
+    ]
+    rows = await work.store.pool.fetch(ACCOUNTS_WITH_CLERK_REQUESTS_SQL, offices, work.now) if offices else []
     await work.prefetch_events((), [row["stream"] for row in rows])
     holders = [await work.load_aggregate(Account, row["stream"]) for row in rows]
     found = [(a, request) for a in holders for request in a.list_open_requests(work.now) if request.office in offices]
     return sorted(found, key=lambda pair: pair[1].until)
 
 
-def _build_request(work: UnitOfWork, acting: ActorContext, case: Case) -> CounterRequest:
+def _build_counter_request(work: UnitOfWork, acting: ActorContext, case: Case) -> CounterRequest:
     until = work.now + PASSWORD_CODE_LIFETIME
     return CounterRequest(uuid4(), case.application, case.registered.provider, acting.account, until)
 
@@ -169,16 +171,16 @@ async def _load_case_and_account(
 ) -> tuple[Case, Account]:
     case = await load_case(work, application)
     provider, representative = case.registered.provider, get_representative(case)
-    if not any(acting.caller.has_role(role, provider=provider) for role in CONFIRMING_ROLES):
+    if not any(acting.caller.has_role(role, provider=provider) for role in ROLES_THAT_CONFIRM_REQUESTS):
         raise CallerLacksRoleInGovernmentOffice(role=Role.HEAD)
-    acting.set_actor_role(work, *CONFIRMING_ROLES, provider=provider)
+    acting.set_actor_role(work, *ROLES_THAT_CONFIRM_REQUESTS, provider=provider)
     holder = await accounts.load_account_by_id(work, case.person)
     if command.request not in holder.counter_requests and representative and representative.account:
         holder = await accounts.load_account_by_id(work, representative.account)
     return case, holder
 
 
-async def _publish_code_given(work: UnitOfWork, case: Case, clerk: UUID, account: Account) -> None:
+async def _publish_password_code_given(work: UnitOfWork, case: Case, clerk: UUID, account: Account) -> None:
     """Tell the applicant, in the case, which clerk issued a code and who received it."""
     names = await accounts.find_account_holder_name(work, clerk), get_holder_name_in_case(case, account)
     clerk_name, holder_name = (Personal(person=case.person, text=name or UNKNOWN_NAME_PLACEHOLDER) for name in names)

@@ -25,8 +25,8 @@ from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import CommandRequest, begin_unit_of_work_for_reading, command_request_for_roles
 from shared.web.language import RequestLanguage
 
-ConfirmingCaller = Annotated[Caller, Depends(allow_roles(*counter.CONFIRMING_ROLES))]
-ConfirmingCommandRequest = Annotated[CommandRequest, command_request_for_roles(*counter.CONFIRMING_ROLES)]
+ConfirmingCaller = Annotated[Caller, Depends(allow_roles(*counter.ROLES_THAT_CONFIRM_REQUESTS))]
+ConfirmingCommandRequest = Annotated[CommandRequest, command_request_for_roles(*counter.ROLES_THAT_CONFIRM_REQUESTS)]
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 
@@ -100,11 +100,11 @@ async def list_counter_request_commands(work: UnitOfWork, case: Case, caller: Ca
     for account, asked in await counter.list_open_requests(work, caller):
         if asked.application == case.application:
             clerk = await accounts.find_account_holder_name(work, asked.clerk)
-            commands += _iter_decision_commands(case, account, asked, clerk)
+            commands += _iter_confirm_and_decline_commands(case, account, asked, clerk)
     return commands
 
 
-def _iter_decision_commands(
+def _iter_confirm_and_decline_commands(
     case: Case, account: Account, asked: CounterRequest, clerk: str | None
 ) -> Iterator[CandidateCommand]:
     holder = asked.name.text if asked.name else counter.get_holder_name_in_case(case, account)

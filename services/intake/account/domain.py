@@ -252,8 +252,8 @@ class Account(Aggregate):
         if before and (email := self.get_visible_email(before)):
             self.set_contact(email, self.contact_language or self.language, self.counter_scope)
 
-    def void_counter_access(self) -> None:
-        """Cancel any one-time code that a clerk issued, and any password that was set with one, because the clerk may know them."""
+    def cancel_credentials_from_counter(self) -> None:
+        """Cancel a one-time code from a clerk, and a password set with such a code, because the clerk may know them."""
         if self.credential and self.identified_by is IdentifiedBy.COUNTER:
             self._apply_counter_password_voided()
         if self.password_code and self.password_code.is_from_counter:
@@ -347,7 +347,7 @@ class Account(Aggregate):
         self._require_not_erased()
         if grant not in self.grants:
             if grant.role != Role.APPLICANT and not self.official_roles:
-                self.void_counter_access()
+                self.cancel_credentials_from_counter()
             self._apply_role_granted(grant)
 
     def revoke_role(self, grant: AccountRoleGrant) -> None:
@@ -377,7 +377,7 @@ class Account(Aggregate):
         if application not in self.applications:
             return
         if application in self.used_receipts:
-            self.void_counter_access()
+            self.cancel_credentials_from_counter()
         if self.password_code and self.password_code.application == application:
             self._apply_password_code_cancelled()
         self._apply_application_disowned(application)

@@ -84,7 +84,7 @@ async def open_account_by_certificate(
     account = await accounts.get_or_open_account(work, secret, number)
     if account.name is None:
         account.set_name(Personal(person=account.account, text=name), language)
-    account.void_counter_access()
+    account.cancel_credentials_from_counter()
     account.confirm_identity()
     await save_account(work, account)
     return str(account.account)
@@ -118,7 +118,7 @@ async def set_contact_details(work: UnitOfWork, acting: ActorContext, account: U
     opens.
     """
     aggregate = await accounts.load_account_by_id(work, account)
-    require_current_password(aggregate, acting.caller.counter_scope)
+    require_counter_password_still_valid(aggregate, acting.caller.counter_scope)
     await _set_contact_details(work, aggregate, command, aggregate.counter_scope if account == acting.account else None)
     await save_account(work, aggregate)
     return str(account)
@@ -179,7 +179,7 @@ async def create_first_operator(
         raise InstallationCodeNotAccepted
     account = await accounts.get_or_open_account(work, secret, command.number)
     if account.credential is None or account.identified_by is IdentifiedBy.COUNTER:
-        account.void_counter_access()
+        account.cancel_credentials_from_counter()
         reject_guessable_password(command.password)
         await store_password(work, account, command.password, IdentifiedBy.OPERATOR)
     elif not await is_password_correct(work, account, command.password):
@@ -204,7 +204,7 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
         work.store.pool,
         acting.caller.session,
     )
-    require_current_password(aggregate, acting.caller.counter_scope)
+    require_counter_password_still_valid(aggregate, acting.caller.counter_scope)
     has_only_certificate = aggregate.credential is None and not aggregate.official_roles
     if has_only_certificate or (aggregate.credential and await sessions.can_skip_old_password(pool, session)):
         if session not in await sessions.fetch_active_session_ids(pool, aggregate):  # a token can outlive its session
@@ -241,7 +241,7 @@ async def publish_name_of_official(work: UnitOfWork, account: Account, *, held_o
         )
 
 
-def require_current_password(account: Account, scope: CounterScope | None) -> None:
+def require_counter_password_still_valid(account: Account, scope: CounterScope | None) -> None:
     """Raise LoginSessionNoLongerValid if the caller's password was set with a clerk's code and is no longer valid."""
     if scope and not (account.counter_scope and account.counter_scope.key == scope.key):
         raise LoginSessionNoLongerValid

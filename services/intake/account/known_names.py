@@ -76,7 +76,7 @@ class NameComparison:
         return None
 
 
-async def require_known_names(work: UnitOfWork, secret: bytes, people: Sequence[tuple[str, str, str]]) -> None:
+async def require_names_match_records(work: UnitOfWork, secret: bytes, people: Sequence[tuple[str, str, str]]) -> None:
     """Raise NameDiffersInForm for each person, given as (JSON pointer, IIN, name), who is known under another name."""
     comparison = NameComparison(secret)
     await comparison.compare_with_accounts(work, {number: name for _, number, name in people if not is_bin(number)})

@@ -12,14 +12,14 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from fastapi import Request
 
 from services.intake.account import accounts, credentials, known_devices, sessions
-from services.intake.account.attempt_limiter import Attempt, limit_failed_attempts, remember_source
+from services.intake.account.attempt_limiter import LoginAttempt, limit_failed_attempts, remember_login_address
 from services.intake.account.commands import LogIn, RefreshAccessToken
 from services.intake.account.devices import LoginDevice, parse_user_agent
 from services.intake.account.domain import Account
 from services.intake.account.refusals import LoginFailed, LoginSessionNoLongerValid
 from services.intake.account.schemas import SessionTokensResponse
 from services.intake.account.strong_login import codes, tickets
-from services.intake.account.strong_login.handlers import load_second_factor, use_code
+from services.intake.account.strong_login.handlers import load_second_factor, use_second_factor_code
 from services.intake.account.strong_login.policy import is_strong_login_required
 from services.intake.account.strong_login.refusals import SecondFactorNeeded, SecondFactorNotSetUp
 from services.intake.account.strong_login.tickets import TicketPurpose
@@ -50,7 +50,7 @@ class Authenticator:
         account = await accounts.find_account_by_iin_or_bin(work, self.secret, command.number)
         known_device = known_devices.find_device_entry(self.secret, account, command.device)
         holder = compute_iin_or_bin_digest(self.secret, command.number)
-        attempt = Attempt(LoginWay.PASSWORD, holder, account.account if account else None, known_device)
+        attempt = LoginAttempt(LoginWay.PASSWORD, holder, account.account if account else None, known_device)
         async with limit_failed_attempts(work.store.pool, self.secret, attempt):
             password_hash = await credentials.fetch_password_hash(
                 work.store.pool, account.credential if account else None
@@ -76,10 +76,10 @@ class Authenticator:
     ) -> LoginWay:
         """Use up a TOTP code or a recovery code, and return which it was. Raise SecondFactorWrong or TooManyRequests."""
         way = LoginWay.TOTP if codes.is_totp_code(code) else LoginWay.RECOVERY_CODE
-        attempt = Attempt(way, account.holder, account.account, known_device)
+        attempt = LoginAttempt(way, account.holder, account.account, known_device)
         async with limit_failed_attempts(node.store.pool, self.secret, attempt):
             await node.execute_command(
-                partial(use_code, account=account.account, code=code), build_holder_actor(account)
+                partial(use_second_factor_code, account=account.account, code=code), build_holder_actor(account)
             )
         return way
 
@@ -89,7 +89,7 @@ class Authenticator:
         """Start a session for a user who is already authenticated as the account's holder, and record the login."""
         pool = work.store.pool
         session = await sessions.create_session(pool, account, device, way)
-        await remember_source(pool, self.secret, account.account)
+        await remember_login_address(pool, self.secret, account.account)
         await write_security_entry(
             pool, SecurityEntryKind.LOGIN, actor=account.account, subject=account.account, way=way, session=session
         )

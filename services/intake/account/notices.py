@@ -8,7 +8,7 @@ cannot redirect the warning.
 from collections.abc import Iterator, Sequence
 
 from services.intake.account import accounts
-from services.intake.account.cabinet_access import EVENTS_THAT_CHANGE_ACCESS, publish_cabinet_access
+from services.intake.account.cabinet_access import EVENTS_THAT_CHANGE_CABINET_ACCESS, publish_cabinet_access
 from services.intake.account.domain import Account
 from services.intake.account.password_codes import IdentifiedBy
 from shared.case.contacts import list_contacts_in_force
@@ -28,17 +28,17 @@ async def save_account(work: UnitOfWork, account: Account, office: str | None = 
     `office` is the office that is responsible for the changes. The default is the office of the acting official.
     """
     if kinds := list(_iter_change_kinds(account)):
-        await publish_notices(work, account, kinds, office)
-    if any(isinstance(event, EVENTS_THAT_CHANGE_ACCESS) for event in account.pending_events):
+        await publish_account_change_notices(work, account, kinds, office)
+    if any(isinstance(event, EVENTS_THAT_CHANGE_CABINET_ACCESS) for event in account.pending_events):
         await publish_cabinet_access(work, account)
     work.save_aggregate(account)
 
 
-async def publish_notices(
+async def publish_account_change_notices(
     work: UnitOfWork, account: Account, kinds: Sequence[AccountChangeKind], office: str | None = None
 ) -> None:
     """Publish one `AccountChanged` event for each kind of change, to notify the account's holder."""
-    addresses = await _find_known_addresses(work, account, await work.load_events(str(account.account)))
+    addresses = await _find_known_email_addresses(work, account, await work.load_events(str(account.account)))
     actor = None if work.actor.account == account.account else work.actor.account
     official = await accounts.find_account_holder_name(work, actor)
     for kind in kinds:
@@ -86,7 +86,7 @@ def _iter_change_kinds(account: Account) -> Iterator[AccountChangeKind]:
                 yield "address-changed"
 
 
-async def _find_known_addresses(work: UnitOfWork, account: Account, rows: Sequence[EventRow]) -> list[str]:
+async def _find_known_email_addresses(work: UnitOfWork, account: Account, rows: Sequence[EventRow]) -> list[str]:
     """Return the email addresses at which the account's holder could be reached before the unsaved changes.
 
     The result has up to three addresses from the account:

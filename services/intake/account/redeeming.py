@@ -64,10 +64,10 @@ async def activate_applicant_account(work: UnitOfWork, secret: bytes, command: A
         raise InvalidAccountActivationCode
     if not is_same_one_time_code(command.code, derive_one_time_code(secret, application)):
         raise InvalidAccountActivationCode
-    return await _redeem_original_code(work, account, await load_case(work, application), command.password)
+    return await _redeem_registration_code(work, account, await load_case(work, application), command.password)
 
 
-def is_original_code_usable(account: Account, case: Case) -> bool:
+def is_registration_code_usable(account: Account, case: Case) -> bool:
     """Return whether the one-time code that was printed on this case's receipt at registration can still be used.
 
     The code either activates the cabinet, or lets the applicant's password open the cases of this case's office too.
@@ -100,12 +100,12 @@ def _find_issued_code(work: UnitOfWork, secret: bytes, account: Account, text: s
     return next((code for code in codes if is_same_one_time_code(text, derive_one_time_code(secret, code.id))), None)
 
 
-async def _redeem_original_code(work: UnitOfWork, account: Account, case: Case, password: str) -> str:
+async def _redeem_registration_code(work: UnitOfWork, account: Account, case: Case, password: str) -> str:
     if is_filed_by_representative(case) or is_disowned(case):
         raise InvalidAccountActivationCode
     office = get_counter_office(case)
     if account.claimed:
-        if not is_original_code_usable(account, case):
+        if not is_registration_code_usable(account, case):
             raise AccountAlreadyActivated
         if not await is_password_correct(work, account, password):
             raise AccountAlreadyActivated from LoginFailed()  # the cause makes it count as a wrong guess

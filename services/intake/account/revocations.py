@@ -15,8 +15,10 @@ from shared.kernel.store.revocations import Revocation
 
 RELAY_INTERVAL_SECONDS = 1.0
 RELAY_BATCH_SIZE = 200
-SELECT_PENDING_SQL = "select id, account, ended_session, lost_grant from pending_revocations order by id limit $1"
-DELETE_PENDING_SQL = "delete from pending_revocations where id = any($1::bigint[])"
+SELECT_PENDING_REVOCATIONS_SQL = (
+    "select id, account, ended_session, lost_grant from pending_revocations order by id limit $1"
+)
+DELETE_PENDING_REVOCATIONS_SQL = "delete from pending_revocations where id = any($1::bigint[])"
 
 
 async def relay_revocations_forever(node: ServiceNode) -> None:
@@ -27,7 +29,7 @@ async def relay_revocations_forever(node: ServiceNode) -> None:
 
 async def relay_pending_revocations(node: ServiceNode) -> None:
     """Publish all revocations in the outbox, and then delete them from it."""
-    while rows := await node.store.pool.fetch(SELECT_PENDING_SQL, RELAY_BATCH_SIZE):
+    while rows := await node.store.pool.fetch(SELECT_PENDING_REVOCATIONS_SQL, RELAY_BATCH_SIZE):
         # Not `begin_unit_of_work`: tokens must be revoked even while an incomplete restore blocks all commands.
         work = UnitOfWork(node.store, node.service, node.vault, await node.clock.now())
         revocations = [
@@ -37,7 +39,7 @@ async def relay_pending_revocations(node: ServiceNode) -> None:
             for row in rows
         ]
         await node.vault.revocations.publish(revocations)
-        await node.store.pool.execute(DELETE_PENDING_SQL, [row["id"] for row in rows])
+        await node.store.pool.execute(DELETE_PENDING_REVOCATIONS_SQL, [row["id"] for row in rows])
 
 
 async def _build_account_revocation(work: UnitOfWork, account_id: UUID, lost_grant: str | None) -> Revocation:

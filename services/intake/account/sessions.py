@@ -47,9 +47,9 @@ CLOSE_EXCESS_SESSIONS_SQL = """with expired as (
     select id from sessions where account = $1 and credentials <> '{}' order by used desc offset $2)"""
 INSERT_SESSION_SQL = """insert into sessions(id, account, credentials, device, browser, way)
   values(gen_random_uuid(), $1, array[$2::uuid], $3, $4, $5) returning id"""
-SELECT_SESSION_WAY_SQL = "select way from sessions where id = $1"
-SELECT_WAY_OF_FRESH_SESSION_SQL = (
-    f"{SELECT_SESSION_WAY_SQL} and cardinality(credentials) = 1 and since > now() - $2::interval"
+SELECT_LOGIN_METHOD_SQL = "select way from sessions where id = $1"
+SELECT_LOGIN_METHOD_IF_RECENT_SQL = (
+    f"{SELECT_LOGIN_METHOD_SQL} and cardinality(credentials) = 1 and since > now() - $2::interval"
 )
 SELECT_SESSION_ACCOUNT_SQL = "select account from sessions where id = $1"
 SESSION_IS_ACTIVE_SQL = (
@@ -65,7 +65,7 @@ RENEW_SESSION_SQL = f"""update sessions set renewals = $6 + 1, used = case renew
 ADD_SESSION_CREDENTIAL_SQL = "update sessions set credentials = credentials || $3::uuid where id = $1 and account = $2"
 DELETE_SESSION_SQL = "delete from sessions where id = $1 and account = $2 returning id"
 DELETE_OTHER_SESSIONS_SQL = "delete from sessions where account = $1 and id is distinct from $2 returning id"
-DELETE_SESSIONS_BY_WAY_SQL = "delete from sessions where account = $1 and way = coalesce($2, way) returning id"
+DELETE_SESSIONS_BY_LOGIN_METHOD_SQL = "delete from sessions where account = $1 and way = coalesce($2, way) returning id"
 DELETE_ACCOUNT_SESSIONS_SQL = "delete from sessions where account = $1"
 
 
@@ -106,7 +106,7 @@ async def fetch_account_id(pool: DbPool, session: UUID | None) -> UUID:
 
 
 async def is_opened_by_password_alone(pool: DbPool, session: UUID) -> bool:
-    return bool(await pool.fetchval(SELECT_SESSION_WAY_SQL, session) == LoginWay.PASSWORD)
+    return bool(await pool.fetchval(SELECT_LOGIN_METHOD_SQL, session) == LoginWay.PASSWORD)
 
 
 async def can_skip_old_password(pool: DbPool, session: UUID | None) -> bool:
@@ -116,7 +116,7 @@ async def can_skip_old_password(pool: DbPool, session: UUID | None) -> bool:
     session may not, because its owner may have left it open on a computer that somebody else is now using.
     """
     return bool(
-        await pool.fetchval(SELECT_WAY_OF_FRESH_SESSION_SQL, session, FRESH_LOGIN_PERIOD) == LoginWay.CERTIFICATE
+        await pool.fetchval(SELECT_LOGIN_METHOD_IF_RECENT_SQL, session, FRESH_LOGIN_PERIOD) == LoginWay.CERTIFICATE
     )
 
 
@@ -188,7 +188,7 @@ async def revoke_sessions(pool: DbPool, account: UUID, actor: UUID | None, way: 
 
     If `way` is given, end only the sessions that were opened with that login method.
     """
-    for row in await pool.fetch(DELETE_SESSIONS_BY_WAY_SQL, account, way):
+    for row in await pool.fetch(DELETE_SESSIONS_BY_LOGIN_METHOD_SQL, account, way):
         await write_security_entry(
             pool, SecurityEntryKind.SESSION_ENDED, actor=actor, subject=account, session=row["id"]
         )

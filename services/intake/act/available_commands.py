@@ -50,7 +50,7 @@ def list_available_commands(
     yield _build_copy_act_for_region_command(edition, sibling_editions, language)
 
 
-def offer_copy_of_example(code: str, language: Language) -> CandidateCommand | None:
+def build_copy_example_command(code: str, language: Language) -> CandidateCommand | None:
     """Return the command that copies an unpublished example procedure for a region, or None if `code` is not an example."""
     examples = {published.edition.code: published.edition for published in list_example_editions()}
     if (edition := examples.pop(code, None)) is None:

@@ -13,7 +13,7 @@ from services.intake.act.calls import (
     add_call_for_applications_to_edition,
     check_announced_call_code,
     check_call_codes_in_file,
-    choose_call_money,
+    choose_call_budget,
     list_calls_for_applications,
     merge_announced_calls_for_applications,
 )
@@ -304,7 +304,7 @@ async def announce_call_for_applications(
         raise UnknownCallForApplications
     opens, closes = (at.astimezone(zone).replace(tzinfo=None) for at in (command.opens, command.closes))
     editions = [published.edition for published in known_editions]
-    money = choose_call_money(editions, command.instead, command.tenge)
+    money = choose_call_budget(editions, command.instead, command.tenge)
     call = Call(code=command.code or command.instead or str(opens.date()), opens=opens, closes=closes, **money)
     check_announced_call_code(editions, call, command.instead, work.now)
     await _publish_editions_with_application_period(work, edition_at_opening, known_editions[-1], call, command.instead)

@@ -188,13 +188,13 @@ def _adapt_procedure_for_region(
     }
     if "calls" in procedure:
         procedure["calls"]["announced"] = []
-    use_own_reference_amounts(procedure)
+    switch_to_local_reference_amounts(procedure)
     return procedure | {
         "demonstration": {"starts_on": find_first_working_day(command.since, command.zone, calendar_name)}
     }
 
 
-def use_own_reference_amounts(procedure: dict[str, Any]) -> None:
+def switch_to_local_reference_amounts(procedure: dict[str, Any]) -> None:
     """Make a copied procedure's income limit refer to an amount that the new region enters, such as its subsistence minimum.
 
     The procedure's data is changed in place, and only if the limit refers to an amount of the original region.

@@ -79,43 +79,43 @@ def update_yaml_text(text: str, data: Any) -> str:
 def _iter_edits(text: str, node: yaml.Node, old: Any, new: Any) -> Iterator[_TextEdit]:
     if old == new:
         return
-    old_entries, new_entries = _key_entries(old), _key_entries(new)
+    old_entries, new_entries = _index_entries_by_key(old), _index_entries_by_key(new)
     is_comparable = type(old) is type(new) and old_entries and new_entries
     if not is_comparable or (getattr(node, "flow_style", True) and old_entries.keys() != new_entries.keys()):
-        yield _TextEdit(node.start_mark.index, _find_end(node), _format_inline(new))
+        yield _TextEdit(node.start_mark.index, _find_node_end_offset(node), _format_inline(new))
         return
     pairs = node.value if isinstance(node, yaml.MappingNode) else [(item, item) for item in node.value]
     for key, (first, value) in zip(old_entries, pairs, strict=True):
         if key in new_entries:
             yield from _iter_edits(text, value, old_entries[key], new_entries[key])
         else:
-            yield _TextEdit(text.rfind("\n", 0, first.start_mark.index) + 1, _find_next_line(text, value), "")
-    end, indent = _find_next_line(text, node), " " * node.start_mark.column
+            yield _TextEdit(text.rfind("\n", 0, first.start_mark.index) + 1, _find_next_line_offset(text, value), "")
+    end, indent = _find_next_line_offset(text, node), " " * node.start_mark.column
     for key, entry in new_entries.items():
         if key not in old_entries:
             label = f"{_format_inline(key)}:" if isinstance(new, dict) else "-"
             yield _TextEdit(end, end, f"{indent}{label} {_format_inline(entry)}\n")
 
 
-def _key_entries(value: Any) -> dict[Any, Any]:
+def _index_entries_by_key(value: Any) -> dict[Any, Any]:
     """Return the entries of a YAML mapping or list as a dict. A list item's key is its `code`, or its index if it has none."""
     if isinstance(value, list):
         return {item.get("code", i) if isinstance(item, dict) else i: item for i, item in enumerate(value)}
     return value if isinstance(value, dict) else {}
 
 
-def _find_end(node: yaml.Node) -> int:
+def _find_node_end_offset(node: yaml.Node) -> int:
     """Return the text offset just after a YAML node's last value.
 
     PyYAML's own end offset for a block cannot be used, because it includes the comments that follow the block.
     """
     if isinstance(node, yaml.ScalarNode) or getattr(node, "flow_style", False):
         return int(node.end_mark.index)
-    return _find_end(node.value[-1][1] if isinstance(node, yaml.MappingNode) else node.value[-1])
+    return _find_node_end_offset(node.value[-1][1] if isinstance(node, yaml.MappingNode) else node.value[-1])
 
 
-def _find_next_line(text: str, node: yaml.Node) -> int:
-    return text.index("\n", _find_end(node) - 1) + 1
+def _find_next_line_offset(text: str, node: yaml.Node) -> int:
+    return text.index("\n", _find_node_end_offset(node) - 1) + 1
 
 
 def _format_inline(value: Any) -> str:

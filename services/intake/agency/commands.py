@@ -7,7 +7,7 @@ from typing import Annotated, Any
 import httpx
 from pydantic import AfterValidator, Field, StringConstraints
 
-from services.intake.agency.domain import PORTAL_SETTINGS, AgencySettings
+from services.intake.agency.domain import PORTAL_SETTING_NAMES, AgencySettings
 from services.intake.agency.portal_keys import extract_public_signing_keys
 from services.intake.agency.queries import AGENCY_NAME_PATTERN
 from services.intake.agency.refusals import InvalidAgencyName, InvalidAgencyUrl
@@ -56,34 +56,34 @@ def _is_loopback(host: str) -> bool:
         return host == "localhost"
 
 
-def _limit_line(max_length: int) -> StringConstraints:
+def _build_text_constraints(max_length: int) -> StringConstraints:
     return StringConstraints(min_length=1, max_length=max_length, pattern=STORABLE_TEXT_PATTERN)
 
 
 _DROP_REPEATS = AfterValidator(lambda values: tuple(dict.fromkeys(values)))
 Title = Annotated[
     str,
-    _limit_line(200),
+    _build_text_constraints(200),
     JOIN_INTO_LINE,
     REQUIRE_PRINTABLE,
     Field(description="The name that applicants see", examples=["Treasury of the region"]),
 ]
 Ground = Annotated[
     str,
-    _limit_line(500),
+    _build_text_constraints(500),
     JOIN_INTO_LINE,
     REQUIRE_PRINTABLE,
     Field(description="The law or agreement under which it receives data", examples=["Agreement 7 of 2026"]),
 ]
 Procedures = Annotated[
-    tuple[Annotated[str, _limit_line(200), JOIN_INTO_LINE], ...],
+    tuple[Annotated[str, _build_text_constraints(200), JOIN_INTO_LINE], ...],
     Field(max_length=MAX_PROCEDURES, examples=[[EXAMPLE_PROCEDURE]]),
     _DROP_REPEATS,
 ]
 Rights = Annotated[tuple[AgencyRight, ...], Field(min_length=1, max_length=50, examples=[["cases"]]), _DROP_REPEATS]
 Questions = Annotated[tuple[RegisterQuestion, ...], Field(max_length=50, examples=[[]]), _DROP_REPEATS]
-Url = Annotated[str, _limit_line(2000), JOIN_INTO_LINE, AfterValidator(_validate_url)]
-Audience = Annotated[str, _limit_line(500), JOIN_INTO_LINE]
+Url = Annotated[str, _build_text_constraints(2000), JOIN_INTO_LINE, AfterValidator(_validate_url)]
+Audience = Annotated[str, _build_text_constraints(500), JOIN_INTO_LINE]
 PortalKeys = Annotated[dict[str, Any], AfterValidator(extract_public_signing_keys)]
 
 
@@ -129,6 +129,6 @@ class ChangeAgency(_AgencyConnection):
         removable = _AgencyConnection.model_fields
         changes = {k: v for k, v in self.model_dump(exclude_unset=True).items() if v is not None or k in removable}
         rights = self.rights or current.rights
-        unused: dict[str, object] = {} if AgencyRight.PORTAL in rights else dict.fromkeys(PORTAL_SETTINGS)
+        unused: dict[str, object] = {} if AgencyRight.PORTAL in rights else dict.fromkeys(PORTAL_SETTING_NAMES)
         unused |= {} if AgencyRight.ANSWERS in rights else {"questions": ()}
         return AgencySettings(**current.model_dump() | unused | changes)

@@ -31,5 +31,5 @@ def is_valid_client_secret(secret: bytes, agency: Agency, presented: str) -> boo
     """
     return any(
         hmac.compare_digest(presented.encode(), derive_client_secret(secret, agency.name, generation).encode())
-        for generation in agency.list_valid_generations(datetime.now(UTC))
+        for generation in agency.list_valid_secret_generations(datetime.now(UTC))
     )

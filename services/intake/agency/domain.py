@@ -12,11 +12,11 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 FORMER_SECRETS_LIFETIME = timedelta(days=1)
 """How long an agency's old secrets stay valid after a renewal, so that it can switch to the new ones without an outage."""
-SECRETS_REPEAT_WINDOW = timedelta(minutes=5)
+SECRETS_RESEND_PERIOD = timedelta(minutes=5)
 """How long after issuing an agency's secrets a retry of the same command returns them, in case the response was lost."""
 RIGHTS_WITHOUT_PROCEDURE = frozenset({AgencyRight.EVALUATIONS, AgencyRight.PORTAL})
 """The rights that an agency can hold without a list of procedures. A portal that has a list may act only in those."""
-PORTAL_SETTINGS = ("issuer", "audience", "keys")
+PORTAL_SETTING_NAMES = ("issuer", "audience", "keys")
 _ACCOUNT_ID_NAMESPACE = UUID("0b9f6d0c-5a41-4d7e-8f0b-3c2a7e1d9a64")
 
 KeySet = dict[str, list[dict[str, str]]]
@@ -124,7 +124,7 @@ class Agency(Aggregate):
     def covers_procedure(self, procedure: str) -> bool:
         return procedure in self.settings.procedures
 
-    def list_valid_generations(self, now: datetime) -> list[int]:
+    def list_valid_secret_generations(self, now: datetime) -> list[int]:
         """Return the generation numbers of the agency's valid secrets, newest first. Each renewal starts a new generation.
 
         An agency whose access was ended has no valid secrets.
@@ -137,7 +137,7 @@ class Agency(Aggregate):
     # -- rules
 
     def change_settings(self, settings: AgencySettings) -> None:
-        """Replace the agency's settings. A new webhook URL also resumes a paused webhook, because the old URL caused the pause."""
+        """Replace the agency's settings. A new webhook URL also resumes a webhook that the old URL had paused."""
         self._require_not_ended()
         validate_settings(settings)
         if settings.hook != self.settings.hook and self.is_hook_paused:
@@ -171,7 +171,7 @@ class Agency(Aggregate):
 
     def require_secrets_just_issued(self, generation: int, now: datetime) -> None:
         """Raise AgencySecretsAlreadyIssued unless the secrets of this generation are current and were issued minutes ago."""
-        if generation != self.generation or now > (self.renewed_at or self.added_at) + SECRETS_REPEAT_WINDOW:
+        if generation != self.generation or now > (self.renewed_at or self.added_at) + SECRETS_RESEND_PERIOD:
             raise refusals.AgencySecretsAlreadyIssued
 
     def _require_not_ended(self) -> None:
@@ -221,7 +221,7 @@ def validate_settings(settings: AgencySettings) -> None:
         raise refusals.AgencyNeedsProcedure
     if (AgencyRight.ANSWERS in settings.rights) != bool(settings.questions):
         raise refusals.AnswersRightAndQuestionsGoTogether
-    for name in PORTAL_SETTINGS:
+    for name in PORTAL_SETTING_NAMES:
         if (AgencyRight.PORTAL in settings.rights) != bool(getattr(settings, name)):
             raise refusals.PortalRightAndSettingsGoTogether().attach_to_field(f"/{name}")
 

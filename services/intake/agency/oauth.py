@@ -7,7 +7,7 @@ from urllib.parse import parse_qsl, unquote_plus
 from fastapi import Request
 from fastapi.security.utils import get_authorization_scheme_param
 
-from services.intake.account.attempt_limiter import record_failed_client_login
+from services.intake.account.attempt_limiter import record_failed_agency_login
 from services.intake.agency.credentials import is_valid_client_secret
 from services.intake.agency.domain import Agency
 from services.intake.agency.queries import find_agency
@@ -57,7 +57,7 @@ async def authenticate_client(request: Request, form: Mapping[str, str]) -> Agen
     if agency and is_valid_client_secret(secret, agency, presented):
         return agency
     try:
-        await record_failed_client_login(node.store.pool, secret, name, agency.account if agency else None)
+        await record_failed_agency_login(node.store.pool, secret, name, agency.account if agency else None)
     except TooManyRequests as refusal:
         raise OAuthError("invalid_client", status=429, headers={"Retry-After": str(refusal.retry_after)}) from None
     raise _build_invalid_client_error()

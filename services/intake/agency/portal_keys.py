@@ -11,9 +11,9 @@ from services.intake.agency.refusals import InvalidPortalKeys
 
 MAX_KEYS = 20
 MIN_RSA_KEY_BITS = 2048
-PUBLIC_KEY_MEMBERS = ("kty", "kid", "use", "alg", "crv", "n", "e", "x", "y")
-SECRET_KEY_MEMBERS = frozenset({"d", "k"})
-MEMBER_PATTERN = re.compile(r"[ -~]{1,3000}")
+PUBLIC_KEY_FIELDS = ("kty", "kid", "use", "alg", "crv", "n", "e", "x", "y")
+SECRET_KEY_FIELDS = frozenset({"d", "k"})
+KEY_FIELD_VALUE_PATTERN = re.compile(r"[ -~]{1,3000}")
 
 
 def extract_public_signing_keys(key_set: dict[str, Any]) -> KeySet:
@@ -24,10 +24,10 @@ def extract_public_signing_keys(key_set: dict[str, Any]) -> KeySet:
     keys = key_set.get("keys")
     if not isinstance(keys, list) or len(keys) > MAX_KEYS:
         raise InvalidPortalKeys
-    if not all(isinstance(key, dict) and SECRET_KEY_MEMBERS.isdisjoint(key) for key in keys):
+    if not all(isinstance(key, dict) and SECRET_KEY_FIELDS.isdisjoint(key) for key in keys):
         raise InvalidPortalKeys
     signing_keys = [
-        {member: key[member] for member in PUBLIC_KEY_MEMBERS if member in key}
+        {member: key[member] for member in PUBLIC_KEY_FIELDS if member in key}
         for key in keys
         if key.get("use", "sig") == "sig"
     ]
@@ -37,7 +37,7 @@ def extract_public_signing_keys(key_set: dict[str, Any]) -> KeySet:
 
 
 def _is_usable_key(members: dict[str, Any]) -> bool:
-    if not all(isinstance(value, str) and MEMBER_PATTERN.fullmatch(value) for value in members.values()):
+    if not all(isinstance(value, str) and KEY_FIELD_VALUE_PATTERN.fullmatch(value) for value in members.values()):
         return False
     try:
         key = jwt.PyJWK(members).key

@@ -47,7 +47,7 @@ class AgencyResponse(BaseModel):
 
     @classmethod
     def from_agency(cls, agency: Agency, deliveries: list[AgencyDeliveryResponse]) -> Self:
-        has_former_secrets = len(agency.list_valid_generations(datetime.now(UTC))) > 1
+        has_former_secrets = len(agency.list_valid_secret_generations(datetime.now(UTC))) > 1
         return cls(
             name=agency.name,
             account=agency.account,

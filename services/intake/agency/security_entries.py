@@ -15,8 +15,8 @@ from shared.kernel.store.security_log import (
     write_security_entry,
 )
 
-LOGIN_ENTRY_INTERVAL = timedelta(hours=1)
-MAX_COMPARED_LOGINS = 50
+MIN_INTERVAL_BETWEEN_LOGGED_LOGINS = timedelta(hours=1)
+MAX_RECENT_LOGINS_TO_CHECK = 50
 ENTRY_KIND_BY_EVENT_CLASS: dict[type[DomainEvent], SecurityEntryKind] = {
     Agency.Added: SecurityEntryKind.AGENCY_ADDED,
     Agency.Changed: SecurityEntryKind.AGENCY_CHANGED,
@@ -43,8 +43,8 @@ async def record_agency_login(pool: DbPool, agency: Agency) -> None:
     An agency needs a new token every five minutes. Logging each one would make the entries about people hard to find.
     """
     account, kind = agency.account, SecurityEntryKind.LOGIN
-    recent = SecurityLogFilter(account, [kind], datetime.now(UTC) - LOGIN_ENTRY_INTERVAL, None)
-    entries = await list_security_entries(pool, recent, None, MAX_COMPARED_LOGINS)
+    recent = SecurityLogFilter(account, [kind], datetime.now(UTC) - MIN_INTERVAL_BETWEEN_LOGGED_LOGINS, None)
+    entries = await list_security_entries(pool, recent, None, MAX_RECENT_LOGINS_TO_CHECK)
     if not any(entry.subject == account and entry.source == get_source_address() for entry in entries):
         await write_security_entry(
             pool, kind, actor=account, subject=account, way=LoginWay.CLIENT_SECRET, agency=agency.name

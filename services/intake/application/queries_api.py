@@ -11,7 +11,7 @@ from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
 from services.intake.account import accounts
 from services.intake.account.counter import get_holder_name_in_case
 from services.intake.account.login import get_installation_secret
-from services.intake.account.redeeming import is_original_code_usable, list_issued_codes
+from services.intake.account.redeeming import is_registration_code_usable, list_issued_codes
 from services.intake.application.findings import load_remedies_response
 from services.intake.application.receipt import ApplicationReceiptResponse, OneTimeCodeOnReceipt, build_receipt_response
 from services.intake.application.refusals import ScanRemoved
@@ -181,7 +181,7 @@ async def find_one_time_code_for_receipt(request: Request, case: Case, caller: C
     if issued:
         return max(reversed(issued), key=itemgetter(0))[1]
     account = await accounts.load_account_by_current_or_former_id(work, case.person)
-    usable = account.account == case.person and is_original_code_usable(account, case)
+    usable = account.account == case.person and is_registration_code_usable(account, case)
     return OneTimeCodeOnReceipt(derive_one_time_code(secret, case.application)) if usable else None
 
 

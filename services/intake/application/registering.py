@@ -10,9 +10,9 @@ from datetime import datetime
 from uuid import UUID, uuid4
 
 from services.intake.account import accounts
-from services.intake.account.counter import get_counter_office, take_name_from_application
+from services.intake.account.counter import get_counter_office, set_account_name_from_application
 from services.intake.account.domain import Account
-from services.intake.account.known_names import require_known_names
+from services.intake.account.known_names import require_names_match_records
 from services.intake.account.notices import save_account
 from services.intake.application import submission
 from services.intake.application.commands import RegisterApplication
@@ -64,7 +64,7 @@ async def register_application(
         people = {"applicant": command.applicant, "representative": command.representative}
         relatives = {f"household/{index}": relative for index, relative in enumerate(command.household)}
         named = [(f"/{place}/name", p.number, p.name) for place, p in (*people.items(), *relatives.items()) if p]
-        await require_known_names(work, secret, named)
+        await require_names_match_records(work, secret, named)
     return await complete_registration(work, secret, command, case, draft)
 
 
@@ -115,9 +115,9 @@ async def _name_applicant_account(
     """Take the applicant's name into the account. `office` is the counter's, or None if the holder filed online."""
     name, language, scope = command.applicant.name, command.applicant.language, account.counter_scope
     if office:
-        await take_name_from_application(work, account, name, language, office)
+        await set_account_name_from_application(work, account, name, language, office)
     elif scope:  # a clerk may have chosen this password, so the name is only that office's word
-        await take_name_from_application(work, account, name, language, next(iter(scope.offices), None))
+        await set_account_name_from_application(work, account, name, language, next(iter(scope.offices), None))
     elif not account.official_roles:
         account.set_name(Personal(person=account.account, text=name), language)
 

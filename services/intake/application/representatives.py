@@ -7,8 +7,8 @@ from datetime import date
 from uuid import UUID
 
 from services.intake.account import accounts
-from services.intake.account.counter import take_name_from_application
-from services.intake.account.known_names import require_known_names
+from services.intake.account.counter import set_account_name_from_application
+from services.intake.account.known_names import require_names_match_records
 from services.intake.account.notices import save_account
 from services.intake.application import submission
 from services.intake.application.commands import RepresentativeInput, SetApplicantRepresentative
@@ -50,7 +50,9 @@ async def set_representative(
         representative, case.registered.applicant.number.text, case.calendar.to_local_date(work.now)
     )
     if representative and command.same_person is False:
-        await require_known_names(work, secret, [("/representative/name", representative.number, representative.name)])
+        await require_names_match_records(
+            work, secret, [("/representative/name", representative.number, representative.name)]
+        )
     raise_combined_request_errors(submission.check_unknown_documents(codes, case.edition))
     stored_scans = await documents.find_stored_documents(
         work.store.pool, case.person, [digest for d in command.documents for digest in d.digests]
@@ -106,6 +108,6 @@ async def link_representative_account(
     """
     if representative.until:
         account = await accounts.get_or_open_account(work, secret, representative.number, filed.account)
-        await take_name_from_application(work, account, representative.name, account.language, office)
+        await set_account_name_from_application(work, account, representative.name, account.language, office)
         account.record_representative_role(application)
         await save_account(work, account)

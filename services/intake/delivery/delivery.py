@@ -25,7 +25,7 @@ from shared.telemetry.metrics import AGENCY_DELIVERY_ATTEMPTS, AGENCY_DELIVERY_F
 from shared.telemetry.spans import is_recording_spans, mark_span_failed, start_span
 
 INTERNAL_ERROR_REASON = "internal-error"
-SAVED_POLL_SECONDS = 0.05
+CHECKPOINT_SAVED_POLL_SECONDS = 0.05
 
 
 class Delivery:
@@ -55,7 +55,7 @@ class Delivery:
         progress.switch_to_channels(self.channels)
 
     def can_continue_for(self, agency: Agency) -> bool:
-        """Return False if this delivery must stop, because the agency's address or the kinds of event it may read have changed."""
+        """Return False if this delivery must stop, because the agency's address or permitted events have changed."""
         return self.address == self.transport.find_address(agency) and self.channels == set(list_channels(agency))
 
     def update_agency(self, agency: Agency) -> None:
@@ -118,7 +118,7 @@ class Delivery:
         self.progress.rewind()
         self._needs_saving.set()
         while not self._is_saved(self.progress):  # noqa: ASYNC110 - this happens once per topic
-            await asyncio.sleep(SAVED_POLL_SECONDS)
+            await asyncio.sleep(CHECKPOINT_SAVED_POLL_SECONDS)
 
     async def _send_page(self, sender: Sender, page: FeedPage) -> None:
         progress, batch_size = self.progress, self.transport.max_batch_size

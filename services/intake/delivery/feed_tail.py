@@ -14,7 +14,7 @@ from shared.kernel.subscriptions.notify import wait_for_wakeup
 PAGE_SIZE = 500
 MAX_SHARED_ROWS_AGE_SECONDS = 2.0
 """How long deliveries may share rows that were read once. Older rows could show the sums of a person who was erased since."""
-WAIT_SECONDS = 60.0
+NEW_EVENTS_TIMEOUT_SECONDS = 60.0
 REBUILD_POLL_SECONDS = 1.0
 
 
@@ -38,7 +38,7 @@ class FeedTail:
             self._end, advanced, self._advanced = end, self._advanced, asyncio.Event()
             advanced.set()
             if not is_full:
-                await get_agency_feed(self._node).wait_for_events(end, WAIT_SECONDS)
+                await get_agency_feed(self._node).wait_for_events(end, NEW_EVENTS_TIMEOUT_SECONDS)
             self._newest = await read_feed_rows(self._node, self.channels, end, PAGE_SIZE, with_sums=True)
             end, is_full, self._read_at = self._newest.end, self._newest.is_full, monotonic()
 

@@ -84,7 +84,10 @@ class _DeliverySupervisor:
         """Run until no delivery is left. Raises a connection error when the lock is lost."""
         try:
             await run_until_first_exits(
-                self._follow_agencies(), self._tail.run(), self._save_forever(), self._raise_when_lock_is_lost()
+                self._keep_deliveries_in_sync_with_agencies(),
+                self._tail.run(),
+                self._save_forever(),
+                self._raise_when_lock_is_lost(),
             )
         finally:
             await cancel_and_wait(*(task for _, task in self._running.values()))
@@ -98,7 +101,7 @@ class _DeliverySupervisor:
         await lost.wait()
         raise ConnectionError("the connection that held the delivery lock was lost")
 
-    async def _follow_agencies(self) -> None:
+    async def _keep_deliveries_in_sync_with_agencies(self) -> None:
         changed = self._node.store.change_signals[Agency.change_signal]
         while True:
             changed.clear()

@@ -85,7 +85,9 @@ class WebhookSender:
         The timestamp is system time, even in a demo with a simulated clock.
         """
         now = datetime.now(UTC)
-        signers = (self._get_signer(agency.name, generation) for generation in agency.list_valid_generations(now))
+        signers = (
+            self._get_signer(agency.name, generation) for generation in agency.list_valid_secret_generations(now)
+        )
         return {
             "user-agent": "Reglament",
             "content-type": CLOUD_EVENT_MEDIA_TYPE,

@@ -17,11 +17,11 @@ from services.intake.disclosure.benefits import load_benefits
 from services.intake.disclosure.commands import LookUpPerson
 from services.intake.disclosure.filing import (
     build_filing_response,
-    identify_other_people,
+    identify_household_and_representative,
     identify_person,
     is_filed_scan,
 )
-from services.intake.disclosure.lookup import find_help
+from services.intake.disclosure.lookup import find_benefit_periods
 from services.intake.disclosure.people import load_people_page
 from services.intake.disclosure.schemas import FilingResponse, GivenBenefitResponse, LookupResponse, NamedPersonResponse
 from shared.case.annulment import is_disowned
@@ -62,7 +62,7 @@ async def list_case_people(
     if not has_open_question(case, agency.name, agency.settings.questions):
         require_right(agency, AgencyRight.PEOPLE)
     people, next_cursor = await load_people_page(work, case, cursor, limit)
-    await _record_case_reading(request, agency, case, [person.id for person in people])
+    await _record_access_to_case_people(request, agency, case, [person.id for person in people])
     return Page(items=[person.named for person in people], next=next_cursor)
 
 
@@ -78,10 +78,10 @@ async def look_up_person(request: Request, agency: CurrentAgency, command: LookU
     work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
     account = await find_account_by_iin_or_bin(work, secret, command.number)
     person = await identify_person(work, secret, command.number)
-    found = await find_help(work, account, agency.settings.procedures, command.year) if account else []
+    found = await find_benefit_periods(work, account, agency.settings.procedures, command.year) if account else []
     if found:
         disclosed = [DisclosedPerson(application=period.case, person=person) for period in found]
-        await _record_reading(request, agency, disclosed)
+        await _record_access_to_people(request, agency, disclosed)
     else:
         await _log_access(request, agency, {person: None})
     return LookupResponse(items=found)
@@ -104,7 +104,7 @@ async def list_case_benefits(
     work, case = await _load_agency_case(request, agency, application)
     people, next_cursor = await load_people_page(work, case, cursor, limit)
     benefits = await load_benefits(work, case, people, language)
-    await _record_case_reading(request, agency, case, benefits.keys())
+    await _record_access_to_case_people(request, agency, case, benefits.keys())
     return Page(items=[*benefits.values()], next=next_cursor)
 
 
@@ -116,8 +116,8 @@ async def get_filed_application(
 
     The response is 404 if the applicant's data was erased or the application was annulled.
     """
-    work, case = await _load_filing(request, agency, application)
-    others = await _record_filing_reading(request, agency, work, case)
+    work, case = await _load_disclosable_application(request, agency, application)
+    others = await _record_application_access(request, agency, work, case)
     return build_filing_response(case, others, f"{AGENCIES_API_PREFIX}/cases/{application}/application", language)
 
 
@@ -127,9 +127,9 @@ async def get_filed_application(
     **PDF_ROUTE_OPTIONS,
 )
 async def download_filed_form(request: Request, application: UUID, agency: CurrentAgency) -> Response:
-    work, case = await _load_filing(request, agency, application)
+    work, case = await _load_disclosable_application(request, agency, application)
     form = await load_application_form(request, case)
-    await _record_filing_reading(request, agency, work, case)
+    await _record_application_access(request, agency, work, case)
     return await issue_and_serve_pdf(request, form, build_document_location("application", application))
 
 
@@ -140,10 +140,10 @@ async def download_filed_form(request: Request, application: UUID, agency: Curre
     responses=describe_file_response(*MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
 async def download_filed_scan(request: Request, application: UUID, digest: str, agency: CurrentAgency) -> Response:
-    work, case = await _load_filing(request, agency, application)
+    work, case = await _load_disclosable_application(request, agency, application)
     if not is_filed_scan(case, digest):
         raise NotFound
-    await _record_filing_reading(request, agency, work, case)
+    await _record_application_access(request, agency, work, case)
     return await build_scan_response(request, case.person, digest)
 
 
@@ -162,7 +162,7 @@ async def _load_agency_case(request: Request, agency: Agency, application: UUID)
     return work, case
 
 
-async def _load_filing(request: Request, agency: Agency, application: UUID) -> tuple[UnitOfWork, Case]:
+async def _load_disclosable_application(request: Request, agency: Agency, application: UUID) -> tuple[UnitOfWork, Case]:
     require_right(agency, AgencyRight.APPLICATIONS)
     work, case = await _load_agency_case(request, agency, application)
     if case.is_erased or is_disowned(case):
@@ -170,7 +170,7 @@ async def _load_filing(request: Request, agency: Agency, application: UUID) -> t
     return work, case
 
 
-async def _record_filing_reading(request: Request, agency: Agency, work: UnitOfWork, case: Case) -> dict[str, UUID]:
+async def _record_application_access(request: Request, agency: Agency, work: UnitOfWork, case: Case) -> dict[str, UUID]:
     """Record that an agency read an application. Return the ids of the representative and household members, by IIN.
 
     Who lives with the applicant is sensitive. So these other people are recorded only in the access log, and not in a
@@ -180,18 +180,20 @@ async def _record_filing_reading(request: Request, agency: Agency, work: UnitOfW
     a later erasure finds the entry and is passed on to the agency.
     """
     secret = get_installation_secret(request)
-    others = await identify_other_people(work, secret, case)
+    others = await identify_household_and_representative(work, secret, case)
     await _publish_disclosure(request, agency, [DisclosedPerson(application=case.application, person=case.person)])
     entries = {case.application: [case.person, *others.values()], **dict.fromkeys(others.values())}
     await _log_access(request, agency, entries)
-    return await identify_other_people(work, secret, case)
+    return await identify_household_and_representative(work, secret, case)
 
 
-async def _record_case_reading(request: Request, agency: Agency, case: Case, people: Iterable[UUID]) -> None:
-    await _record_reading(request, agency, [DisclosedPerson(application=case.application, person=p) for p in people])
+async def _record_access_to_case_people(request: Request, agency: Agency, case: Case, people: Iterable[UUID]) -> None:
+    await _record_access_to_people(
+        request, agency, [DisclosedPerson(application=case.application, person=p) for p in people]
+    )
 
 
-async def _record_reading(request: Request, agency: Agency, people: Collection[DisclosedPerson]) -> None:
+async def _record_access_to_people(request: Request, agency: Agency, people: Collection[DisclosedPerson]) -> None:
     if people:
         await _publish_disclosure(request, agency, people)
         await _log_access(request, agency, group_people_by_case(people))

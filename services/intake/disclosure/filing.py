@@ -6,7 +6,7 @@ from uuid import UUID
 from services.intake.account.accounts import account_stream_id, find_account_by_iin_or_bin
 from services.intake.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
 from services.intake.application.submission import PORTAL_CHANNEL
-from services.intake.disclosure.people import name_applicant
+from services.intake.disclosure.people import get_applicant_number_and_name
 from services.intake.disclosure.schemas import (
     FilingApplicantResponse,
     FilingDocumentResponse,
@@ -29,7 +29,7 @@ ERASED_SINCE_REGISTRATION_SQL = (
 )
 
 
-async def identify_other_people(work: UnitOfWork, secret: bytes, case: Case) -> dict[str, UUID]:
+async def identify_household_and_representative(work: UnitOfWork, secret: bytes, case: Case) -> dict[str, UUID]:
     """Return the person ids of the applicant's representative and household members, by IIN.
 
     People who were erased after the application was registered are left out. Their data in the application is still
@@ -107,7 +107,7 @@ def _list_digests(document: dict[str, Any]) -> list[str]:
 def _build_applicant(case: Case) -> FilingApplicantResponse:
     fields = get_corrected_registration_fields(case)
     return FilingApplicantResponse(
-        **dict(name_applicant(case)),
+        **dict(get_applicant_number_and_name(case)),
         kind=case.registered.applicant.kind,
         phone=fields["applicant.phone"] or None,
         email=fields["applicant.email"] or None,

@@ -10,7 +10,7 @@ from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def find_help(
+async def find_benefit_periods(
     work: UnitOfWork, account: Account, procedures: Collection[str], year: int
 ) -> list[HelpPeriodResponse]:
     """Return the person's benefits and grants that applied on any day of the year, oldest first. An erased person has none."""
@@ -22,7 +22,7 @@ async def find_help(
     for case in [await load_case(work, application) for application in applications]:
         grant = await _find_grant(work, case, account) if case.registered.procedure in procedures else None
         if grant and grant.is_in_force_in_year(year):
-            found.append(_describe_help(case, grant))
+            found.append(_describe_benefit_period(case, grant))
     return sorted(found, key=lambda period: (period.since, period.number))
 
 
@@ -32,7 +32,7 @@ async def _find_grant(work: UnitOfWork, case: Case, account: Account) -> Grant |
     return get_applicant_grant(case) if case.person == account.account else None
 
 
-def _describe_help(case: Case, grant: Grant) -> HelpPeriodResponse:
+def _describe_benefit_period(case: Case, grant: Grant) -> HelpPeriodResponse:
     return HelpPeriodResponse(
         case=case.application,
         number=case.registered.number,

@@ -35,14 +35,14 @@ async def load_people_page(
     if is_disowned(case):
         return [], None
     if not case.procedure.people:
-        return [] if case.is_erased or start else [CasePerson(case.person, name_applicant(case))], None
+        return [] if case.is_erased or start else [CasePerson(case.person, get_applicant_number_and_name(case))], None
     proposed = case.get_latest_event(PeopleProposed)
     size = proposed.people if proposed else 0
     end = min(start + limit, size)
     return await _load_listed_people(work, case, range(start, end)), encode_cursor(end) if end < size else None
 
 
-def name_applicant(case: Case) -> NamedPersonResponse:
+def get_applicant_number_and_name(case: Case) -> NamedPersonResponse:
     """Return the applicant's IIN or BIN and their name, with any later correction. The applicant must not be erased."""
     applicant = case.registered.applicant
     name = case.corrected_fields.get("applicant.name", applicant.name.text)

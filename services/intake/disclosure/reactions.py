@@ -20,7 +20,7 @@ DISCLOSURES_OF_PERSON_SQL = (
     "select data from events where type = 'NamesDisclosed'"
     " and jsonb_path_query_array(data::jsonb, '$.people[*].person') @> $1::text::jsonb"
 )
-LOGGED_READINGS_OF_PEOPLE_SQL = "select distinct agency ->> 'name' as agency, subject from openings where people && $1"
+AGENCY_ACCESSES_TO_PEOPLE_SQL = "select distinct agency ->> 'name' as agency, subject from openings where people && $1"
 ERASED_PEOPLE_SQL = "select subject from events where subject = any($1::text[]) and type = 'ApplicantErased'"
 
 
@@ -41,10 +41,10 @@ async def when_a_person_is_erased_then_tell_agencies(work: UnitOfWork, row: Even
         event = NamesDisclosed.model_validate_json(found["data"])
         for disclosed in event.people:
             if disclosed.person == erased:
-                await _pass_erasure_on(work, event.agency, disclosed.application, erased)
+                await _notify_agency_of_erasure(work, event.agency, disclosed.application, erased)
     account = await accounts.load_account_by_current_or_former_id(work, erased)
-    for reading in await pool.fetch(LOGGED_READINGS_OF_PEOPLE_SQL, [erased, derive_holder_id(account.holder)]):
-        await _pass_erasure_on(work, reading["agency"], UUID(reading["subject"]), erased)
+    for reading in await pool.fetch(AGENCY_ACCESSES_TO_PEOPLE_SQL, [erased, derive_holder_id(account.holder)]):
+        await _notify_agency_of_erasure(work, reading["agency"], UUID(reading["subject"]), erased)
 
 
 async def when_names_are_disclosed_then_tell_of_earlier_erasures(work: UnitOfWork, row: EventRow) -> None:
@@ -53,10 +53,10 @@ async def when_names_are_disclosed_then_tell_of_earlier_erasures(work: UnitOfWor
     erased = {UUID(erasure["subject"]) for erasure in found}
     for disclosed in event.people:
         if disclosed.person in erased:
-            await _pass_erasure_on(work, event.agency, disclosed.application, disclosed.person)
+            await _notify_agency_of_erasure(work, event.agency, disclosed.application, disclosed.person)
 
 
-async def _pass_erasure_on(work: UnitOfWork, agency: str, application: UUID, person: UUID) -> None:
+async def _notify_agency_of_erasure(work: UnitOfWork, agency: str, application: UUID, person: UUID) -> None:
     """Publish `ErasurePassedOn`, once for each agency, case and person."""
     subject = f"erasure:{uuid5(application, f'{agency}:{person}')}"
     if any(row.subject == subject for row in work.pending_rows) or await work.load_events(subject):

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from services.intake.account import accounts, draft_store
 from services.intake.account.domain import Account
-from services.intake.account.handlers import require_current_password
+from services.intake.account.handlers import require_counter_password_still_valid
 from services.intake.application import counter, details, household, submission
 from services.intake.application.commands import RegisterApplication
 from services.intake.application.project import check_form_answers
@@ -80,7 +80,7 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraf
     if submission.PORTAL_CHANNEL not in procedure.channels:
         raise SubmissionChannelNotAllowed(channel=submission.PORTAL_CHANNEL, offered=procedure.channels)
     pool, scope = work.store.pool, acting.caller.counter_scope
-    require_current_password(account, scope)
+    require_counter_password_still_valid(account, scope)
     for stored in await _list_visible_drafts(work, acting.caller):
         if stored.procedure == command.procedure:
             return str(stored.id)
@@ -110,7 +110,7 @@ async def _list_visible_drafts(work: UnitOfWork, caller: Caller) -> list[draft_s
 async def load_visible_draft(work: UnitOfWork, caller: Caller, draft: UUID) -> LoadedDraftApplication:
     """Load one of the caller's drafts. Raise NotFound if there is none or the caller's login does not open it."""
     loaded = await load_own_draft(work, caller.account, draft, caller)
-    require_current_password(loaded.account, caller.counter_scope)
+    require_counter_password_still_valid(loaded.account, caller.counter_scope)
     return loaded
 
 

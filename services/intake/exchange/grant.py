@@ -10,7 +10,7 @@ from services.intake.account.login import get_authenticator
 from services.intake.agency.domain import Agency
 from services.intake.agency.oauth import OAuthError
 from services.intake.agency.schemas import OAuthTokenResponse
-from services.intake.exchange.handlers import find_or_open_account, record_exchange
+from services.intake.exchange.handlers import find_or_open_account, record_token_exchange
 from services.intake.exchange.id_token import verify_id_token
 from shared.address import get_public_base_url
 from shared.identity.agencies import AgencyRight
@@ -19,7 +19,9 @@ from shared.texts.languages import choose_locale
 from shared.web.command_execution import get_service_node
 
 TOKEN_EXCHANGE_GRANT_TYPE = "urn:ietf:params:oauth:grant-type:token-exchange"  # noqa: S105 - not a token
-ID_TYPE, JWT_TYPE, ACCESS_TYPE = (f"urn:ietf:params:oauth:token-type:{n}" for n in ("id_token", "jwt", "access_token"))
+ID_TOKEN_TYPE, JWT_TOKEN_TYPE, ACCESS_TOKEN_TYPE = (
+    f"urn:ietf:params:oauth:token-type:{n}" for n in ("id_token", "jwt", "access_token")
+)
 EXCHANGED_TOKEN_LIFETIME = timedelta(minutes=5)
 OWN_AUDIENCE = "reglament"
 
@@ -37,7 +39,7 @@ async def exchange_id_token(request: Request, portal: Agency, form: Mapping[str,
     node, authenticator = get_service_node(request), get_authenticator(request)
     language = choose_locale(request.headers.get("accept-language"))
     account = await find_or_open_account(node, authenticator.secret, portal, user, language)
-    await record_exchange(node, portal, account, request.scope["route"].path)
+    await record_token_exchange(node, portal, account, request.scope["route"].path)
     token = issue_token(
         authenticator.key,
         account=account.account,
@@ -51,7 +53,7 @@ async def exchange_id_token(request: Request, portal: Agency, form: Mapping[str,
     )
     return OAuthTokenResponse(
         access_token=token,
-        issued_token_type=form.get("requested_token_type", ACCESS_TYPE),
+        issued_token_type=form.get("requested_token_type", ACCESS_TOKEN_TYPE),
         expires_in=int(EXCHANGED_TOKEN_LIFETIME.total_seconds()),
         scope=APPLICANT_ROLE_GRANT.role.value,
     )
@@ -60,10 +62,10 @@ async def exchange_id_token(request: Request, portal: Agency, form: Mapping[str,
 def _validate_parameters(form: Mapping[str, str]) -> None:
     if "subject_token" not in form:
         raise OAuthError("invalid_request", "Set subject_token to the ID token of the user.")
-    if form.get("subject_token_type") not in (ID_TYPE, JWT_TYPE):
-        raise OAuthError("invalid_request", f"Set subject_token_type to {ID_TYPE}.")
-    if form.get("requested_token_type", ACCESS_TYPE) not in (ACCESS_TYPE, JWT_TYPE):
-        raise OAuthError("invalid_request", f"Leave out requested_token_type, or set it to {ACCESS_TYPE}.")
+    if form.get("subject_token_type") not in (ID_TOKEN_TYPE, JWT_TOKEN_TYPE):
+        raise OAuthError("invalid_request", f"Set subject_token_type to {ID_TOKEN_TYPE}.")
+    if form.get("requested_token_type", ACCESS_TOKEN_TYPE) not in (ACCESS_TOKEN_TYPE, JWT_TOKEN_TYPE):
+        raise OAuthError("invalid_request", f"Leave out requested_token_type, or set it to {ACCESS_TOKEN_TYPE}.")
     if "actor_token" in form or "actor_token_type" in form:
         raise OAuthError("invalid_request", "Leave out actor_token: the authenticated portal is the actor.")
 

@@ -25,7 +25,7 @@ from shared.kernel.store.security_log import LoginWay, SecurityEntryKind, write_
 from shared.texts.languages import Language
 from shared.web.agency_readings import publish_names_disclosed
 
-DISCLOSED_SINCE_SQL = (
+SUBJECTS_ACCESSED_SINCE_SQL = (
     "select subject from openings where subject = any($1::text[]) and account = $2 and route = $3 and at >= $4"
 )
 
@@ -55,7 +55,7 @@ async def _open_named_account(work: UnitOfWork, secret: bytes, user: IdTokenClai
     return str(account.account)
 
 
-async def record_exchange(node: ServiceNode, portal: Agency, account: Account, route: str) -> None:
+async def record_token_exchange(node: ServiceNode, portal: Agency, account: Account, route: str) -> None:
     """Record that an outside portal got an access token for this account.
 
     It is logged as a login, and as access to the data of the account's holder and of the applicants whom the holder
@@ -85,6 +85,6 @@ async def _load_represented_cases(work: UnitOfWork, account: Account) -> list[Ca
 
 async def _log_access_once_a_day(pool: DbPool, portal: Agency, subjects: list[UUID], route: str) -> None:
     midnight = datetime.combine(datetime.now(DEFAULT_TIME_ZONE), time(), DEFAULT_TIME_ZONE)
-    rows = await pool.fetch(DISCLOSED_SINCE_SQL, [*map(str, subjects)], portal.account, route, midnight)
+    rows = await pool.fetch(SUBJECTS_ACCESSED_SINCE_SQL, [*map(str, subjects)], portal.account, route, midnight)
     unlogged = set(subjects).difference(UUID(row["subject"]) for row in rows)
     await record_agency_access(pool, build_access_log_reader(portal), dict.fromkeys(unlogged), route)

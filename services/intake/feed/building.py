@@ -12,11 +12,11 @@ from concurrent.futures import ProcessPoolExecutor
 from services.intake.feed import projections
 from services.intake.feed.domain import RETRY_EVENT_NAMES, RETRY_STREAM_PREFIX
 from services.intake.feed.fold import (
-    FoldResult,
-    FoldTask,
+    FeedRowsResult,
+    FeedRowsTask,
+    compute_feed_rows_in_worker,
+    compute_subject_feed_rows,
     find_case_of_list_batch,
-    fold_in_worker,
-    fold_subject,
     is_feed_input,
 )
 from shared.case.projections import ProjectionContext, load_projection_context
@@ -30,7 +30,7 @@ from shared.kernel.subscriptions.held_events import find_held_back_events_to_rec
 from shared.kernel.subscriptions.subscription import BATCH_SIZE, SubscriptionBatch
 
 EVENT_FILTER = f"(subject is not null or starts_with(stream, '{RETRY_STREAM_PREFIX}'))"
-READ_FOLD_INPUT_SQL = f"""select * from (
+READ_SUBJECT_EVENTS_SQL = f"""select * from (
   {READ_EVENTS_BY_SUBJECT_SQL} and type <> '{PeopleListed.name()}'
   union all {SELECT_EVENTS_SQL} where stream = any((select $2::text[])::text[])
 ) events where tx < pg_snapshot_xmin(pg_current_snapshot())"""
@@ -41,7 +41,7 @@ SELECT_NEWEST_POSITION_SQL = (
 IS_FAR_BEHIND_SQL = (
     f"select exists(select from events where (tx, position) > ($1, $2) order by tx, position offset {BATCH_SIZE})"
 )
-MIN_FOLDS_FOR_WORKER_PROCESSES = 300
+MIN_SUBJECTS_FOR_WORKER_PROCESSES = 300
 """After a lagging feed has processed this many subjects, it moves the work to worker processes, to keep requests fast."""
 
 
@@ -65,8 +65,8 @@ class FeedBuilder:
         newest = await self._find_changed_subjects(batch)
         row_version, folded = await projections.read_progress(self.store, batch.after, list(newest))
         subjects = [subject for subject, position in newest.items() if position > folded.get(subject, START_POSITION)]
-        tasks, context = await load_fold_input(self.store, self.vault, subjects, folded)
-        await projections.commit_results(self.store, batch, row_version, await self._fold(tasks, context))
+        tasks, context = await load_feed_row_inputs(self.store, self.vault, subjects, folded)
+        await projections.commit_results(self.store, batch, row_version, await self._compute_rows(tasks, context))
         self._folds_while_behind += len(tasks) if is_behind else 0
         return is_behind
 
@@ -91,13 +91,15 @@ class FeedBuilder:
                     newest.pop(held.subject, None)
         return newest | {_get_subject(row): batch.last for row in batch.rows if row.type in RETRY_EVENT_NAMES}
 
-    async def _fold(self, tasks: Sequence[FoldTask], context: ProjectionContext) -> list[FoldResult]:
-        if self._folds_while_behind < MIN_FOLDS_FOR_WORKER_PROCESSES:
-            return await fold_in_this_process(tasks, context)
+    async def _compute_rows(self, tasks: Sequence[FeedRowsTask], context: ProjectionContext) -> list[FeedRowsResult]:
+        if self._folds_while_behind < MIN_SUBJECTS_FOR_WORKER_PROCESSES:
+            return await compute_feed_rows_in_this_process(tasks, context)
         cores = len(os.sched_getaffinity(0))
         self._workers = self._workers or start_projection_worker_pool(cores)
         picklable = [task._replace(rows=[tuple(row) for row in task.rows]) for task in tasks]  # type: ignore[misc]
-        futures = [self._workers.submit(fold_in_worker, picklable[i::cores], context) for i in range(cores)]
+        futures = [
+            self._workers.submit(compute_feed_rows_in_worker, picklable[i::cores], context) for i in range(cores)
+        ]
         # Shielded, because a process pool that breaks fails on cancelled futures.
         shares = await asyncio.shield(asyncio.gather(*map(asyncio.wrap_future, futures)))
         return [result for share in shares for result in share]
@@ -112,24 +114,28 @@ async def find_newest_position(store: EventStore) -> EventStorePosition:
     return row.global_position if row else START_POSITION
 
 
-async def fold_in_this_process(tasks: Iterable[FoldTask], context: ProjectionContext) -> list[FoldResult]:
+async def compute_feed_rows_in_this_process(
+    tasks: Iterable[FeedRowsTask], context: ProjectionContext
+) -> list[FeedRowsResult]:
     results = []
     for task in tasks:
         await asyncio.sleep(0)  # let requests run in between
-        results.append(fold_subject(task, context))
+        results.append(compute_subject_feed_rows(task, context))
     return results
 
 
-async def load_fold_input(
+async def load_feed_row_inputs(
     store: EventStore, vault: KeyVault, subjects: Sequence[str], folded: Mapping[str, EventStorePosition]
-) -> tuple[list[FoldTask], ProjectionContext]:
+) -> tuple[list[FeedRowsTask], ProjectionContext]:
     """Load the events, encryption keys and editions that are needed to compute the feed rows of these subjects.
 
     `folded` gives the position up to which each subject's events have already been processed.
     """
     cases = {subject: case for subject in subjects if (case := find_case_of_list_batch(subject))}
     streams = [f"{RETRY_STREAM_PREFIX}{subject}" for subject in subjects]
-    rows = await store.pool.fetch(READ_FOLD_INPUT_SQL, list({*subjects, *cases.values()}), streams) if subjects else []
+    rows = (
+        await store.pool.fetch(READ_SUBJECT_EVENTS_SQL, list({*subjects, *cases.values()}), streams) if subjects else []
+    )
     rows_by_subject: dict[str, list[EventRow]] = {}
     for row in rows:
         rows_by_subject.setdefault(_get_subject(row), []).append(row)
@@ -139,7 +145,7 @@ async def load_fold_input(
         of_case = [row for row in rows_by_subject.get(cases.get(subject, ""), ()) if row.subject]
         if any(row.subject and is_feed_input(row) for row in own):
             ordered = sorted([*own, *of_case], key=lambda row: (row.tx, row.position))
-            tasks.append(FoldTask(subject, ordered, folded.get(subject, START_POSITION)))
+            tasks.append(FeedRowsTask(subject, ordered, folded.get(subject, START_POSITION)))
     return tasks, await load_projection_context(store, vault, [row for task in tasks for row in task.rows])
 
 

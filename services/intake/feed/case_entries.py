@@ -78,7 +78,7 @@ class _CaseState:
         return (ended.ending_event.id, ended.outcome) if ended else None
 
 
-class CaseReporter:
+class CaseFeedEntryBuilder:
     """Computes the feed entries of one case.
 
     `events` are the case's events in causal order, without those that still wait for a dependency. They may include the
@@ -89,7 +89,7 @@ class CaseReporter:
         self.case, self.events = case, events
         self.deferred_payments: list[IdentifiedEvent] = []
 
-    def report_from(self, first: int) -> Iterator[tuple[int, FeedEntry]]:
+    def iter_entries_from(self, first: int) -> Iterator[tuple[int, FeedEntry]]:
         """Yield the feed entries for `events[first:]`, each with the index of the event after which it can be reported."""
         state = self._build_state(first)
         has_payments = any(isinstance(body, PAYMENT_EVENT_CLASSES) for _, body in self.events[:first])
@@ -120,7 +120,7 @@ class CaseReporter:
         match body:
             case AnyRegistered():
                 yield self._build_entry(
-                    cause, at, feed.CaseRegisteredData, due=body.total_due, **_name_predecessor(self.case)
+                    cause, at, feed.CaseRegisteredData, due=body.total_due, **_build_predecessor_case_field(self.case)
                 )
             case ActionEscalated():
                 yield self._build_entry(cause, at, feed.TermMissedData, action=body.action, due=body.due)
@@ -141,7 +141,7 @@ class CaseReporter:
             if key not in before.actions:
                 yield self._report_action(after.case, done)
         if after.end != before.end and (ended := after.case.progress.ended):
-            result = _describe_result(after.case) | _name_predecessor(after.case)
+            result = _describe_result(after.case) | _build_predecessor_case_field(after.case)
             yield self._build_entry(ended.ending_event.id, ended.at, feed.CaseEndedData, **result)
         if isinstance(event.body, ContractSigned | ListPaid) and (order := find_case_order(after.case)):
             fields: dict[str, Any] = {"order": order.path, "lines": order.lines, "sum": order.sum}
@@ -160,17 +160,19 @@ class CaseReporter:
                 return self._build_entry(cause, at, feed.PaymentConfirmedData, sum=body.sum)
             case PaymentSentBack() | ContractPaymentReturned():
                 return self._build_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
-            case ShareChanged(sent_back=True) if body.reports_return or not self._was_sent_back_before(cause, body):
+            case ShareChanged(sent_back=True) if body.reports_return or not self._was_payment_already_returned(
+                cause, body
+            ):
                 return self._build_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
             case ShareChanged():
-                return self._report_stop_of_share(cause, body)
+                return self._report_recipient_stop_or_resumption(cause, body)
             case GrantStopped():
                 return self._build_entry(cause, at, feed.GrantStoppedData, since=body.since)
             case GrantResumed() if stop := self._find_stop_before(cause):
                 return self._build_entry(cause, at, feed.GrantResumedData, since=stop.since)
         return None
 
-    def _report_stop_of_share(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
+    def _report_recipient_stop_or_resumption(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
         """Return the entry for stopping or resuming one listed recipient's benefit, or None if the event does neither.
 
         The entry does not identify the person.
@@ -184,9 +186,12 @@ class CaseReporter:
         return replace(entry, derived_with_key=share.person)
 
     def _find_stop_before(self, resumption: UUID) -> GrantStopped | None:
-        return next((body for body in self._walk_back_from(resumption) if isinstance(body, GrantStopped)), None)
+        return next(
+            (body for body in self._iter_earlier_events_newest_first(resumption) if isinstance(body, GrantStopped)),
+            None,
+        )
 
-    def _was_sent_back_before(self, event_id: UUID, share: ShareChanged) -> bool:
+    def _was_payment_already_returned(self, event_id: UUID, share: ShareChanged) -> bool:
         """Return whether the person's previous `ShareChanged` event already recorded a returned payment.
 
         Events of earlier releases have no `reports_return`, so only this comparison shows whether a return is new.
@@ -195,10 +200,10 @@ class CaseReporter:
         return previous is not None and previous.sent_back
 
     def _find_previous_change(self, event_id: UUID, share: ShareChanged) -> ShareChanged | None:
-        changes = (body for body in self._walk_back_from(event_id) if isinstance(body, ShareChanged))
+        changes = (body for body in self._iter_earlier_events_newest_first(event_id) if isinstance(body, ShareChanged))
         return next((change for change in changes if change.person == share.person), None)
 
-    def _walk_back_from(self, event_id: UUID) -> Iterator[PublicFact]:
+    def _iter_earlier_events_newest_first(self, event_id: UUID) -> Iterator[PublicFact]:
         earlier = takewhile(lambda event: event[0] != event_id, self.events)
         return reversed([body for _, body in earlier])
 
@@ -217,5 +222,5 @@ def _describe_result(case: Case) -> dict[str, Any]:
     return {"outcome": ended and ended.outcome, "sum": get_granted_sum(case) if is_granted else None}
 
 
-def _name_predecessor(case: Case) -> dict[str, Any]:
+def _build_predecessor_case_field(case: Case) -> dict[str, Any]:
     return {"anew_of": case.registered.anew_of} if case.registered.anew_of else {}

@@ -9,7 +9,7 @@ from uuid import UUID
 from pydantic_core import from_json
 
 from services.intake.feed import projections
-from services.intake.feed.building import fold_in_this_process, load_fold_input
+from services.intake.feed.building import compute_feed_rows_in_this_process, load_feed_row_inputs
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.projections.projection import SELECT_EVENT_SUBJECT_IDS_PAGE_SQL
 from shared.kernel.store.event_store import EventStore, EventStorePosition
@@ -27,8 +27,8 @@ async def check_feed(
     """
     subjects = [row["subject"] for row in await store.pool.fetch(SELECT_EVENT_SUBJECT_IDS_PAGE_SQL, after, limit)]
     checkpoint = await projections.find_checkpoint(store)
-    tasks, context = await load_fold_input(store, vault, subjects, {})
-    results = await fold_in_this_process(tasks, context)
+    tasks, context = await load_feed_row_inputs(store, vault, subjects, {})
+    results = await compute_feed_rows_in_this_process(tasks, context)
     stored_rows = (row["row"] for row in await store.pool.fetch(projections.SELECT_STORED_ROWS_SQL, subjects))
     stored = _group_by_subject(stored_rows, checkpoint, context.keys)
     computed = _group_by_subject((row for result in results for row in result.json_rows), checkpoint, context.keys)

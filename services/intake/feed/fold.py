@@ -12,10 +12,10 @@ from uuid import UUID
 
 from pydantic_core import to_json
 
-from services.intake.feed.case_entries import CaseReporter
+from services.intake.feed.case_entries import CaseFeedEntryBuilder
 from services.intake.feed.domain import RETRY_EVENT_NAMES
 from services.intake.feed.entries import FeedEntry, format_channel
-from services.intake.feed.settling import SettledEvent, WaitingEvent, settle_events
+from services.intake.feed.settling import OrderedEvent, WaitingEvent, order_events_causally
 from shared.case.loading import build_case
 from shared.case.projections import ProjectionContext, is_case_event
 from shared.contracts.agency_events import EvaluationApprovedData, PaymentOrderedData, PersonErasedData
@@ -43,7 +43,7 @@ SUM_PADDING_BYTES = 32
 PlacedEntry = tuple[EventStorePosition, FeedEntry]
 
 
-class FoldTask(NamedTuple):
+class FeedRowsTask(NamedTuple):
     """The input for computing the feed rows of one subject, such as a case.
 
     `rows` are the subject's events in the order of the event store. For a batch of a list of recipients, they include
@@ -55,7 +55,7 @@ class FoldTask(NamedTuple):
     folded_until: EventStorePosition = START_POSITION
 
 
-class FoldResult(NamedTuple):
+class FeedRowsResult(NamedTuple):
     """The result of computing the feed rows of one subject, such as a case.
 
     `json_rows` are the new rows. `folded_until` is the position of the last processed event. If the computation failed,
@@ -80,7 +80,7 @@ def find_case_of_list_batch(subject: str) -> str | None:
     return application if part.isdecimal() and application.count("-") == 4 else None
 
 
-def fold_subject(task: FoldTask, context: ProjectionContext) -> FoldResult:
+def compute_subject_feed_rows(task: FeedRowsTask, context: ProjectionContext) -> FeedRowsResult:
     """Compute one subject's feed rows for the events after `task.folded_until`.
 
     An error is returned as a dead letter instead of being raised, so that other subjects are still processed. After the
@@ -93,31 +93,35 @@ def fold_subject(task: FoldTask, context: ProjectionContext) -> FoldResult:
     is_retry = retried_at > task.folded_until
     rows = [row for row in task.rows if row.subject]
     try:
-        placed, waiting = _report_subject(
+        placed, waiting = _build_subject_entries(
             task.subject, rows, START_POSITION if is_retry else task.folded_until, context
         )
-        json_rows = list(_serialize(task.subject, [(max(at, retried_at), entry) for at, entry in placed], context.keys))
+        json_rows = list(
+            _serialize_feed_rows(task.subject, [(max(at, retried_at), entry) for at, entry in placed], context.keys)
+        )
     except Exception as error:
         hold = EventHoldBackRequest(task.subject, START_POSITION, last.id, error=describe_error(error))
-        return FoldResult(task.subject, [], None, hold)
-    return FoldResult(task.subject, json_rows, last.global_position, _build_hold(task.subject, waiting), is_retry)
+        return FeedRowsResult(task.subject, [], None, hold)
+    return FeedRowsResult(
+        task.subject, json_rows, last.global_position, _build_waiting_event_record(task.subject, waiting), is_retry
+    )
 
 
-def fold_in_worker(tasks: Sequence[FoldTask], context: ProjectionContext) -> list[FoldResult]:
+def compute_feed_rows_in_worker(tasks: Sequence[FeedRowsTask], context: ProjectionContext) -> list[FeedRowsResult]:
     """Compute feed rows in a worker process. The events arrive as tuples, because database rows cannot be pickled."""
     return [
-        fold_subject(
+        compute_subject_feed_rows(
             task._replace(rows=cast("list[EventRow]", [PicklableEventRow(*row) for row in task.rows])), context
         )
         for task in tasks
     ]
 
 
-def _report_subject(
+def _build_subject_entries(
     subject: str, rows: list[EventRow], after: EventStorePosition, context: ProjectionContext
 ) -> tuple[list[PlacedEntry], list[WaitingEvent]]:
     if any(row.type in CASELESS_EVENT_NAMES for row in rows):
-        settled, waiting = settle_events(rows, {})
+        settled, waiting = order_events_causally(rows, {})
         entries = ((place, _report_caseless_event(row, context.keys)) for row, place in settled if place > after)
         return [(place, entry) for place, group in entries for entry in group], waiting
     registration = next((row.id for row in rows if row.type == AnyRegistered.name()), None)
@@ -127,25 +131,31 @@ def _report_subject(
     case = build_case(
         "intake", application, [r for r in rows if r.subject == application], context.keys, context.editions
     )
-    bodies = {row.id: case.events[row.id].body if row.id in case.events else _parse(row, context.keys) for row in rows}
+    bodies = {
+        row.id: case.events[row.id].body if row.id in case.events else _parse_integration_event(row, context.keys)
+        for row in rows
+    }
     dependencies = {
         event_id: (registration, *getattr(body, "grounds", ()))
         for event_id, body in bodies.items()
         if event_id != registration
     }
-    settled, waiting = settle_events(rows, dependencies)
-    reporter = CaseReporter(case, [(row.id, bodies[row.id]) for row, _ in settled])
-    placed = [(settled[index].place, entry) for index, entry in reporter.report_from(_count_until(settled, after))]
+    settled, waiting = order_events_causally(rows, dependencies)
+    reporter = CaseFeedEntryBuilder(case, [(row.id, bodies[row.id]) for row, _ in settled])
+    placed = [
+        (settled[index].place, entry)
+        for index, entry in reporter.iter_entries_from(_count_events_up_to(settled, after))
+    ]
     own = {row.id: row for row in rows if row.subject == subject}
     waiting += [WaitingEvent(own[i], (CASE_END_DEPENDENCY,)) for i, _ in reporter.deferred_payments if i in own]
     return [pair for pair in placed if pair[1].cause in own], [event for event in waiting if event.row.id in own]
 
 
-def _count_until(settled: Sequence[SettledEvent], position: EventStorePosition) -> int:
+def _count_events_up_to(settled: Sequence[OrderedEvent], position: EventStorePosition) -> int:
     return sum(event.place <= position for event in settled)
 
 
-def _parse(row: EventRow, keys: KeyRing) -> PublicFact:
+def _parse_integration_event(row: EventRow, keys: KeyRing) -> PublicFact:
     event_class = topic_of(row.source_service, row.type, row.meta).fact
     return get_cached_or_parse_event(row, keys, lambda: event_class.model_validate_json(row.data, context=keys))
 
@@ -155,7 +165,7 @@ def _report_caseless_event(row: EventRow, keys: KeyRing) -> Iterator[FeedEntry]:
 
     A pay list gives one entry per procedure. These entries share one id, and are merged when an agency reads them.
     """
-    subject, body = row.subject or "", _parse(row, keys)
+    subject, body = row.subject or "", _parse_integration_event(row, keys)
     if isinstance(body, EvaluationApproved):
         sheet = EvaluationApprovedData(bin=body.bin, period=body.period, part=body.part, total=body.total, max=body.max)
         yield FeedEntry(row.id, subject, body.happened_at, sheet, "")
@@ -170,7 +180,7 @@ def _report_caseless_event(row: EventRow, keys: KeyRing) -> Iterator[FeedEntry]:
             yield FeedEntry(row.id, subject, body.happened_at, order, procedure, body.get_data_owner().person)
 
 
-def _build_hold(subject: str, waiting: Sequence[WaitingEvent]) -> EventHoldBackRequest | None:
+def _build_waiting_event_record(subject: str, waiting: Sequence[WaitingEvent]) -> EventHoldBackRequest | None:
     """Return the record of a subject's first waiting event, which `reglament stuck` shows, or None if no event waits.
 
     A batch of a list of recipients also waits for its case, so that a change of the case makes the feed process it
@@ -183,7 +193,7 @@ def _build_hold(subject: str, waiting: Sequence[WaitingEvent]) -> EventHoldBackR
     return EventHoldBackRequest(subject, row.global_position, row.id, (*awaits, case) if case else awaits)
 
 
-def _serialize(subject: str, placed: Sequence[PlacedEntry], keys: KeyRing) -> Iterator[str]:
+def _serialize_feed_rows(subject: str, placed: Sequence[PlacedEntry], keys: KeyRing) -> Iterator[str]:
     ordinals = Counter[EventStorePosition]()
     for place, entry in placed:
         ordinals[place] += 1

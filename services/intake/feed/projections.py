@@ -12,7 +12,7 @@ from collections.abc import Sequence
 
 from pydantic_core import to_json
 
-from services.intake.feed.fold import FoldResult
+from services.intake.feed.fold import FeedRowsResult
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.projections.projection import INSERT_ROWS_SQL
 from shared.kernel.projections.rebuild import (
@@ -132,7 +132,7 @@ async def read_progress(
 
 
 async def commit_results(
-    store: EventStore, batch: SubscriptionBatch, row_version: str, results: Sequence[FoldResult]
+    store: EventStore, batch: SubscriptionBatch, row_version: str, results: Sequence[FeedRowsResult]
 ) -> None:
     """Write the computed feed rows and advance the feed's checkpoint, in one transaction.
 
@@ -155,7 +155,7 @@ async def commit_results(
         await held_events.save_held_back_events(connection, FEED_NAME, holds)
 
 
-async def _write_rows(connection: DbConnection, results: Sequence[FoldResult]) -> None:
+async def _write_rows(connection: DbConnection, results: Sequence[FeedRowsResult]) -> None:
     if replaced := [result.subject for result in results if result.replaces_rows]:
         await connection.execute("delete from views.feed where subject = any($1::text[])", replaced)
     if json_rows := [row for result in results for row in result.json_rows]:

@@ -18,7 +18,7 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow, EventStorePosition
 from shared.kernel.store.vault import KeyRing
 
-SOURCE_WITHOUT_ADDRESS = "urn:reglament:installation"
+DEFAULT_CLOUD_EVENT_SOURCE = "urn:reglament:installation"
 TYPES_WITH_SUM = frozenset(data.get_type() for data in EVENT_DATA_CLASSES if "sum" in data.model_fields)
 
 
@@ -86,7 +86,7 @@ async def read_feed_rows(
 
 
 def _build_events(entries: Sequence[EventRow], keys: KeyRing | None) -> Iterator[PlacedEvent]:
-    source = get_public_base_url() or SOURCE_WITHOUT_ADDRESS
+    source = get_public_base_url() or DEFAULT_CLOUD_EVENT_SOURCE
     for _, group in groupby(entries, key=itemgetter("position", "id")):
         rows = list(group)
         first = rows[0]

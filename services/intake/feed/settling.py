@@ -13,7 +13,7 @@ from uuid import UUID
 from shared.kernel.store.event_store import EventRow, EventStorePosition
 
 
-class SettledEvent(NamedTuple):
+class OrderedEvent(NamedTuple):
     row: EventRow
     place: EventStorePosition
 
@@ -25,14 +25,14 @@ class WaitingEvent(NamedTuple):
     awaits: tuple[str, ...]
 
 
-def settle_events(
+def order_events_causally(
     rows: Iterable[EventRow], dependencies: Mapping[UUID, Sequence[UUID]]
-) -> tuple[list[SettledEvent], list[WaitingEvent]]:
+) -> tuple[list[OrderedEvent], list[WaitingEvent]]:
     """Return the events whose dependencies have all arrived, in causal order, and the events that still wait for one.
 
     `rows` must be in the order of arrival.
     """
-    settled: dict[UUID, SettledEvent] = {}
+    settled: dict[UUID, OrderedEvent] = {}
     versions = Counter[str]()
     unsettled: list[EventRow] = []
 
@@ -45,6 +45,6 @@ def settle_events(
         ready = None if list_missing(arrived) else arrived
         while ready is not None:
             unsettled.remove(ready)
-            settled[ready.id], versions[ready.stream] = SettledEvent(ready, arrived.global_position), ready.version
+            settled[ready.id], versions[ready.stream] = OrderedEvent(ready, arrived.global_position), ready.version
             ready = next((row for row in unsettled if not list_missing(row)), None)
     return list(settled.values()), [WaitingEvent(row, list_missing(row)) for row in unsettled]

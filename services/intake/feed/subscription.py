@@ -57,7 +57,7 @@ class AgencyFeed:
         """Wait until the installation has an agency, then keep the feed's table up to date."""
         await self._wait_for_first_agency()
         if not await projections.has_current_tables(self.store):
-            await self._start_again()
+            await self._reset_feed_tables()
         builder = FeedBuilder(self.store, self.node.vault)
 
         async def process_batch(batch: SubscriptionBatch) -> None:
@@ -118,7 +118,7 @@ class AgencyFeed:
         """
         if not await self.is_active():
             return 0
-        await self._start_again()
+        await self._reset_feed_tables()
         head, reached = await self.store.get_head_position(EVENT_FILTER), None
         while not await self.wait_until_built(head, STALL_TIMEOUT_SECONDS):
             before, reached = reached, await projections.find_checkpoint(self.store)
@@ -137,7 +137,7 @@ class AgencyFeed:
             await self.node.execute_command(partial(request_retry, subject=subject), SYSTEM_ACTOR)
             await self.wait_until_built(await find_newest_position(self.store), STALL_TIMEOUT_SECONDS)
 
-    async def _start_again(self) -> None:
+    async def _reset_feed_tables(self) -> None:
         """Empty the feed's tables, so that the feed is built again.
 
         First record a retry of each dead-lettered subject. Otherwise its events would appear at positions that agencies

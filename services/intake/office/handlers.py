@@ -23,14 +23,14 @@ async def set_office_details(work: UnitOfWork, acting: ActorContext, code: str, 
     elif command.eligibility.keys() - office.services.keys():
         raise ServiceOfAnotherOffice(known=sorted(office.services) or ["–"])
     else:
-        eligibility = {service: _fill_languages(text) for service, text in command.eligibility.items()}
+        eligibility = {service: _fill_missing_languages(text) for service, text in command.eligibility.items()}
     details = OfficeDetailsSet(
         happened_at=work.now,
         office=code,
-        address=_fill_languages(command.address),
-        hours=_fill_languages(command.hours),
+        address=_fill_missing_languages(command.address),
+        hours=_fill_missing_languages(command.hours),
         telephone=command.telephone,
-        head_post=_fill_languages(command.head_post) if command.head_post else None,
+        head_post=_fill_missing_languages(command.head_post) if command.head_post else None,
         eligibility=eligibility,
     )
     if current is None or details != current.model_copy(update={"happened_at": work.now}):
@@ -38,6 +38,6 @@ async def set_office_details(work: UnitOfWork, acting: ActorContext, code: str, 
     return code
 
 
-def _fill_languages(text: OfficeTextInput) -> TranslatedText:
+def _fill_missing_languages(text: OfficeTextInput) -> TranslatedText:
     fallback = text.ru or text.kk or text.en
     return TranslatedText(kk=text.kk or fallback, ru=fallback, en=text.en or fallback)

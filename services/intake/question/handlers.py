@@ -123,7 +123,7 @@ async def _refuse_if_unpaid(work: UnitOfWork, case: Case, answered: QuestionAnsw
     """
     fee, question = case.procedure.fee, _get_question(case, answered.asked)
     gateways = rules.select_answering_agencies(await list_agencies(work), case, FEE_QUESTION)
-    if not (fee and question.asked.amount and rules.must_refuse_as_unpaid(case, question, gateways)):
+    if not (fee and question.asked.amount and rules.must_refuse_for_unpaid_fee(case, question, gateways)):
         return
     day = answered.as_of or case.calendar.to_local_date(work.now)
     values = {"source": answered.agency_title, "day": f"{day:%d.%m.%Y}", "amount": format_money(question.asked.amount)}

@@ -36,7 +36,7 @@ def is_waiting_for_answer(case: Case, code: QuestionCode) -> bool:
     return any(question.asked.question == code and not question.answers for question in list_questions(case))
 
 
-def must_refuse_as_unpaid(case: Case, question: CaseQuestion, gateways: Iterable[Agency]) -> bool:
+def must_refuse_for_unpaid_fee(case: Case, question: CaseQuestion, gateways: Iterable[Agency]) -> bool:
     """Return whether the application must be refused because the payment gateways report its fee as unpaid.
 
     Every gateway must have answered `no`, because the applicant may have paid through any one of them. Even then, the

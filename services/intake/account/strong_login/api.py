@@ -31,8 +31,8 @@ from shared.web.command_execution import CommandAcceptedResponse, get_service_no
 from shared.web.idempotency import allow_without_idempotency_key
 
 MY_SECOND_FACTOR_PATH = "/accounts/me/second-factor"
-WITH_TICKET = [Depends(allow_anyone), Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
-WITH_PASSWORD = [Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
+TICKET_ROUTE_DEPENDENCIES = [Depends(allow_anyone), Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
+PASSWORD_ROUTE_DEPENDENCIES = [Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
 """The dependencies of the routes that ask a logged-in user for their password again.
 
 These routes take no idempotency key, because each code works only once and a response with secrets must not be stored.
@@ -41,7 +41,11 @@ These routes take no idempotency key, because each code works only once and a re
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 
 
-@router.post("/sessions/second-factor", summary="Finish a login with a TOTP or recovery code", dependencies=WITH_TICKET)
+@router.post(
+    "/sessions/second-factor",
+    summary="Finish a login with a TOTP or recovery code",
+    dependencies=TICKET_ROUTE_DEPENDENCIES,
+)
 async def log_in_with_second_factor(request: Request, command: commands.LogInWithSecondFactor) -> SessionTokensResponse:
     node, authenticator = get_service_node(request), get_authenticator(request)
     work = await node.begin_unit_of_work()
@@ -51,7 +55,9 @@ async def log_in_with_second_factor(request: Request, command: commands.LogInWit
     return await authenticator.start_session(work, account, get_login_device(request), way, command.device)
 
 
-@router.post("/second-factor/enrolments", summary="Get a TOTP secret and its QR code", dependencies=WITH_TICKET)
+@router.post(
+    "/second-factor/enrolments", summary="Get a TOTP secret and its QR code", dependencies=TICKET_ROUTE_DEPENDENCIES
+)
 async def begin_enrolment(request: Request, command: commands.BeginEnrolment) -> schemas.EnrolmentResponse:
     """Return a new TOTP secret for the ticket. The same ticket always gives the same secret.
 
@@ -63,7 +69,9 @@ async def begin_enrolment(request: Request, command: commands.BeginEnrolment) ->
 
 
 @router.post(
-    "/second-factor/confirmations", summary="Confirm a TOTP secret; all other sessions end", dependencies=WITH_TICKET
+    "/second-factor/confirmations",
+    summary="Confirm a TOTP secret; all other sessions end",
+    dependencies=TICKET_ROUTE_DEPENDENCIES,
 )
 async def confirm_enrolment(request: Request, command: commands.ConfirmEnrolment) -> schemas.EnrolledSessionResponse:
     """Switch the second factor on, replacing any earlier one, and start a session."""
@@ -96,7 +104,7 @@ async def get_my_second_factor(request: Request, caller: AnyCaller) -> schemas.S
 @router.post(
     f"{MY_SECOND_FACTOR_PATH}/tickets",
     summary="Get a ticket to set up a second factor, or to move it to another phone",
-    dependencies=WITH_PASSWORD,
+    dependencies=PASSWORD_ROUTE_DEPENDENCIES,
 )
 async def issue_enrolment_ticket(
     request: Request, caller: AnyCaller, command: commands.Reauthenticate
@@ -108,7 +116,9 @@ async def issue_enrolment_ticket(
 
 
 @router.post(
-    f"{MY_SECOND_FACTOR_PATH}/recovery-codes", summary="Replace the caller's recovery codes", dependencies=WITH_PASSWORD
+    f"{MY_SECOND_FACTOR_PATH}/recovery-codes",
+    summary="Replace the caller's recovery codes",
+    dependencies=PASSWORD_ROUTE_DEPENDENCIES,
 )
 async def replace_my_recovery_codes(
     request: Request, caller: AnyCaller, command: commands.Reauthenticate
@@ -125,7 +135,7 @@ async def replace_my_recovery_codes(
     f"{MY_SECOND_FACTOR_PATH}/removal",
     status_code=204,
     summary="Remove the caller's second factor, unless the policy requires it",
-    dependencies=WITH_PASSWORD,
+    dependencies=PASSWORD_ROUTE_DEPENDENCIES,
 )
 async def remove_my_second_factor(request: Request, caller: AnyCaller, command: commands.Reauthenticate) -> None:
     node = get_service_node(request)

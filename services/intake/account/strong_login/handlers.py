@@ -6,7 +6,7 @@ from uuid import UUID
 
 from services.intake.account import accounts
 from services.intake.account.domain import Account
-from services.intake.account.notices import publish_notices
+from services.intake.account.notices import publish_account_change_notices
 from services.intake.account.refusals import UnknownAccount
 from services.intake.account.strong_login import codes, tickets
 from services.intake.account.strong_login.commands import ConfirmEnrolment
@@ -52,12 +52,12 @@ async def confirm_enrolment(
         codes.find_totp_step(totp_secret, command.code),
         tuple(map(codes.compute_recovery_code_digest, recovery_codes)),
     )
-    await publish_notices(work, account, ["second-factor-set"])
+    await publish_account_change_notices(work, account, ["second-factor-set"])
     work.save_aggregate(factor)
     return str(account.account)
 
 
-async def use_code(work: UnitOfWork, account: UUID, code: str) -> str:
+async def use_second_factor_code(work: UnitOfWork, account: UUID, code: str) -> str:
     """Use up a TOTP code or a recovery code, or raise SecondFactorWrong."""
     factor = await load_second_factor(work, account)
     if codes.is_totp_code(code):
@@ -72,7 +72,9 @@ async def use_code(work: UnitOfWork, account: UUID, code: str) -> str:
 async def replace_recovery_codes(work: UnitOfWork, account: UUID, recovery_codes: Sequence[str]) -> str:
     factor = await load_second_factor(work, account)
     factor.replace_recovery_codes(tuple(map(codes.compute_recovery_code_digest, recovery_codes)))
-    await publish_notices(work, await accounts.load_account_by_id(work, account), ["recovery-codes-replaced"])
+    await publish_account_change_notices(
+        work, await accounts.load_account_by_id(work, account), ["recovery-codes-replaced"]
+    )
     work.save_aggregate(factor)
     return str(account)
 
@@ -81,7 +83,7 @@ async def remove_second_factor(work: UnitOfWork, account: UUID) -> str:
     """Remove the account's second factor and tell the holder. Raise UnknownAccount or NoSecondFactor."""
     holder, factor = await accounts.load_account_by_id(work, account), await load_second_factor(work, account)
     factor.remove()
-    await publish_notices(work, holder, ["second-factor-removed"])
+    await publish_account_change_notices(work, holder, ["second-factor-removed"])
     work.save_aggregate(factor)
     return str(account)
 

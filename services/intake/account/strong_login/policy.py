@@ -7,13 +7,19 @@ from shared.case.policies import Policy, load_policies
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-ROLES_OUTSIDE_PROVIDERS = (Role.APPLICANT, Role.REPRESENTATIVE, Role.EVALUATOR, Role.EVALUATED_BODY, Role.REPORTER)
+ROLES_EXEMPT_FROM_STRONG_LOGIN = (
+    Role.APPLICANT,
+    Role.REPRESENTATIVE,
+    Role.EVALUATOR,
+    Role.EVALUATED_BODY,
+    Role.REPORTER,
+)
 """Roles that cannot act on a provider's cases as officials. The `strong-login` policy requires no second factor for them."""
 RoleScopes = set[str | None]
 """The codes of the providers and offices at which roles are held. None stands for a role without one, such as operator."""
 
 
-async def load_covered_scopes(work: UnitOfWork) -> RoleScopes:
+async def load_offices_with_strong_login(work: UnitOfWork) -> RoleScopes:
     """Return the codes of the providers that have the `strong-login` policy on, and of the offices that their acts name.
 
     If any provider has the policy on, the result also contains None. None stands for the roles that apply to all
@@ -30,13 +36,13 @@ async def load_covered_scopes(work: UnitOfWork) -> RoleScopes:
 
 
 def get_role_scopes(account: Account) -> RoleScopes:
-    return {get_grant_scope(grant) for grant in account.grants if grant.role not in ROLES_OUTSIDE_PROVIDERS}
+    return {get_grant_scope(grant) for grant in account.grants if grant.role not in ROLES_EXEMPT_FROM_STRONG_LOGIN}
 
 
 async def is_strong_login_required(work: UnitOfWork, account: Account) -> bool:
     """Return True if a password alone must not open this account."""
     scopes = get_role_scopes(account)
-    return bool(scopes and scopes & await load_covered_scopes(work))
+    return bool(scopes and scopes & await load_offices_with_strong_login(work))
 
 
 async def is_password_rule_enforced(work: UnitOfWork, account: Account) -> bool:
@@ -45,7 +51,7 @@ async def is_password_rule_enforced(work: UnitOfWork, account: Account) -> bool:
     For an account with no role and no case, return True if any provider has the policy on, because the account may
     later be used there.
     """
-    if not (covered := await load_covered_scopes(work)):
+    if not (covered := await load_offices_with_strong_login(work)):
         return False
     scopes = get_role_scopes(account)
     scopes.update([(await load_case(work, case)).registered.provider for case in account.related_application_ids])

@@ -1,14 +1,14 @@
 """When the `strong-login` policy is switched on, end the affected officials' sessions that had no second factor."""
 
 from services.intake.account import accounts, sessions
-from services.intake.account.strong_login.policy import get_role_scopes, load_covered_scopes
+from services.intake.account.strong_login.policy import get_role_scopes, load_offices_with_strong_login
 from shared.case.policies import Policy
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.store.security_log import LoginWay
 
-OFFICIALS_BY_SESSION_WAY_SQL = """select distinct sessions.account from sessions join events opened
+OFFICIALS_BY_LOGIN_METHOD_SQL = """select distinct sessions.account from sessions join events opened
     on opened.type in ('account.opened', 'account.opened-anew') and opened.data::jsonb ->> 'account' = sessions.account::text
   where sessions.way = $1 and opened.stream in (select stream from events where type = 'account.granted')"""
 
@@ -21,7 +21,7 @@ async def when_strong_login_is_switched_on_then_end_password_sessions(work: Unit
     event = work.parse_event(PolicySet, row)
     if event.policy != Policy.STRONG_LOGIN or not event.on:
         return
-    covered = await load_covered_scopes(work)
-    for (account,) in await work.store.pool.fetch(OFFICIALS_BY_SESSION_WAY_SQL, LoginWay.PASSWORD):
+    covered = await load_offices_with_strong_login(work)
+    for (account,) in await work.store.pool.fetch(OFFICIALS_BY_LOGIN_METHOD_SQL, LoginWay.PASSWORD):
         if covered & get_role_scopes(await accounts.load_account_by_current_or_former_id(work, account)):
             await sessions.revoke_sessions(work.store.pool, account, None, LoginWay.PASSWORD)

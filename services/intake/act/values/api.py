@@ -20,7 +20,7 @@ async def get_procedure_values(
     act: str, procedure: str, request: Request, caller: OperatorCaller, language: RequestLanguage
 ) -> ProcedureValuesResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await handlers.show_values(work, f"{act}/{procedure}", CheckProcedureValues(), language)
+    return await handlers.preview_procedure_values(work, f"{act}/{procedure}", CheckProcedureValues(), language)
 
 
 @router.post(
@@ -38,7 +38,7 @@ async def check_procedure_values(
 ) -> ProcedureValuesResponse:
     """Return the procedure's values with the proposed changes, each amount in tenge, and the linter's findings."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await handlers.show_values(work, f"{act}/{procedure}", check, language)
+    return await handlers.preview_procedure_values(work, f"{act}/{procedure}", check, language)
 
 
 @router.post("/amendments", summary="Amend a procedure's values", dependencies=[ACT_PARSING_CONCURRENCY_LIMIT])

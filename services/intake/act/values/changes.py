@@ -12,7 +12,7 @@ from pydantic import ValidationError
 
 from services.intake.act.values import refusals
 from services.intake.act.values.commands import ProcedureValues
-from services.intake.act.values.current import Values, list_time_limits, read_values
+from services.intake.act.values.current import Values, list_time_limits, read_procedure_values
 from shared.calendar.term import Term
 from shared.procedure.basics import StepPrecondition
 from shared.procedure.benefit_checks import check_benefit_definitions
@@ -29,7 +29,7 @@ DEFAULT_BY_FIELD = {"up_to": False, "family": False, "required": True}
 """The default of each YAML field whose default is not null. A field that has its default is left out of the file."""
 
 
-def drop_source_text_details(data: Values) -> None:
+def drop_notes_on_original_act(data: Values) -> None:
     """Remove from a copied procedure the keys that describe only the legal text of the original act.
 
     These keys list the original's contradictions, and the other places in its text that describe the same actions.
@@ -48,7 +48,7 @@ def apply_values(data: Values, values: ProcedureValues, pointer: str = "/values"
     together, each attached to its request field under the JSON pointer `pointer`.
     """
     procedure, given = Procedure.model_validate(data), values.model_dump(mode="json", exclude_unset=True)
-    current = read_values(procedure, {})
+    current = read_procedure_values(procedure, {})
     _raise_errors(pointer, _find_unknown_values(current, given))
     if "gives" in current:
         _update_entries(data["gives"]["what"], current["gives"], given.get("gives", {}))
@@ -67,7 +67,7 @@ def apply_values(data: Values, values: ProcedureValues, pointer: str = "/values"
     return _validate_procedure(data, pointer)
 
 
-def merge_requisites(current: Values, values: ProcedureValues) -> dict[str, Values]:
+def merge_official_details(current: Values, values: ProcedureValues) -> dict[str, Values]:
     """Merge the requested changes into the organisations' official details, such as address and bank account.
 
     `current` has the present details by organisation. Return the full details of only those organisations that change.
@@ -185,12 +185,15 @@ def _validate_procedure(data: Values, pointer: str) -> Procedure:
     else:
         found = (*check_procedure_consistency(procedure), *check_benefit_definitions(procedure))
         faults = [(fault.loc, fault.message) for fault in found]
-    errors = ((_find_field(data, loc), refusals.ValueContradictsProcedure(what=message)) for loc, message in faults)
+    errors = (
+        (_find_request_field_pointer(data, loc), refusals.ValueContradictsProcedure(what=message))
+        for loc, message in faults
+    )
     _raise_errors(pointer, errors)
     return procedure
 
 
-def _find_field(data: Values, loc: YamlKeyPath) -> str:
+def _find_request_field_pointer(data: Values, loc: YamlKeyPath) -> str:
     """Return the JSON pointer of the request field that matches a place in the procedure's YAML data, or "" if none does."""
     match tuple(loc):
         case ("gives", "what", int(index), *_):

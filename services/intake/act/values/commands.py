@@ -17,7 +17,7 @@ from shared.texts.pasted import normalize_pasted_text
 from shared.web.commands import PARSE_TENGE, STORABLE_TEXT_PATTERN, Command, PlausibleDate
 from shared.web.printed_text import REQUIRE_PRINTABLE
 
-MAX_ENTRIES = 100
+MAX_ENTRIES_PER_FIELD = 100
 _MCI_UNIT_PATTERN = re.compile(r"(мрп|аек|mci)$", re.IGNORECASE)
 _NUMBER_PATTERN = re.compile(r"-?[0-9]*\.?[0-9]+")
 _AMBIGUOUS_MULTIPLE_PATTERN = re.compile(r"[1-9][0-9]*\.[0-9]{2}0")
@@ -33,7 +33,7 @@ def format_plain_number(number: Decimal) -> str:
     return f"{number.normalize():f}"
 
 
-def _read_multiple(value: object) -> object:
+def _parse_index_multiple(value: object) -> object:
     """Normalise a typed number of monthly calculation indices (MCI), the unit in which acts state amounts.
 
     The text may have a decimal comma, spaces between thousands, and the unit's name at the end.
@@ -48,7 +48,7 @@ def _read_multiple(value: object) -> object:
     return text
 
 
-def _read_paragraph(text: str) -> str:
+def _parse_paragraph_reference(text: str) -> str:
     """Convert a typed paragraph reference, such as `9.6` or «приложение 1, §7», to the form `§9.6` or `annex 1 §7`."""
     if match := _TYPED_PARAGRAPH_PATTERN.fullmatch(normalize_pasted_text(text)):
         annex = match["annex"] or match["qosymsha"]
@@ -59,13 +59,16 @@ def _read_paragraph(text: str) -> str:
 
 
 _AS_PLAIN_NUMBER = PlainSerializer(format_plain_number, return_type=str)
-Multiple = Annotated[
-    Decimal, Field(gt=0, lt=10**7, decimal_places=3, examples=["20"]), BeforeValidator(_read_multiple), _AS_PLAIN_NUMBER
+CalculationIndexMultiple = Annotated[
+    Decimal,
+    Field(gt=0, lt=10**7, decimal_places=3, examples=["20"]),
+    BeforeValidator(_parse_index_multiple),
+    _AS_PLAIN_NUMBER,
 ]
 Tenge = Annotated[Decimal, Field(gt=0, lt=10**12, decimal_places=2, examples=["150000"]), PARSE_TENGE, _AS_PLAIN_NUMBER]
 _PrintedText = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1, pattern=STORABLE_TEXT_PATTERN)]
 TitleText = Annotated[_PrintedText, Field(max_length=1000), REQUIRE_PRINTABLE]
-RequisiteText = Annotated[_PrintedText, Field(max_length=200), REQUIRE_PRINTABLE]
+OfficialDetailText = Annotated[_PrintedText, Field(max_length=200), REQUIRE_PRINTABLE]
 TimeLimitKey = Annotated[str, StringConstraints(max_length=200)]
 
 
@@ -76,7 +79,7 @@ class ValueTitle(Command):
 
 
 class SourcedValue(Command):
-    paragraph: Annotated[str, Field(max_length=40), AfterValidator(_read_paragraph)] | None = Field(
+    paragraph: Annotated[str, Field(max_length=40), AfterValidator(_parse_paragraph_reference)] | None = Field(
         None, description="The paragraph that sets the value. Null marks the value as assumed", examples=["§9.6"]
     )
 
@@ -87,7 +90,7 @@ class AmountValue(SourcedValue):
     Setting one of the two fields removes the other.
     """
 
-    mci: Multiple | None = None
+    mci: CalculationIndexMultiple | None = None
     tenge: Tenge | None = None
 
 
@@ -130,9 +133,9 @@ class RequisitesValue(Command):
 
     name: ValueTitle | None = None
     bin: Annotated[str, Field(max_length=40), AfterValidator(parse_bin)] | None = None
-    address: RequisiteText | None = None
-    account: RequisiteText | None = Field(None, description="The bank and the account number")
-    signatory: RequisiteText | None = None
+    address: OfficialDetailText | None = None
+    account: OfficialDetailText | None = Field(None, description="The bank and the account number")
+    signatory: OfficialDetailText | None = None
     to: ValueTitle | None = Field(None, description="The higher body's name. `complaints` has only this and `address`")
 
 
@@ -144,18 +147,20 @@ class ProcedureValues(Command):
 
     gives: dict[Code, BenefitValue | None] = Field(
         {},
-        max_length=MAX_ENTRIES,
+        max_length=MAX_ENTRIES_PER_FIELD,
         description="Benefits by code. Null removes one, and a new code adds one",
         examples=[{"low-income": {"mci": "20"}}],
     )
     asks: AmountValue | None = Field(None, description="The most that an applicant may request. Null removes it")
     means: IncomeThresholdValue | None = None
     terms: dict[TimeLimitKey, TimeLimitValue] = Field(
-        {}, max_length=MAX_ENTRIES, description="Time limits by action, or by `action:step.outcome` for one outcome"
+        {},
+        max_length=MAX_ENTRIES_PER_FIELD,
+        description="Time limits by action, or by `action:step.outcome` for one outcome",
     )
     total: TimeLimitValue | None = Field(None, description="The time limit of the whole service. Null removes it")
     documents: dict[Code, DocumentValue | None] = Field(
-        {}, max_length=MAX_ENTRIES, description="Documents by code. Null removes one, and a new code adds one"
+        {}, max_length=MAX_ENTRIES_PER_FIELD, description="Documents by code. Null removes one, and a new code adds one"
     )
     requisites: dict[Code, RequisitesValue] = Field(
         {}, max_length=10, description="By party, such as `provider` or `complaints`"

@@ -13,7 +13,7 @@ from shared.procedure.basics import RuleWithLegalSource, StepPrecondition, TimeL
 from shared.procedure.format import PROVIDER_OFFICE_CODE, PrescribedAction, Procedure
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 
-CORRECTIONS_LIMIT_KEY = "corrections:answer"
+CORRECTIONS_TIME_LIMIT_KEY = "corrections:answer"
 Values = dict[str, Any]
 
 
@@ -46,11 +46,11 @@ def list_time_limits(procedure: Procedure) -> dict[str, TimeLimitEntry]:
                 ("actions", i, "other_terms", j), other.term, None, action, other.outcome, start
             )
     if rule := procedure.corrections:
-        limits[CORRECTIONS_LIMIT_KEY] = TimeLimitEntry(("corrections",), rule.term, rule)
+        limits[CORRECTIONS_TIME_LIMIT_KEY] = TimeLimitEntry(("corrections",), rule.term, rule)
     return limits
 
 
-def list_parties_with_requisites(procedure: Procedure) -> list[str]:
+def list_parties_printed_on_documents(procedure: Procedure) -> list[str]:
     """Return the codes of the organisations whose official details, such as the address, the procedure's documents print.
 
     The provider comes first, then the other signers of contracts, then the higher body that hears complaints.
@@ -60,16 +60,18 @@ def list_parties_with_requisites(procedure: Procedure) -> list[str]:
     return list(dict.fromkeys([PROVIDER_OFFICE_CODE, *signers, COMPLAINTS_PARTY_CODE]))
 
 
-def read_values(procedure: Procedure, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
+def read_procedure_values(procedure: Procedure, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
     """Return a procedure's amounts, time limits, required documents and official details as JSON data.
 
     A setting is null if it applies to this procedure but is not set. It is left out if it does not apply.
     """
     values: Values = {}
     if gives := procedure.gives:
-        values["gives"] = {benefit.code: _read_fields(benefit, commands.BenefitValue) for benefit in gives.what}
+        values["gives"] = {
+            benefit.code: _dump_editable_fields(benefit, commands.BenefitValue) for benefit in gives.what
+        }
     if "amount" in procedure.form.project.get("properties", {}):
-        values["asks"] = procedure.asks and _read_fields(procedure.asks, commands.AmountValue)
+        values["asks"] = procedure.asks and _dump_editable_fields(procedure.asks, commands.AmountValue)
     if means := procedure.means:
         values["means"] = {"percent": means.at_most.percent, "months": means.months, "paragraph": means.paragraph}
     return values | {
@@ -77,22 +79,22 @@ def read_values(procedure: Procedure, requisites: Mapping[str, PartyOfficialDeta
             key: {"term": limit.term.model_dump()} | ({"paragraph": limit.rule.paragraph} if limit.rule else {})
             for key, limit in list_time_limits(procedure).items()
         },
-        "total": procedure.total and _read_fields(procedure.total, commands.TimeLimitValue),
-        "documents": {item.code: _read_fields(item, commands.DocumentValue) for item in procedure.documents},
+        "total": procedure.total and _dump_editable_fields(procedure.total, commands.TimeLimitValue),
+        "documents": {item.code: _dump_editable_fields(item, commands.DocumentValue) for item in procedure.documents},
         "requisites": {
-            party: _read_requisites(party, requisites.get(party, PartyOfficialDetails()))
-            for party in list_parties_with_requisites(procedure)
+            party: _dump_editable_party_details(party, requisites.get(party, PartyOfficialDetails()))
+            for party in list_parties_printed_on_documents(procedure)
         },
     }
 
 
-def _read_requisites(party: str, details: PartyOfficialDetails) -> Values:
+def _dump_editable_party_details(party: str, details: PartyOfficialDetails) -> Values:
     if party == COMPLAINTS_PARTY_CODE:
         return {"to": details.to and details.to.model_dump(), "address": details.address}
     return details.model_dump(exclude={"to"})
 
 
-def _read_fields(rule: BaseModel, model: type[BaseModel]) -> Values:
+def _dump_editable_fields(rule: BaseModel, model: type[BaseModel]) -> Values:
     """Return a procedure's rule, such as a benefit, as JSON data with only the fields that the request model `model` has."""
     fields = rule.model_dump(include=set(model.model_fields))
     return {name: commands.format_plain_number(v) if isinstance(v, Decimal) else v for name, v in fields.items()}

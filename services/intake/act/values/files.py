@@ -12,9 +12,9 @@ from services.intake.act.archive import ACT_FILE_NAME
 from services.intake.act.commands import CopyLegalActForRegion
 from services.intake.act.regional_copy import find_first_working_day
 from services.intake.act.values import review_marks
-from services.intake.act.values.changes import apply_values, drop_source_text_details, merge_requisites
+from services.intake.act.values.changes import apply_values, drop_notes_on_original_act, merge_official_details
 from services.intake.act.values.commands import ProcedureValues
-from services.intake.act.values.current import Values, read_values
+from services.intake.act.values.current import Values, read_procedure_values
 from services.intake.act.values.refusals import ValueNotInProcedure
 from services.intake.act.yaml_files import load_yaml_file, update_yaml_file
 from services.intake.lint.coverage import find_invalid_citations
@@ -31,12 +31,16 @@ def find_procedure_file(folder: Path, procedure: str) -> Path | None:
     return next((path for path in list_procedure_files(folder) if load_yaml_file(path)["code"] == procedure), None)
 
 
-def list_uncompared_parts(path: Path) -> list[str]:
+def list_keys_needing_review(path: Path) -> list[str]:
     """Return the YAML keys that were copied from another act and not yet compared with the region's own legal text.
 
     The procedure's file is searched, and also the files that all procedures of its act share.
     """
-    return [part for file in (path, *_list_shared_files(path.parent)) for part in review_marks.list_marked_parts(file)]
+    return [
+        part
+        for file in (path, *_list_shared_files(path.parent))
+        for part in review_marks.list_keys_with_review_mark(file)
+    ]
 
 
 def write_values_of_copy(folder: Path, procedure: str, command: CopyLegalActForRegion) -> None:
@@ -49,12 +53,12 @@ def write_values_of_copy(folder: Path, procedure: str, command: CopyLegalActForR
     given = [(code, command.also_values.get(code), f"/also_values/{code}") for code in others]
     for code, values, pointer in [(procedure, command.values, "/values"), *given]:
         requisites = read_party_details_from_act_folder(folder).providers.get(command.provider_code, {})
-        write_values(
+        write_procedure_values(
             folder / f"{code}.yaml", values or ProcedureValues(), requisites, is_new_copy=True, pointer=pointer
         )
 
 
-def write_values(
+def write_procedure_values(
     path: Path,
     values: ProcedureValues,
     requisites: Mapping[str, PartyOfficialDetails],
@@ -66,26 +70,28 @@ def write_values(
     `requisites` holds the current official details of each organisation, such as its address.
     """
     folder, data = path.parent, load_yaml_file(path)
-    if is_new_copy or "contradictions" in review_marks.list_marked_parts(path):
-        drop_source_text_details(data)
+    if is_new_copy or "contradictions" in review_marks.list_keys_with_review_mark(path):
+        drop_notes_on_original_act(data)
     before = Procedure.model_validate(data)
-    current, after = read_values(before, requisites), apply_values(data, values, pointer)
+    current, after = read_procedure_values(before, requisites), apply_values(data, values, pointer)
     update_yaml_file(path, data)
-    _write_requisites(folder, after.provider.code, merge_requisites(dump_requisites(current, requisites), values))
+    _write_official_details(
+        folder, after.provider.code, merge_official_details(dump_official_details(current, requisites), values)
+    )
     _drop_outdated_display_names(folder, before, after)
-    _admit_new_citations(folder, before, after)
-    confirmed = review_marks.list_confirmed_parts(current, values)
-    review_marks.remove_marks(path, lambda part: values.compared or part in confirmed)
+    _raise_paragraph_counts_for_citations(folder, before, after)
+    confirmed = review_marks.list_reviewed_keys(current, values)
+    review_marks.remove_review_marks(path, lambda part: values.compared or part in confirmed)
     for file in _list_shared_files(folder) if values.compared else ():
-        review_marks.remove_marks(file, bool)
+        review_marks.remove_review_marks(file, bool)
 
 
-def dump_requisites(current: Values, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
+def dump_official_details(current: Values, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
     """Return the full official details of each organisation in `current`, including the fields that a request cannot change."""
     return {party: requisites.get(party, PartyOfficialDetails()).model_dump() for party in current["requisites"]}
 
 
-def write_first_day(folder: Path, since: date) -> None:
+def write_act_effective_date(folder: Path, since: date) -> None:
     """Set the date from which the act in this folder is in force. Editions published earlier stay in force until that date."""
     act = load_yaml_file(folder / ACT_FILE_NAME)
     act["in_force"]["since"] = since
@@ -101,7 +107,7 @@ def _list_shared_files(folder: Path) -> list[Path]:
     return [folder / ACT_FILE_NAME, *folder.glob(DISPLAY_NAMES_FILE)]
 
 
-def _write_requisites(folder: Path, provider: str, changed: Values) -> None:
+def _write_official_details(folder: Path, provider: str, changed: Values) -> None:
     if changed:
         path = folder / ACT_PARTY_DETAILS_FILE
         data = load_yaml_file(path) if path.exists() else {}
@@ -118,16 +124,18 @@ def _drop_outdated_display_names(folder: Path, before: Procedure, after: Procedu
     if not path.exists():
         return
     procedures = [Procedure.model_validate(load_yaml_file(file)) for file in list_procedure_files(folder)]
-    used = {key for procedure in procedures for key in _get_titles(procedure)}
-    old_titles = _get_titles(before)
-    used -= {key for key, title in _get_titles(after).items() if old_titles.get(key, title) != title}
+    used = {key for procedure in procedures for key in _get_document_and_benefit_titles(procedure)}
+    old_titles = _get_document_and_benefit_titles(before)
+    used -= {
+        key for key, title in _get_document_and_benefit_titles(after).items() if old_titles.get(key, title) != title
+    }
     words = load_yaml_file(path)
     for part in words.keys() & {"documents", "benefits"}:
         words[part] = {code: name for code, name in words[part].items() if (part, code) in used}
     update_yaml_file(path, words)
 
 
-def _get_titles(procedure: Procedure) -> dict[tuple[str, str], TrilingualName]:
+def _get_document_and_benefit_titles(procedure: Procedure) -> dict[tuple[str, str], TrilingualName]:
     """Return the titles of a procedure's documents and benefits, keyed by (section, code) as in the file of display names."""
     benefits = {
         ("benefits", benefit.code): benefit.title for benefit in (procedure.gives.what if procedure.gives else ())
@@ -135,7 +143,7 @@ def _get_titles(procedure: Procedure) -> dict[tuple[str, str], TrilingualName]:
     return benefits | {("documents", document.code): document.title for document in procedure.documents}
 
 
-def _admit_new_citations(folder: Path, before: Procedure, after: Procedure) -> None:
+def _raise_paragraph_counts_for_citations(folder: Path, before: Procedure, after: Procedure) -> None:
     """Increase the numbers of paragraphs and list items that `act.yaml` declares, to include the newly cited paragraphs.
 
     Otherwise the linter would report that a cited paragraph does not exist.

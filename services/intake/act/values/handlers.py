@@ -11,12 +11,12 @@ from services.intake.act.domain import LegalActAggregate
 from services.intake.act.examples import load_editions_to_copy
 from services.intake.act.handlers import publish_legal_act
 from services.intake.act.parsing import parse_act_archive
-from services.intake.act.regional_copy import PROCEDURE_KEYS_EXEMPT_FROM_REVIEW, use_own_reference_amounts
+from services.intake.act.regional_copy import PROCEDURE_KEYS_EXEMPT_FROM_REVIEW, switch_to_local_reference_amounts
 from services.intake.act.values import files
-from services.intake.act.values.changes import apply_values, drop_source_text_details, merge_requisites
-from services.intake.act.values.commands import AmendProcedureValues, CheckProcedureValues
-from services.intake.act.values.current import list_parties_with_requisites, read_values
-from services.intake.act.values.lines import ValueDescriber
+from services.intake.act.values.changes import apply_values, drop_notes_on_original_act, merge_official_details
+from services.intake.act.values.commands import AmendProcedureValues, CheckProcedureValues, ProcedureValues
+from services.intake.act.values.current import list_parties_printed_on_documents, read_procedure_values
+from services.intake.act.values.lines import ProcedureValuesDescriber
 from services.intake.act.values.refusals import ActNotAmendable, AmendmentOutsideAct
 from services.intake.act.values.schemas import ProcedureValuesResponse
 from services.intake.edition.editions import get_date_in_act_time_zone
@@ -27,12 +27,13 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_custom_display_names, get_display_names
 from shared.procedure.editions import PublishedEdition
+from shared.procedure.format import Procedure
 from shared.refusal import NotFound
 from shared.texts.languages import Language
 from shared.web.commands import ActorContext
 
 
-async def show_values(
+async def preview_procedure_values(
     work: UnitOfWork, code: str, check: CheckProcedureValues, language: Language
 ) -> ProcedureValuesResponse:
     """Return the regional settings of a procedure's latest edition, with the changes proposed in `check` applied.
@@ -43,19 +44,18 @@ async def show_values(
     act, data = latest.edition.act, json.loads(latest.text)["procedure"]
     aggregate = await work.find_aggregate(LegalActAggregate, LegalActAggregate.create_id(act.code))
     archive = aggregate and aggregate.archive_bytes
-    marked = await asyncio.to_thread(_list_uncompared_parts, archive, data["code"]) if archive else None
+    marked = await asyncio.to_thread(_list_archive_keys_needing_review, archive, data["code"]) if archive else None
     is_amendable = marked is not None
     if check.takeover or "contradictions" in (marked or ()):
-        drop_source_text_details(data)
+        drop_notes_on_original_act(data)
     if check.takeover:
-        use_own_reference_amounts(data)
-        marked = _list_copied_parts(latest.edition)
+        switch_to_local_reference_amounts(data)
+        marked = _list_keys_copied_unchanged(latest.edition)
     procedure = await asyncio.to_thread(apply_values, data, check.values)
-    requisites = {} if check.takeover else await _load_requisites(work, latest.edition)
-    changed = merge_requisites(files.dump_requisites(read_values(procedure, {}), requisites), check.values)
-    values = read_values(procedure, requisites | {party: PartyOfficialDetails(**d) for party, d in changed.items()})
+    requisites = {} if check.takeover else await _load_official_details_by_party(work, latest.edition)
+    values = read_procedure_values(procedure, _apply_official_detail_changes(procedure, requisites, check.values))
     today = get_date_in_act_time_zone(latest, work.now)
-    describer = ValueDescriber(
+    describer = ProcedureValuesDescriber(
         latest.edition.model_copy(update={"procedure": procedure}),
         {} if check.takeover else await load_entered_reference_amounts(work, act.code),
         max(today, check.since or (today if check.takeover else act.in_force.since)),
@@ -71,7 +71,7 @@ async def show_values(
         mci=describer.convert_to_tenge(Decimal(1)),
         values=values,
         lines=describer.build_lines(values),
-        uncompared=describer.name_uncompared_parts(marked or ()),
+        uncompared=describer.build_review_headings(marked or ()),
     )
 
 
@@ -90,7 +90,7 @@ async def amend_values(work: UnitOfWork, acting: ActorContext, code: str, comman
     first_day, until = min(p.edition.act.in_force.since for p in editions), latest.act.in_force.until
     if command.since and (command.since < first_day or (until and command.since >= until)):
         raise AmendmentOutsideAct
-    requisites = await _load_requisites(work, latest)
+    requisites = await _load_official_details_by_party(work, latest)
     if amended := await asyncio.to_thread(_amend_archive, archive, latest.procedure.code, command, requisites):
         await publish_legal_act(work, acting, await parse_act_archive(amended), amended, ())
     return code
@@ -102,29 +102,40 @@ async def _load_editions(work: UnitOfWork, code: str) -> list[PublishedEdition]:
     raise NotFound
 
 
-async def _load_requisites(work: UnitOfWork, edition: RegulationEdition) -> dict[str, PartyOfficialDetails]:
+async def _load_official_details_by_party(
+    work: UnitOfWork, edition: RegulationEdition
+) -> dict[str, PartyOfficialDetails]:
     """Return the official details, such as address and bank account, that the procedure's documents print, by organisation."""
     published = (await load_document_settings(work, edition.act.code)).requisites
     return {
-        p: find_party_official_details(edition, p, published) for p in list_parties_with_requisites(edition.procedure)
+        p: find_party_official_details(edition, p, published)
+        for p in list_parties_printed_on_documents(edition.procedure)
     }
 
 
-def _list_copied_parts(edition: RegulationEdition) -> list[str]:
+def _apply_official_detail_changes(
+    procedure: Procedure, current: dict[str, PartyOfficialDetails], values: ProcedureValues
+) -> dict[str, PartyOfficialDetails]:
+    """Return each organisation's official details, such as its address, with the changes in `values` applied."""
+    changed = merge_official_details(files.dump_official_details(read_procedure_values(procedure, {}), current), values)
+    return current | {party: PartyOfficialDetails(**details) for party, details in changed.items()}
+
+
+def _list_keys_copied_unchanged(edition: RegulationEdition) -> list[str]:
     """Return the procedure's YAML keys that a copy for another region takes unchanged, so that the operator must review them."""
     keys = [key for key, value in edition.procedure if value and key not in PROCEDURE_KEYS_EXEMPT_FROM_REVIEW]
     has_eligibility = edition.procedure.code in get_custom_display_names(edition).eligibility
     return [*(["eligibility"] if has_eligibility else ()), *keys, *(["offices"] if edition.act.offices else ())]
 
 
-def _list_uncompared_parts(archive: bytes, procedure: str) -> list[str] | None:
+def _list_archive_keys_needing_review(archive: bytes, procedure: str) -> list[str] | None:
     """Return the procedure's YAML keys that were copied from another act and have not been reviewed yet.
 
     Return None if the archive does not contain the procedure.
     """
     with TemporaryDirectory(prefix="reglament-act-") as temp_dir:
         path = files.find_procedure_file(unpack_act_bytes(archive, Path(temp_dir)), procedure)
-        return files.list_uncompared_parts(path) if path else None
+        return files.list_keys_needing_review(path) if path else None
 
 
 def _amend_archive(
@@ -136,9 +147,9 @@ def _amend_archive(
         if (path := files.find_procedure_file(folder, procedure)) is None:
             raise ActNotAmendable
         before = _read_yaml_texts(folder)
-        files.write_values(path, command.values, requisites)
+        files.write_procedure_values(path, command.values, requisites)
         if command.since:
-            files.write_first_day(folder, command.since)
+            files.write_act_effective_date(folder, command.since)
         return None if _read_yaml_texts(folder) == before else pack_act_archive(folder)
 
 

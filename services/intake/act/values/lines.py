@@ -12,7 +12,7 @@ from babel.dates import format_date
 
 from services.intake.act.values.commands import format_plain_number
 from services.intake.act.values.current import TimeLimitEntry, Values, list_time_limits
-from services.intake.act.values.review_marks import ACTION_PART_PREFIX
+from services.intake.act.values.review_marks import ACTION_KEY_PREFIX
 from services.intake.act.values.schemas import ValueLineResponse
 from services.intake.lint.durations import to_duration
 from services.intake.lint.finding import ProcedureLintInput
@@ -35,7 +35,7 @@ from shared.texts.languages import Language
 from shared.texts.sentences import message_in_language
 from shared.texts.texts import load_display_names
 
-PART_BY_MARKED_KEY = {
+REVIEW_HEADING_BY_YAML_KEY = {
     **{
         key: key for key in ("gives", "asks", "means", "total", "documents", "title", "form", "refusal_grounds", "body")
     },
@@ -47,7 +47,7 @@ PART_BY_MARKED_KEY = {
 
 
 @dataclass(frozen=True)
-class ValueDescriber:
+class ProcedureValuesDescriber:
     """Describes the amounts, time limits and other settings of one edition of a procedure, in one language.
 
     Amounts are converted to tenge at the rates that are valid on `day`.
@@ -64,33 +64,38 @@ class ValueDescriber:
         lines = {
             f"gives/{b.code}": self._describe_benefit(b) for b in (procedure.gives.what if procedure.gives else ())
         }
-        lines |= self._describe_ceiling() if "asks" in values else {}
-        lines |= self._describe_threshold()
-        lines |= {f"terms/{key}": self._describe_limit(limit) for key, limit in list_time_limits(procedure).items()}
+        lines |= self._describe_max_requested_amount() if "asks" in values else {}
+        lines |= self._describe_income_threshold()
+        lines |= {
+            f"terms/{key}": self._describe_time_limit(limit) for key, limit in list_time_limits(procedure).items()
+        }
         lines["total"] = ValueLineResponse(
-            title=self._say("total"),
-            says=self._format_term(procedure.total.term) if procedure.total else self._say("not-set"),
-            hint=self._describe_start(procedure.total.runs_from if procedure.total else None),
+            title=self._render_text("total"),
+            says=self._format_term(procedure.total.term) if procedure.total else self._render_text("not-set"),
+            hint=self._describe_time_limit_start(procedure.total.runs_from if procedure.total else None),
         )
         for document in procedure.documents:
-            says = self._say("required" if document.required else "optional")
+            says = self._render_text("required" if document.required else "optional")
             lines[f"documents/{document.code}"] = ValueLineResponse(
                 title=getattr(document.title, self.language), says=says
             )
         for party, details in values["requisites"].items():
             texts = [text[self.language] if isinstance(text, dict) else text for text in details.values() if text]
-            title = self._say(party) if party in ("provider", "complaints") else self._get_party_title(party)
-            lines[f"requisites/{party}"] = ValueLineResponse(title=title, says=", ".join(texts) or self._say("blank"))
+            title = self._render_text(party) if party in ("provider", "complaints") else self._get_party_title(party)
+            lines[f"requisites/{party}"] = ValueLineResponse(
+                title=title, says=", ".join(texts) or self._render_text("blank")
+            )
         for key, finding in self._iter_findings():
             if key in lines:
                 lines[key].findings.append(finding)
         return lines
 
-    def name_uncompared_parts(self, marked: Iterable[str]) -> dict[str, str]:
+    def build_review_headings(self, marked: Iterable[str]) -> dict[str, str]:
         parts = (
-            "steps" if key.startswith(ACTION_PART_PREFIX) else PART_BY_MARKED_KEY.get(key, "other") for key in marked
+            "steps" if key.startswith(ACTION_KEY_PREFIX) else REVIEW_HEADING_BY_YAML_KEY.get(key, "other")
+            for key in marked
         )
-        return {part: self._say(f"part-{part}") for part in sorted(parts, key=lambda part: part == "other")}
+        return {part: self._render_text(f"part-{part}") for part in sorted(parts, key=lambda part: part == "other")}
 
     def convert_to_tenge(self, multiple: Decimal, figure: str = MONTHLY_CALCULATION_INDEX_CODE) -> str | None:
         """Return `multiple` times a statutory reference amount, in tenge. Return None if that amount is unknown for `self.day`.
@@ -104,26 +109,26 @@ class ValueDescriber:
         """Return an amount in words and in tenge."""
         if mci:
             number = format_plain_number(mci).replace(".", "." if self.language == "en" else ",")
-            return self._say("mci", number=number), self.convert_to_tenge(mci)
+            return self._render_text("mci", number=number), self.convert_to_tenge(mci)
         return (
             (f"{format_money(str(tenge))}\N{NO-BREAK SPACE}₸", f"{tenge:.2f}")
             if tenge
-            else (self._say("not-set"), None)
+            else (self._render_text("not-set"), None)
         )
 
     def _describe_benefit(self, benefit: BenefitDefinition) -> ValueLineResponse:
         amount, tenge = self._describe_amount(benefit.mci, benefit.tenge)
         day = benefit.day and date.fromisoformat(f"{NON_LEAP_YEAR}-{benefit.day}")
         phrases = (
-            self._say("valid", term=self._format_term(benefit.valid))
+            self._render_text("valid", term=self._format_term(benefit.valid))
             if benefit.valid
-            else self._say("up-to", amount=amount)
+            else self._render_text("up-to", amount=amount)
             if benefit.up_to
             else amount,
-            benefit.every and self._say(f"every-{benefit.every}"),
-            benefit.times and self._say("times", times=benefit.times),
-            benefit.family and self._say("family"),
-            benefit.within and self._say("within", term=self._format_term(benefit.within)),
+            benefit.every and self._render_text(f"every-{benefit.every}"),
+            benefit.times and self._render_text("times", times=benefit.times),
+            benefit.family and self._render_text("family"),
+            benefit.within and self._render_text("within", term=self._format_term(benefit.within)),
             day and format_date(day, "d MMMM", locale=BABEL_LOCALES[self.language]),
         )
         says = ", ".join(str(phrase) for phrase in phrases if phrase)
@@ -136,40 +141,50 @@ class ValueDescriber:
             return None
         return ". ".join(getattr(text, self.language) for text in (name.title, name.hint) if text)
 
-    def _describe_ceiling(self) -> dict[str, ValueLineResponse]:
+    def _describe_max_requested_amount(self) -> dict[str, ValueLineResponse]:
         asks = self.edition.procedure.asks
         says, tenge = self._describe_amount(asks.mci, asks.tenge) if asks else self._describe_amount(None, None)
-        findings = [] if asks else [self._say("no-ceiling")]
-        return {"asks": ValueLineResponse(title=self._say("asks"), says=says, tenge=tenge, findings=findings)}
+        findings = [] if asks else [self._render_text("no-ceiling")]
+        return {"asks": ValueLineResponse(title=self._render_text("asks"), says=says, tenge=tenge, findings=findings)}
 
-    def _describe_threshold(self) -> dict[str, ValueLineResponse]:
+    def _describe_income_threshold(self) -> dict[str, ValueLineResponse]:
         if (means := self.edition.procedure.means) is None:
             return {}
         limit, period = means.at_most, self._format_term(Term(months=means.months))
         line = ValueLineResponse(
-            title=self._say("means"),
-            says=self._say("threshold", percent=limit.percent, period=period),
+            title=self._render_text("means"),
+            says=self._render_text("threshold", percent=limit.percent, period=period),
             hint=getattr(get_reference_amount_title(limit.of), self.language),
             tenge=self.convert_to_tenge(Decimal(limit.percent) / 100, limit.of),
         )
         return {"means": line}
 
-    def _describe_limit(self, limit: TimeLimitEntry) -> ValueLineResponse:
+    def _describe_time_limit(self, limit: TimeLimitEntry) -> ValueLineResponse:
         says = self._format_term(limit.term)
         if limit.action is None:
-            return ValueLineResponse(title=self._say("corrections"), says=says)
+            return ValueLineResponse(title=self._render_text("corrections"), says=says)
         title = getattr(limit.action.title, self.language)
         if limit.outcome and limit.outcome.outcome:
             office = self.edition.act.offices.get(limit.outcome.outcome)
-            title = self._say("for-outcome", action=title, outcome=office.title if office else limit.outcome.outcome)
-        return ValueLineResponse(title=title, says=says, hint=self._describe_start(limit.runs_from, limit.action))
+            title = self._render_text(
+                "for-outcome", action=title, outcome=office.title if office else limit.outcome.outcome
+            )
+        return ValueLineResponse(
+            title=title, says=says, hint=self._describe_time_limit_start(limit.runs_from, limit.action)
+        )
 
-    def _describe_start(self, start: TimeLimitStartPoint | None, action: PrescribedAction | None = None) -> str:
+    def _describe_time_limit_start(
+        self, start: TimeLimitStartPoint | None, action: PrescribedAction | None = None
+    ) -> str:
         """Return a phrase that says when a time limit starts. Without `start`, it starts when the application is received."""
         if start and (step := start.first or start.latest):
             earlier = self.edition.procedure.steps[step][0]
-            return self._say("from-ready") if earlier == action else self._say("from-step", action=earlier.title)
-        return self._say(f"from-{start.moment if start else 'receipt'}")
+            return (
+                self._render_text("from-ready")
+                if earlier == action
+                else self._render_text("from-step", action=earlier.title)
+            )
+        return self._render_text(f"from-{start.moment if start else 'receipt'}")
 
     def _iter_findings(self) -> Iterator[tuple[str, str]]:
         """Yield (setting's key, message) for each linter finding that the operator can fix by changing a time limit."""
@@ -177,16 +192,19 @@ class ValueDescriber:
         for finding in report.undeclared_lint_findings:
             match finding.rule:
                 case "sum":
-                    yield "total", self._describe_sums([int(number) for number in finding.numbers.split("/")[1:]])
+                    yield (
+                        "total",
+                        self._describe_time_limit_sums([int(number) for number in finding.numbers.split("/")[1:]]),
+                    )
                 case "no-total" if finding.numbers:
                     message = message_in_language(self.language, finding.message)
                     yield "total", f"{message[0].upper()}{message[1:]}."
                 case "total-and-call":
-                    yield "total", self._say(finding.rule)
+                    yield "total", self._render_text(finding.rule)
                 case "two-terms" | "untimed-outcome":
-                    yield f"terms/{finding.subject}", self._say(finding.rule, paragraphs=finding.paragraphs)
+                    yield f"terms/{finding.subject}", self._render_text(finding.rule, paragraphs=finding.paragraphs)
 
-    def _describe_sums(self, sums: list[int]) -> str:
+    def _describe_time_limit_sums(self, sums: list[int]) -> str:
         """Return the warning that the steps' time limits do not add up to the limit for the whole service.
 
         `sums` has one sum for each way of counting that disagrees with that limit.
@@ -194,7 +212,7 @@ class ValueDescriber:
         assert self.edition.procedure.total
         unit = to_duration(self.edition.procedure.total.term).scale
         longest = self._format_term(Term.model_construct(None, **{unit: max(1, *sums)}))
-        return self._say("sum", sum=longest if len(sums) == 1 else f"{min(sums)}–{longest}")
+        return self._render_text("sum", sum=longest if len(sums) == 1 else f"{min(sums)}–{longest}")
 
     def _get_party_title(self, party: str) -> str:
         title: str = getattr(get_participant_title(self.edition, party), self.language)
@@ -203,5 +221,5 @@ class ValueDescriber:
     def _format_term(self, term: Term) -> str:
         return str(getattr(format_time_limit(term), self.language))
 
-    def _say(self, name: str, **params: object) -> str:
+    def _render_text(self, name: str, **params: object) -> str:
         return load_display_names("values")[name].render(self.language, params)

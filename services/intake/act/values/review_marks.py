@@ -10,28 +10,28 @@ from services.intake.act.values.commands import ProcedureValues
 from services.intake.act.values.current import Values
 from services.intake.lint.notes import COPIED_LINE_YAML_COMMENT, COPIED_YAML_LINE_PATTERN
 
-ACTION_PART_PREFIX = "actions/"
+ACTION_KEY_PREFIX = "actions/"
 
 
-def list_marked_parts(path: Path) -> list[str]:
+def list_keys_with_review_mark(path: Path) -> list[str]:
     """Return the top-level keys of a YAML file that have a comment saying that they were copied and still need review.
 
     An action with such a comment is returned as `actions/CODE`.
     """
-    return [part for line in path.read_text("utf-8-sig").splitlines() if (part := _find_marked_part(line))]
+    return [part for line in path.read_text("utf-8-sig").splitlines() if (part := _find_key_with_review_mark(line))]
 
 
-def remove_marks(path: Path, is_confirmed: Callable[[str], bool]) -> None:
+def remove_review_marks(path: Path, is_confirmed: Callable[[str], bool]) -> None:
     lines = (
         line.rpartition(COPIED_LINE_YAML_COMMENT)[0].rstrip()
-        if (part := _find_marked_part(line)) and is_confirmed(part)
+        if (part := _find_key_with_review_mark(line)) and is_confirmed(part)
         else line
         for line in path.read_text("utf-8-sig").split("\n")
     )
     path.write_text("\n".join(lines), encoding="utf-8")
 
 
-def list_confirmed_parts(current: Values, values: ProcedureValues) -> set[str]:
+def list_reviewed_keys(current: Values, values: ProcedureValues) -> set[str]:
     """Return the copied YAML keys that need no more review, because the operator has submitted values for them.
 
     A list, such as the benefits, counts only if values were submitted for all of its entries.
@@ -41,11 +41,11 @@ def list_confirmed_parts(current: Values, values: ProcedureValues) -> set[str]:
     return {
         *(part for part, given in lists.items() if given and given >= set(current.get(part, ()))),
         *(values.model_fields_set & {"asks", "means", "total"}),
-        *(ACTION_PART_PREFIX + key for key in values.terms.keys() - unnamed_actions),
+        *(ACTION_KEY_PREFIX + key for key in values.terms.keys() - unnamed_actions),
     }
 
 
-def _find_marked_part(line: str) -> str | None:
+def _find_key_with_review_mark(line: str) -> str | None:
     if match := COPIED_YAML_LINE_PATTERN.fullmatch(line):
-        return ACTION_PART_PREFIX + match["what"] if line.startswith((" ", "-")) else match["what"]
+        return ACTION_KEY_PREFIX + match["what"] if line.startswith((" ", "-")) else match["what"]
     return None

@@ -73,7 +73,7 @@ async def import_staff_table(
     except TableHasInvalidRows as wrong:
         refused = WrongStaffTable(problems=len(wrong.checked.problems))
         return build_cell_errors_response(request, refused, wrong)  # type: ignore[return-value]
-    people = await _describe_people(by, table, handlers.parse_outcomes(accepted.id), language)
+    people = await _describe_people(by, table, handlers.parse_import_results(accepted.id), language)
     counts = Counter(person.change for person in people)
     return StaffImportResponse(
         id="staff",
@@ -119,7 +119,7 @@ async def _read_table(
 
 
 async def _describe_people(
-    by: CommandRequest, table: handlers.StaffImport, outcomes: list[handlers.PersonOutcome], language: Language
+    by: CommandRequest, table: handlers.StaffImport, outcomes: list[handlers.PersonImportResult], language: Language
 ) -> list[ImportedOfficialResponse]:
     """Return the current state of each imported account, and log the operator's access to the accounts that already existed.
 

@@ -17,7 +17,7 @@ from services.intake.account.handlers import publish_name_of_official
 from services.intake.account.notices import save_account
 from services.intake.account.password_codes import PASSWORD_CODE_LIFETIME
 from services.intake.staff.importing.table import StaffRow
-from services.intake.staff.lookup import is_holder_withheld
+from services.intake.staff.lookup import must_hide_holder_identity
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.identity.names import can_be_same_person
@@ -41,7 +41,7 @@ class StaffImport:
     new_codes: bool
 
 
-class PersonOutcome(NamedTuple):
+class PersonImportResult(NamedTuple):
     """What a staff import did for one person. It is stored as the command's result, so it must contain no personal data.
 
     `code` is the id from which the person's new one-time code is derived, if one was issued.
@@ -52,17 +52,21 @@ class PersonOutcome(NamedTuple):
     name_differs: bool
 
 
-def parse_outcomes(result: str) -> list[PersonOutcome]:
-    return [PersonOutcome(*outcome) for outcome in json.loads(result)]
+def parse_import_results(result: str) -> list[PersonImportResult]:
+    return [PersonImportResult(*outcome) for outcome in json.loads(result)]
 
 
 async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImport) -> str:
-    """Open the accounts and grant the roles in a staff spreadsheet. Return a JSON list with each person's `PersonOutcome`.
+    """Open the accounts and grant the roles in a staff spreadsheet. Return a JSON list with each person's `PersonImportResult`.
 
     Raise TableHasInvalidRows if any cells conflict with existing accounts.
     """
     await work.prefetch_events((), [accounts.account_stream_id(acting.secret, iin) for iin in table.rows_by_iin])
-    problems = [problem for rows in table.rows_by_iin.values() for problem in await _check(work, acting, table, rows)]
+    problems = [
+        problem
+        for rows in table.rows_by_iin.values()
+        for problem in await _find_conflicts_with_account(work, acting, table, rows)
+    ]
     if problems:
         raise TableHasInvalidRows(TableValidationResult(0, tuple(problems)))
     opened = await accounts.get_or_open_accounts(work, acting.secret, list(table.rows_by_iin))
@@ -76,7 +80,7 @@ async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImpor
     return json.dumps(outcomes)
 
 
-async def _check(
+async def _find_conflicts_with_account(
     work: UnitOfWork, acting: ActorContext, table: StaffImport, rows: Sequence[StaffRow]
 ) -> list[TableErrorWithLocation]:
     """Return the errors in one person's spreadsheet rows that only a comparison with the existing account reveals.
@@ -93,7 +97,7 @@ async def _check(
         except SelfGrantForbidden as refused:
             problems.append((row.role_at, refused.code()))
     is_doubtful = first.iin not in table.confirmed_iins and _has_other_name(account, first.name)
-    if is_doubtful and not await is_holder_withheld(work, acting.caller, account):
+    if is_doubtful and not await must_hide_holder_identity(work, acting.caller, account):
         problems.append((first.name_at, NameDiffersFromKnown.code()))
     return [TableErrorWithLocation(at.sheet, at.cell, code, {}, at.heading) for at, code in problems]
 
@@ -104,14 +108,14 @@ def _has_other_name(account: Account, name: str) -> bool:
 
 def _update_account(
     work: UnitOfWork, account: Account, rows: Sequence[StaffRow], is_confirmed: bool, new_codes: bool
-) -> PersonOutcome:
+) -> PersonImportResult:
     """Grant one person the roles in their spreadsheet rows, and issue a one-time code if they have no password.
 
     Change nothing if the account has a wholly different name that the operator has not confirmed. The IIN may be
     mistyped, and the roles would then go to an unrelated citizen.
     """
     if not is_confirmed and _has_other_name(account, rows[0].name):
-        return PersonOutcome("unchanged", None, name_differs=True)
+        return PersonImportResult("unchanged", None, name_differs=True)
     is_new, held = bool(account.pending_events), account.grants
     if account.name is None:
         account.set_name(Personal(person=account.account, text=rows[0].name), account.language)
@@ -123,4 +127,4 @@ def _update_account(
     change: Literal["created", "updated", "unchanged"] = (
         "created" if is_new else "unchanged" if account.grants == held else "updated"
     )
-    return PersonOutcome(change, str(code) if code else None, name_differs=False)
+    return PersonImportResult(change, str(code) if code else None, name_differs=False)

@@ -17,7 +17,7 @@ class UnknownStaffRole(TableImportError):
 
 
 class RoleNotImportable(TableImportError):
-    """This role cannot be granted from a spreadsheet: it is the operator's, an applicant's, or tied to an evaluated state body."""
+    """A spreadsheet cannot grant this role, because it is for an operator, an applicant or an evaluated state body."""
 
     param_names = ("role",)
 
