@@ -27,8 +27,10 @@ from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.tls import allow_self_made_certificate_authority
 from shared.transport.workarounds.closed_connections import detect_closed_connections
 from shared.transport.workarounds.cluster_identity import fetch_cluster_id, get_open_kafka_connections
+from shared.transport.workarounds.silent_connections import detect_silent_connections
 
 detect_closed_connections()
+detect_silent_connections()
 
 KEEP_FOREVER_TOPIC_CONFIG = {"retention.ms": "-1", "retention.bytes": "-1", "cleanup.policy": "delete"}
 KEEP_ONE_HOUR_TOPIC_CONFIG = {"retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete"}

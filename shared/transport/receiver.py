@@ -6,6 +6,7 @@ It runs no business logic. Projections and reactions read the stored events afte
 import asyncio
 
 from aiokafka import AIOKafkaConsumer
+from aiokafka.errors import KafkaConnectionError
 from faststream import AckPolicy, ExceptionMiddleware
 from faststream.kafka import KafkaBroker
 from faststream.message import StreamMessage
@@ -42,12 +43,16 @@ Services send a progress timestamp (watermark) every second, so a record normall
 async def run_kafka_event_receiver(store: EventStore, cluster: KafkaCluster, cipher: DeadLetterCipher) -> None:
     """Store the events of every service that this service subscribes to, until cancelled.
 
-    Raises KafkaError if Kafka is unreachable at the start. Also raises if the consumer's fetch task has failed.
+    Raises ConnectionError if Kafka is unreachable at the start, because the loop is restarted soon only after such a
+    transient error. Also raises if the consumer's fetch task has failed.
     """
     replace_undecodable_records()
     while True:
-        current_id = await cluster_id(cluster)
-        await _KafkaEventReceiver(Inbox(store, cipher, current_id, cluster.prefix), cluster, current_id).run()
+        try:
+            current_id = await cluster_id(cluster)
+            await _KafkaEventReceiver(Inbox(store, cipher, current_id, cluster.prefix), cluster, current_id).run()
+        except KafkaConnectionError as error:
+            raise ConnectionError("Kafka is unreachable") from error
 
 
 class _KafkaEventReceiver:

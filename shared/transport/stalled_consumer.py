@@ -21,13 +21,17 @@ METADATA_REFRESH_SECONDS = 5.0
 
 
 async def wait_until_kafka_consumer_stalls(cluster: KafkaCluster, consumer: AIOKafkaConsumer) -> None:
-    """Return when the consumer's fetch task has failed, or it has missed three metadata refreshes although the cluster
-    is up.
+    """Return when the consumer's fetch task has failed, or it cannot refresh its metadata although the cluster is up.
+
+    After a network outage, a consumer gets time to reconnect by itself. Replacing it would take longer, because the new
+    one cannot join the group while Kafka waits for the old one.
     """
     while not fetch_task_has_ended(consumer):
         await asyncio.sleep(CLUSTER_POLL_SECONDS)
         last_refresh_at = last_metadata_refresh(consumer)
-        if time.time() - last_refresh_at > 3 * METADATA_REFRESH_SECONDS:
+        if time.time() - last_refresh_at > 2 * METADATA_REFRESH_SECONDS:
             with suppress(KafkaError, OSError):
                 await cluster_id(cluster)
-                return
+                await asyncio.sleep(2 * METADATA_REFRESH_SECONDS)
+                if last_metadata_refresh(consumer) == last_refresh_at:
+                    return

@@ -18,7 +18,7 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 @pytest.fixture
 async def consumer(link: KafkaLink, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[AIOKafkaConsumer]:
     """Yield a consumer that refreshes metadata five times a second and counts as stalled after three seconds."""
-    monkeypatch.setattr(module, "METADATA_REFRESH_SECONDS", 1.0)
+    monkeypatch.setattr(module, "METADATA_REFRESH_SECONDS", 0.75)
     async with AIOKafkaConsumer(
         link.cluster.prefix + "ApplicationAdmitted", **link.cluster.client_options, metadata_max_age_ms=200
     ) as started:
@@ -51,6 +51,22 @@ class TestStalledConsumer:
         with pytest.raises(KafkaError):  # this error makes the receiver restart
             await consumer.stop()
         await consumer._client.close()
+
+    @pytest.mark.exhaustive
+    async def test_consumer_that_reconnects_after_an_outage_is_not_stalled(
+        self, link: KafkaLink, consumer: AIOKafkaConsumer, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        brokers, outage_ended = consumer._client.cluster._brokers, asyncio.Event()
+
+        async def end_outage(_: object) -> None:
+            consumer._client.cluster._brokers = brokers
+            outage_ended.set()
+
+        leave_only_a_dead_broker(consumer)
+        monkeypatch.setattr(module, "cluster_id", end_outage)
+        with pytest.raises(TimeoutError):
+            await asyncio.wait_for(wait_until_kafka_consumer_stalls(link.cluster, consumer), 7)
+        assert outage_ended.is_set()
 
     @pytest.mark.exhaustive
     async def test_consumer_that_refreshes_metadata_is_not_stalled(

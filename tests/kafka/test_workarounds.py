@@ -31,10 +31,11 @@ from shared.transport.workarounds import producer_shutdown
 from shared.transport.workarounds.closed_connections import unpatched_kafka_send
 from shared.transport.workarounds.consumer_health import close_connections, fetch_task_has_ended
 from shared.transport.workarounds.producer_shutdown import ensure_producer_shutdown
+from shared.transport.workarounds.silent_connections import unpatched_kafka_connect
 from shared.transport.workarounds.undecodable_records import unpatched_next_kafka_record
 from tests.kafka.poison import send_undecodable
 from tests.kafka.running import KafkaLink, wait_until
-from tests.kafka.test_connections import send_on_closed_connection
+from tests.kafka.test_connections import read_silence_settings, send_on_closed_connection
 
 TOPIC = "ApplicationAdmitted"
 
@@ -188,6 +189,11 @@ class TestProducerShutdown:
         with suppress(KafkaTimeoutError, KafkaConnectionError):
             await delivery
         assert not done
+
+
+class TestSilentConnections:
+    async def test_aiokafka_leaves_a_silent_connection_to_tcp(self, kafka: str) -> None:
+        assert await read_silence_settings(kafka, unpatched_kafka_connect) == (0, 0)
 
 
 class TestUndecodableRecords:

@@ -99,7 +99,7 @@ class Delivery:
             )
         except DeliveryFailed as failure:
             raise_if_cancelled()
-            self._record_failure(failure.reason)
+            self._record_failure(failure)
             self._paused_version = self._sent_version if failure.is_paused else 0
         except TRANSIENT_ERRORS:
             raise_if_cancelled()
@@ -107,7 +107,7 @@ class Delivery:
         except Exception as error:
             raise_if_cancelled()
             log_failure("agency-delivery-error", error, agency=self.agency.name, transport=self.transport.name)
-            self._record_failure(INTERNAL_ERROR_REASON)
+            self._record_failure(DeliveryFailed(INTERNAL_ERROR_REASON))
 
     async def _start_from_first_event(self) -> None:
         """Reset the delivery's checkpoint to the first event, and wait until the new checkpoint is stored.
@@ -155,10 +155,10 @@ class Delivery:
                 mark_span_failed(span, failure.reason)
                 raise
 
-    def _record_failure(self, reason: str) -> None:
-        self.progress.record_failure(
-            reason, self.agency.version, datetime.now(UTC), self.transport.max_retry_delay_seconds
-        )
+    def _record_failure(self, failure: DeliveryFailed) -> None:
+        reason = failure.reason
+        max_delay_seconds = min(failure.max_retry_delay_seconds, self.transport.max_retry_delay_seconds)
+        self.progress.record_failure(reason, self.agency.version, datetime.now(UTC), max_delay_seconds)
         self._failed_counter.inc()
         self._update_failure_gauge(reason)
         self._needs_saving.set()

@@ -1,5 +1,6 @@
 """The interfaces that each way of sending events to an agency, such as webhooks or Kafka, must implement."""
 
+import math
 from collections.abc import Sequence
 from typing import Protocol
 
@@ -12,11 +13,12 @@ class DeliveryFailed(Exception):
 
     `reason` is a short code such as `timeout`. It is shown to the operator, logged and used as a metric's label.
     `is_paused` says that the sender has recorded a pause for the agency, so there is no retry until the agency changes.
+    `max_retry_delay_seconds` shortens the wait before the next attempt.
     """
 
-    def __init__(self, reason: str, *, is_paused: bool = False) -> None:
+    def __init__(self, reason: str, *, is_paused: bool = False, max_retry_delay_seconds: float = math.inf) -> None:
         super().__init__(reason)
-        self.reason, self.is_paused = reason, is_paused
+        self.reason, self.is_paused, self.max_retry_delay_seconds = reason, is_paused, max_retry_delay_seconds
 
 
 class Sender(Protocol):

@@ -30,6 +30,8 @@ SESSION_SETTINGS = {
     "tcp_keepalives_idle": "10",
     "tcp_keepalives_interval": "5",
     "tcp_keepalives_count": "4",
+    # Keepalive does not start while a response or a notification is unacknowledged. TCP would resend it for 15 minutes.
+    "tcp_user_timeout": "30s",
     # Every frequent query has an index. PostgreSQL keeps a plan until the table's statistics change, which takes
     # minutes. A plan made while the table was small would keep scanning all of it as it grows.
     "enable_seqscan": "off",

@@ -1,0 +1,50 @@
+"""Make aiokafka give up a connection whose packets are being lost, so that it works soon after the network is back.
+
+Defects (aiokafka 0.14.0):
+
+- There is no way to set socket options. TCP doubles its pause between retransmissions up to two minutes, so after an
+  outage an old connection stays silent for about as long as the outage lasted.
+- A metadata request that times out leaves its connection open, and the next request uses it again.
+- Closing a TLS connection waits 30 seconds for the broker's answer, and a client cannot stop before that.
+- Connecting has the same timeout as a request, and a client makes only one attempt at a time.
+
+A broker that is merely slow is not affected, because its operating system still acknowledges the packets.
+"""
+
+import socket
+from asyncio import StreamReader, StreamWriter
+from contextlib import suppress
+
+from aiokafka.conn import AIOKafkaConnection
+
+MAX_CONNECT_SECONDS = 5.0
+"""TCP repeats its first packet after 1, 3 and 7 seconds. With this limit, no pause is longer than two seconds."""
+SILENCE_TIMEOUT_MS = 4000
+"""The operating system ends a connection whose data or keepalive probes stay unacknowledged for this long."""
+_SOCKET_OPTIONS = (
+    (socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1),
+    (socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, 2),
+    (socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, 1),
+    (socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, SILENCE_TIMEOUT_MS),
+)
+
+unpatched_kafka_connect = AIOKafkaConnection.connect
+
+
+def detect_silent_connections() -> None:
+    """Make every aiokafka client in this process drop a connection a few seconds after its link has failed."""
+    AIOKafkaConnection.connect = _connect_with_timeouts
+
+
+async def _connect_with_timeouts(connection: AIOKafkaConnection) -> tuple[StreamReader, StreamWriter]:
+    request_timeout = connection._request_timeout
+    connection._request_timeout = min(request_timeout, MAX_CONNECT_SECONDS)
+    try:
+        reader, writer = await unpatched_kafka_connect(connection)
+    finally:
+        connection._request_timeout = request_timeout
+    if not writer.is_closing():
+        with suppress(OSError):  # the broker has closed it already, which the first request reports
+            for option in _SOCKET_OPTIONS:
+                writer.get_extra_info("socket").setsockopt(*option)
+    return reader, writer
