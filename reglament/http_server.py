@@ -2,6 +2,7 @@
 
 import asyncio
 import socket
+import ssl
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
@@ -25,7 +26,9 @@ def bind_socket(host: str, port: int) -> socket.socket:
 
 
 @asynccontextmanager
-async def serve_app(app: object, listener: socket.socket) -> AsyncIterator["asyncio.Future[None]"]:
+async def serve_app(
+    app: object, listener: socket.socket, tls: ssl.SSLContext | None = None
+) -> AsyncIterator["asyncio.Future[None]"]:
     """Serve the app, with security headers, inside the `async with` block.
 
     The yielded future completes on Ctrl-C or SIGTERM.
@@ -42,6 +45,7 @@ async def serve_app(app: object, listener: socket.socket) -> AsyncIterator["asyn
         ws="websockets-sansio",
         ws_max_size=16_384,
         backlog=4096,
+        ssl_context_factory=(lambda *_: tls) if tls else None,
     )
     server = uvicorn.Server(config)
     serving = asyncio.ensure_future(server.serve(sockets=[listener]))

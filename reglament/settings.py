@@ -2,6 +2,7 @@
 
 import os
 import re
+import ssl
 from collections.abc import Mapping
 from functools import cached_property
 from pathlib import Path
@@ -25,6 +26,7 @@ class Settings(BaseModel):
     model_config = ConfigDict(frozen=True, ignored_types=(cached_property,))
 
     listen: str = Field("0.0.0.0:8000", pattern=r"^[^:]+:[0-9]{1,5}$", description="host:port")
+    listen_pem: FilePath | None = Field(None, description="the key and certificate chain for serving HTTPS")
     postgres_host: str = "postgres"
     postgres_port: int = Field(5432, ge=1, le=65535)
     postgres_prefix: str = Field("", pattern=r"^([a-z][a-z0-9_]{0,15})?$", description="database and user prefix")
@@ -68,6 +70,19 @@ class Settings(BaseModel):
         """Host and port on which this process listens."""
         host, _, port = self.listen.partition(":")
         return host, int(port)
+
+    def load_listener_tls_context(self) -> ssl.SSLContext | None:
+        """Return the TLS context with which this process serves, or None for plain HTTP. Raises ConfigurationError."""
+        if self.listen_pem is None:
+            return None
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        try:
+            context.load_cert_chain(self.listen_pem, password="")  # without one, OpenSSL would ask on the terminal
+        except OSError:
+            raise ConfigurationError(
+                f"LISTEN_PEM: {self.listen_pem} must be readable, and hold an unencrypted key and its certificate"
+            ) from None
+        return context
 
     def find_secret(self, name: str) -> str | None:
         """Return the content of a secret file, or None if this process was not given it."""

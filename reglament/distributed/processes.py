@@ -218,5 +218,5 @@ async def _open_clock(settings: Settings) -> AsyncIterator[Clock]:
 async def _serve_http(settings: Settings, app: ASGIApp) -> None:
     tune_interpreter_after_startup()
     with bind_socket(*settings.listen_address) as listener:
-        async with serve_app(app, listener) as server:
+        async with serve_app(app, listener, settings.load_listener_tls_context()) as server:
             await server

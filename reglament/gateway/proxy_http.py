@@ -11,7 +11,7 @@ from starlette.responses import Response
 from starlette.types import Message, Receive, Scope, Send
 
 from reglament.gateway.proxy_socket import proxy_websocket
-from reglament.gateway.upstreams import UpstreamUrls
+from reglament.gateway.upstreams import UpstreamUrls, load_upstream_tls_context
 from shared.identity.source_address import SOURCE_ADDRESS_HEADER, build_source_address_headers
 from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
 from shared.kernel.runtime.cancellation import cancel_and_wait
@@ -61,12 +61,14 @@ class ServiceProxy:
 
     def __init__(self, upstreams: UpstreamUrls, connections: int = 512) -> None:
         self.upstreams = upstreams
-        self._pool = httpcore.AsyncConnectionPool(max_connections=connections, keepalive_expiry=KEEPALIVE_SECONDS)
+        tls = load_upstream_tls_context()
+        self._pool = httpcore.AsyncConnectionPool(tls, max_connections=connections, keepalive_expiry=KEEPALIVE_SECONDS)
         # A pool inspects all its connections at each request, so thousands of live pages would slow down the rest.
-        self._event_streams = httpcore.AsyncConnectionPool(max_connections=connections, max_keepalive_connections=0)
-        self._probes = httpcore.AsyncConnectionPool(
-            keepalive_expiry=KEEPALIVE_SECONDS
-        )  # Probes must not queue behind requests.
+        self._event_streams = httpcore.AsyncConnectionPool(
+            tls, max_connections=connections, max_keepalive_connections=0
+        )
+        # Probes must not queue behind requests.
+        self._probes = httpcore.AsyncConnectionPool(tls, keepalive_expiry=KEEPALIVE_SECONDS)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         headers = build_forwarded_headers(scope)

@@ -11,7 +11,7 @@ from websockets.exceptions import ConnectionClosed, InvalidHandshake, InvalidSta
 from websockets.http11 import Response as Refusal
 from websockets.typing import Subprotocol
 
-from reglament.gateway.upstreams import UpstreamUrls
+from reglament.gateway.upstreams import UpstreamUrls, load_upstream_tls_context
 from shared.refusal import DatabaseUnavailable, ServiceOverloaded
 from shared.web.connection_capacity import has_connection_capacity
 from shared.web.problem import build_problem_response
@@ -75,6 +75,7 @@ async def _connect_upstream(
                 max_size=None,
                 compression=None,
                 proxy=None,
+                ssl=load_upstream_tls_context() if url.startswith("https:") else None,
             )
         except InvalidStatus as error:
             refusal = error.response

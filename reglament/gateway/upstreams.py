@@ -1,17 +1,26 @@
 """The gateway's list of URLs for the processes of a service."""
 
+import ssl
 from collections.abc import Iterator
+from functools import cache
 from itertools import count
 from pathlib import Path
 from typing import Literal, get_args
 
 from shared.contracts.services import Service
+from shared.tls import allow_self_made_certificate_authority
 
 UPSTREAM_FILE_SETTING_PREFIX = "file:"
 PORTAL_UPSTREAM_NAME = "portal"
 UpstreamName = Literal[Service, "portal"]
 UPSTREAM_NAMES: tuple[str, ...] = get_args(UpstreamName)
 """Everything behind the gateway: the services and the portal."""
+
+
+@cache
+def load_upstream_tls_context() -> ssl.SSLContext:
+    """Return the context that verifies a process with an https URL, by SSL_CERT_FILE or the system's authorities."""
+    return allow_self_made_certificate_authority(ssl.create_default_context())
 
 
 class UpstreamUrls:

@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Callable
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal, NoReturn, get_args
 
 import typer
@@ -42,15 +43,23 @@ def stack(
 
 @app.command()
 @track_progress("Writing the secrets")
-def secrets(as_json: JsonOutputOption = False) -> None:
+def secrets(
+    export: Annotated[
+        Path | None, typer.Option(help="Also copy each process's secrets into a subfolder of this, for other machines.")
+    ] = None,
+    as_json: JsonOutputOption = False,
+) -> None:
     """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. By default they set up a demo; set
     DEMO=0 for a real installation.
     """
     from reglament.client.first_operator import told
     from reglament.stack import start as stacks
+    from reglament.stack.secret_files import export_process_secrets
 
     try:
         written, home = stacks.prepare_container_secrets()
+        if export:
+            export_process_secrets(written, export)
     except stacks.EXPECTED_ERRORS as error:
         _exit_with_error(str(error))
     print_result(str(written), as_json, str)

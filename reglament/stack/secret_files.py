@@ -7,6 +7,7 @@ from pathlib import Path
 
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
+from reglament.stack.compose import load_compose_services
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.passwords import SECRETS_FOLDER, write_missing_passwords, write_postgres_passwords, write_secret
@@ -53,6 +54,19 @@ def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:
 def write_kafka_passwords(folder: Path, users: Iterable[str]) -> None:
     """Generate a password for each of these Kafka users that has none."""
     write_missing_passwords(folder, [f"kafka-{user}" for user in users])
+
+
+def export_process_secrets(source: Path, target: Path) -> None:
+    """Give each long-running process a subfolder of `target` with only its own secrets, to be copied to its machine.
+
+    Nothing else in `target` is changed, because it is the operator's folder. Raises OSError.
+    """
+    target.mkdir(mode=0o700, parents=True, exist_ok=True)
+    for process in load_compose_services({}).values():
+        if not process.is_one_time_job:
+            (target / process.name).mkdir(mode=0o700, exist_ok=True)
+            for name in process.secrets:
+                write_owner_only_file(target / process.name / name, (source / name).read_text())
 
 
 def copy_selected_secrets(source: Path, names: Iterable[str], folder: Path) -> None:

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from reglament.stack.compose import COMPOSE_FILE
-from reglament.stack.secret_files import copy_selected_secrets, write_secrets
+from reglament.stack.secret_files import copy_selected_secrets, export_process_secrets, write_secrets
 from reglament.storage.home import InstallationHome
 from shared.identity.tokens import load_private_key, load_public_key
 
@@ -14,6 +14,21 @@ from shared.identity.tokens import load_private_key, load_public_key
 @pytest.fixture
 def home(tmp_path: Path) -> InstallationHome:
     return InstallationHome.open(tmp_path / "home", demonstration=True)
+
+
+def test_export_gives_each_process_only_its_own_secrets(home: InstallationHome, tmp_path: Path) -> None:
+    source, target = write_secrets(home), tmp_path / "exported"
+    export_process_secrets(source, target)
+
+    def list_holders(secret: str) -> list[str]:
+        return sorted(path.parent.name for path in target.glob(f"*/{secret}"))
+
+    assert list_holders("*-admin") == []
+    assert list_holders("signing-key.pem") == ["intake-api"]
+    assert list_holders("postgres-scoring") == ["scoring-api", "scoring-worker"]
+    assert [path.name for path in (target / "portal-api").iterdir()] == ["portal-secret"]
+    assert (target / "front" / "secret").read_text() == (source / "secret").read_text()
+    assert [path for path in (target, *target.rglob("*")) if path.stat().st_mode & 0o077] == []
 
 
 class TestWhenAHomeIsNew:

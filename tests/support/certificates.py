@@ -31,9 +31,9 @@ def create_self_signed_certificate(folder: Path, address: str = "127.0.0.1") -> 
     return certificate, context
 
 
-def create_listener_pem(folder: Path) -> tuple[Path, Path]:
-    """Return a file for KAFKA_AGENCIES_PEM that is valid for 127.0.0.1, and the certificate file for clients."""
-    certificate, _ = create_self_signed_certificate(folder)
+def create_listener_pem(folder: Path, address: str = "127.0.0.1") -> tuple[Path, Path]:
+    """Return a file for KAFKA_AGENCIES_PEM or LISTEN_PEM that is valid for the address, and the certificate file for clients."""
+    certificate, _ = create_self_signed_certificate(folder, address)
     pem = folder / "listener.pem"
     pem.write_text((folder / "key.pem").read_text() + certificate.read_text())
     return pem, certificate
