@@ -14,7 +14,7 @@ playwright_libraries="libasound2t64 libatk-bridge2.0-0t64 libatk1.0-0t64 libatsp
 libdbus-1-3 libdrm2 libgbm1 libglib2.0-0t64 libnspr4 libnss3 libpango-1.0-0 libx11-6 libxcb1 libxcomposite1 libxdamage1
 libxext6 libxfixes3 libxkbcommon0 libxrandr2 fonts-liberation"
 
-has() { command -v "$1" >/dev/null; }
+has() { PATH="$PATH:${SBIN-/usr/sbin}" command -v "$1" >/dev/null; } # Debian gives users no /usr/sbin, where nft is
 
 has_python() {
     "$venv/bin/python" -c "import pip" 2>/dev/null || "$find_python" --find "$python" >/dev/null 2>&1
@@ -37,6 +37,8 @@ print_missing_packages() {
     has mvn || echo maven
     has git || echo git
     has ps || echo procps
+    has ip || echo iproute2
+    has nft || echo nftables
     locale -m 2>/dev/null | grep -qx UTF-8 || echo locales
     if has_chromium; then
         return

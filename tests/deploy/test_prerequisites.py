@@ -12,9 +12,9 @@ INSTALLED_PROGRAMS = {
     "python3": 'echo "0.001 $0"',
     "java": "echo 'openjdk version \"21.0.4\" 2024-07-16' >&2",
     "locale": "echo UTF-8",
-    **dict.fromkeys(("mvn", "git", "ps", "chromium-headless-shell"), ""),
+    **dict.fromkeys(("mvn", "git", "ps", "ip", "nft", "chromium-headless-shell"), ""),
 }
-ALL_PACKAGES = "python3-venv default-jre-headless maven git procps locales chromium-headless-shell"
+ALL_PACKAGES = "python3-venv default-jre-headless maven git procps iproute2 nftables locales chromium-headless-shell"
 INSTALL = "install --yes --no-install-recommends"
 
 
@@ -45,7 +45,7 @@ class FakeMachine:
             self.add_program(name, INSTALLED_PROGRAMS[name])
 
     def check(self, python: str = "", **variables: str) -> subprocess.CompletedProcess[str]:
-        environment = {"PATH": str(self.folder / "bin"), "OS_RELEASE": "os-release", **variables}
+        environment = {"PATH": str(self.folder / "bin"), "OS_RELEASE": "os-release", "SBIN": "", **variables}
         return subprocess.run(
             [SCRIPT, ".venv", python], cwd=self.folder, env=environment, capture_output=True, text=True
         )

@@ -74,10 +74,12 @@ async def hang(_: asyncio.StreamWriter) -> None:
 
 
 @asynccontextmanager
-async def run_receiver(*answers: Answer, tls: SSLContext | None = None) -> AsyncIterator[WebhookReceiver]:
+async def run_receiver(
+    *answers: Answer, tls: SSLContext | None = None, host: str = "127.0.0.1", port: int = 0
+) -> AsyncIterator[WebhookReceiver]:
     receiver = WebhookReceiver(list(answers))
-    server = await asyncio.start_server(receiver.accept_connection, "127.0.0.1", 0, ssl=tls)
-    receiver.url = f"{'https' if tls else 'http'}://127.0.0.1:{server.sockets[0].getsockname()[1]}/hook?key=hidden"
+    server = await asyncio.start_server(receiver.accept_connection, host, port, ssl=tls)
+    receiver.url = f"{'https' if tls else 'http'}://{host}:{server.sockets[0].getsockname()[1]}/hook?key=hidden"
     try:
         yield receiver
     finally:
