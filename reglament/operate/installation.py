@@ -1,5 +1,7 @@
 """Commands for a whole installation: `login`, `logout`, `rebuild`, `backup-key`, `backup` and `restore`."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -88,7 +90,21 @@ def create_backup_key(
     print_result({"file": str(file), "public_key": public_key}, as_json, lambda t: BACKUP_KEY_ADVICE.format(**t))
 
 
+@contextmanager
+def _report_interruption() -> Iterator[None]:
+    """Make SIGTERM act like Ctrl-C, so that the command deletes its unfinished work, and say why it has ended."""
+    from reglament.foreground import stop_on_sigterm
+
+    stop_on_sigterm()
+    try:
+        yield
+    except KeyboardInterrupt:
+        typer.echo("The command was interrupted, and has deleted what was unfinished.", err=True)
+        raise
+
+
 @app.command()
+@_report_interruption()
 def backup(
     to: Annotated[Path, typer.Argument(help="Target folder. An older backup is replaced once this one is complete.")],
     service: Annotated[
@@ -105,13 +121,11 @@ def backup(
     as_json: JsonOutputOption = False,
 ) -> None:
     """Back up every service's database and the key vault to a folder. The installation may be running."""
-    from reglament.foreground import stop_on_sigterm
     from reglament.storage.backup import create_backup
     from reglament.storage.backup_rotation import create_rotated_backup
 
     if keep and service:
         raise typer.BadParameter("only full backups are rotated; leave out --service", param_hint="--keep")
-    stop_on_sigterm()  # An unfinished backup is then deleted.
     files = run_async_or_exit_on_error(
         create_rotated_backup(find_data_folder(), to, keep, encrypt_to or ())
         if keep
@@ -122,6 +136,7 @@ def backup(
 
 
 @app.command()
+@_report_interruption()
 def restore(
     source: Annotated[Path, typer.Argument(help="Folder written by `reglament backup`.")],
     service: Annotated[Service | None, typer.Option(help="Restore only this service.")] = None,
@@ -132,12 +147,10 @@ def restore(
     as_json: JsonOutputOption = False,
 ) -> None:
     """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
-    from reglament.foreground import stop_on_sigterm
     from reglament.storage import restore as restoring
 
     if check and service:
         raise typer.BadParameter("only a full backup can be checked; leave out --service", param_hint="--check")
-    stop_on_sigterm()  # What was restored so far is then deleted.
     if check:
         return _check_backup(source, key, as_json)
     if service is None:

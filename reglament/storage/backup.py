@@ -5,6 +5,7 @@ of an event that is missing from the dump of the service that published it. The 
 goes on. Login sessions are left out, so a restore logs everyone out.
 """
 
+import asyncio
 import contextlib
 import fcntl
 import json
@@ -203,6 +204,7 @@ async def _dump_databases(
                 progress.title = f"Saving {name}"
                 files.append(_dump_database(cluster, name, staging / "services", public_keys, f"--snapshot={snapshot}"))
                 progress.done += 1
+                await asyncio.sleep(0)  # A request to stop takes effect here.
     return taken_at, files + vault
 
 

@@ -1,10 +1,13 @@
 """Restore a backup: either all services into a new installation, or one service of a stopped installation."""
 
+import asyncio
 import shutil
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+
+from asyncpg import Connection
 
 from deploy.postgres.home_lock import find_home_owner
 from deploy.postgres.provision import (
@@ -126,7 +129,7 @@ async def _replace_database(postgres: PostgresCluster, service: str, backup: Bac
         try:
             backup.restore_dump(file, postgres.build_database_dsn(restored))
         except BaseException:
-            await admin.execute(f"drop database {staging} with (force)")
+            await _drop_unfinished_databases(admin, [staging])
             raise
         await repair_event_store_after_cluster_move(postgres.build_database_dsn(restored, owner), prefix + service)
         await admin.execute(
@@ -204,9 +207,16 @@ async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[
         try:
             yield
         except BaseException:
-            for name in names:
-                await admin.execute(f"drop database if exists {name} with (force)")
+            await _drop_unfinished_databases(admin, names)
             raise
+
+
+async def _drop_unfinished_databases(admin: Connection, names: Sequence[str]) -> None:
+    try:
+        await asyncio.sleep(0)  # Ctrl-C during pg_restore cancels the next await, which must not be one of the drops.
+    finally:
+        for name in names:
+            await admin.execute(f"drop database if exists {name} with (force)")
 
 
 def _require_empty_data_folder(home: Path) -> None:

@@ -192,6 +192,16 @@ async def test_work_goes_on_during_the_dumps_and_stays_out_of_them(
     assert await read_scan_digest(tmp_path / "restored") == await read_scan_digest(kept / "home")
 
 
+def test_interrupted_backup_says_so(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def interrupt(*_: object) -> None:
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr("reglament.foreground.stop_on_sigterm", lambda: None)
+    monkeypatch.setattr("reglament.storage.backup.create_backup", interrupt)
+    result = run_reglament(tmp_path, "backup", tmp_path / "backup")
+    assert (result.exit_code, "was interrupted" in result.stderr) == (130, True)
+
+
 def test_missing_backup_folder_is_named(tmp_path: Path) -> None:
     result = run_reglament(tmp_path / "new", "restore", tmp_path / "nowhere")
     assert (result.exit_code, f"there is no folder {tmp_path / 'nowhere'}" in result.stderr) == (2, True)

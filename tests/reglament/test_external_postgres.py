@@ -1,5 +1,6 @@
 """`reglament run` on the operator's own PostgreSQL: a mistake in the settings never starts a wrong installation."""
 
+import asyncio
 import json
 from collections.abc import AsyncIterator
 from pathlib import Path
@@ -14,6 +15,7 @@ from reglament.settings import Settings
 from reglament.storage import stores
 from reglament.storage.backup import create_backup
 from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.external_postgres import (
     SERVER_RECORD_FILE,
     find_external_postgres,
@@ -172,6 +174,24 @@ class TestOnServer:
         record_server(InstallationHome.open(tmp_path / "ours").path, Settings(postgres_prefix="ours_"))
         with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
             await create_backup(tmp_path / "ours", tmp_path / "backup")
+
+    async def test_interrupted_restore_leaves_no_database(self, tmp_path: Path, variables: pytest.MonkeyPatch) -> None:
+        def interrupt(*_: object) -> None:
+            restore.cancel()  # Ctrl-C reaches both Reglament and pg_restore.
+            raise BackupOrRestoreError("terminated by user")
+
+        variables.setenv("POSTGRES_PREFIX", "stopped_")
+        server = await prepare(tmp_path / "old")
+        await stores.prepare_databases(server, False)
+        await create_backup(tmp_path / "old", tmp_path / "backup")
+        variables.setattr(BackupFolder, "restore_dump", interrupt)
+        async with open_session(server.build_database_dsn("postgres")) as admin:
+            for name in stores.DATABASES:
+                await admin.execute(f"drop database stopped_reglament_{name}")
+            restore = asyncio.create_task(restore_full_backup(tmp_path / "new", tmp_path / "backup"))
+            with pytest.raises(asyncio.CancelledError):
+                await restore
+            assert await admin.fetch("select datname from pg_database where datname like 'stopped%'") == []
 
     async def test_backup_restores_whole_and_by_service(self, tmp_path: Path, variables: pytest.MonkeyPatch) -> None:
         variables.setenv("POSTGRES_PREFIX", "grants_")
