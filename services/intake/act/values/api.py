@@ -15,7 +15,7 @@ from shared.web.language import RequestLanguage
 router = APIRouter(prefix=INTAKE_API_PREFIX + "/procedures/{act}/{procedure}", tags=["acts"])
 
 
-@router.get("/values", summary="The amounts, time limits, documents and requisites of a procedure")
+@router.get("/values", summary="The amounts, time limits, documents and official details of a procedure")
 async def get_procedure_values(
     act: str, procedure: str, request: Request, caller: OperatorCaller, language: RequestLanguage
 ) -> ProcedureValuesResponse:
