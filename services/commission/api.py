@@ -1,4 +1,4 @@
-"""The HTTP routes that appoint a person to a commission or council. They also update the upcoming sittings."""
+"""HTTP routes that appoint a person to a commission or council, and add that person to its upcoming sittings."""
 
 from uuid import UUID
 
@@ -23,5 +23,5 @@ async def appoint_person_to_deciding_body(
 async def appoint_by_name(
     body: UUID, by: OperatorCommandRequest, command: AppointMemberWithoutAccount
 ) -> CommandAcceptedResponse:
-    """The response's `id` stands for the member wherever a member's account is expected."""
+    """Returns the new member's `id`. Use that id in every request that asks for a member's account."""
     return await by.execute(appoint_member_without_account, body, command, by.document_issuer)

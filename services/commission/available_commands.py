@@ -28,13 +28,13 @@ from services.commission.sitting.available_commands import (
     offer_scan_addition,
     offer_secretary_commands,
 )
-from services.commission.sitting.competition.available_commands import offer_ranking_commands, offer_scoring
+from services.commission.sitting.competition.available_commands import offer_ranking_commands, offer_scoring_commands
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.grounds import add_ground_fields
+from services.commission.sitting.grounds import add_refusal_ground_fields
 from services.commission.sitting.hearing_available_commands import offer_item_hearing_commands
 from services.commission.sitting.state import AgendaItem
 from services.commission.sitting.sum_available_commands import offer_sum_proposals
-from services.commission.sitting.tenge import convert_to_tenge, load_index_by_act
+from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
 from shared.case.case import Case
 from shared.case.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
@@ -86,8 +86,8 @@ async def offer_sitting_commands(
 ) -> list[CandidateCommand]:
     """Return the available commands for a sitting and for the agenda items now under consideration.
 
-    If `selected_item` is given, use that agenda item instead. Once the protocol is final, only its scan can be
-    added to.
+    If `selected_item` is given, use that agenda item instead. Once the sitting's protocol is final, the only remaining
+    command adds files to the protocol's scan.
     """
     if sitting.end_reason:
         return []
@@ -100,7 +100,7 @@ async def offer_sitting_commands(
     )
     offers = await offer_agenda_commands(work, sitting, body, caller, items, language)
     offers += offer_member_commands(sitting, items, caller.account)
-    offers += await offer_scoring(work, sitting, items, caller.account, language)
+    offers += await offer_scoring_commands(work, sitting, items, caller.account, language)
     if body.is_secretary(caller.account, sitting.to_local_date(work.now)):
         names = defaultdict(lambda: "–", {a: name.text for a, name in body.names.items() if name.text})
         docket = await query_commission_case_entries(work.store, sitting.items)
@@ -111,7 +111,7 @@ async def offer_sitting_commands(
         offers += await offer_ranking_commands(work, sitting, selected_item, names, language)
         offers += offer_agenda_item_corrections(sitting, selected_item, names) if selected_item else ()
         offers += await offer_item_hearing_commands(work, sitting, selected_item, language) if selected_item else ()
-        offers = await add_ground_fields(work, sitting, offers, language)
+        offers = await add_refusal_ground_fields(work, sitting, offers, language)
     return offers + scan_offers
 
 
@@ -130,7 +130,7 @@ async def _load_benefit_choices(
     They are sorted here because the read model stores them as JSON, which does not keep the order of keys.
     """
     acts = [entry.summary["act"] for entry in docket.values() if entry.summary["gives"]]
-    index_by_act = await load_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
+    index_by_act = await load_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
     return {
         application: {
             code: _label_benefit(benefit, index_by_act.get(entry.summary["act"]), language)

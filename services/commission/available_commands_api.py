@@ -116,6 +116,7 @@ async def list_sitting_commands(
 
 
 async def _log_cases_named_in_forms(request: Request, caller: Caller, commands: list[AvailableCommandResponse]) -> None:
+    """Write an access log entry for each case whose personal data appears in the forms of these commands."""
     objected = {UUID(command.item) for command in commands if command.name == "answer-objections" and command.item}
     if applications := list_applications_named_in_forms(commands) | objected:
         await log_data_access(request, caller, applications)

@@ -18,7 +18,7 @@ from services.commission.result.access import load_result_documents, require_res
 from services.commission.result.api import build_printable_result_document
 from services.commission.sitting.access import load_sitting_for_reader
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.own_part_api import list_own_part_documents
+from services.commission.sitting.own_part_api import list_protocol_parts_about_case
 from services.commission.sitting.protocol_api import build_printable_protocol_or_annex
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -46,8 +46,11 @@ from shared.web.hearing_routes import find_preliminary_decision_by_code, list_pr
 from shared.web.language import RequestLanguage
 
 DocumentKindAndUrl = tuple[str, str]
-KINDS_ABOUT_MANY_PEOPLE = ("protocol", "pay-list")
-"""The documents that belong to the provider. They outlast an applicant's erasure, and are in no case's file."""
+DOCUMENT_KINDS_ABOUT_MANY_PEOPLE = ("protocol", "pay-list")
+"""The kinds of document that cover many people and so belong to the provider.
+
+They stay available after an applicant's data is erased, and are not listed in a single case's file.
+"""
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["papers"])
 
@@ -67,7 +70,9 @@ async def list_printable_documents(
     is_applicant = can_act_for_applicant(case, caller, work.now)
     is_file = scope == "file"
     kinds_and_urls = [
-        *await (list_own_part_documents if is_applicant or is_file else _list_protocol_documents)(work, case, caller),
+        *await (list_protocol_parts_about_case if is_applicant or is_file else _list_protocol_documents)(
+            work, case, caller
+        ),
         *await _list_contract_documents(work, case, caller, is_applicant, with_scans=is_file),
         *_iter_official_decision_documents(case, caller, is_applicant),
         *await _list_result_documents(work, case, caller, is_applicant),
@@ -78,7 +83,7 @@ async def list_printable_documents(
     return preliminary + [
         build_document_link(kind, url, language)
         for kind, url in kinds_and_urls
-        if not (is_file if kind in KINDS_ABOUT_MANY_PEOPLE else case.is_erased)
+        if not (is_file if kind in DOCUMENT_KINDS_ABOUT_MANY_PEOPLE else case.is_erased)
     ]
 
 

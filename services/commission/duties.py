@@ -1,4 +1,5 @@
-"""The policy `separate-duties` within a case: a checker does not decide, and a decider does not pay.
+"""Enforces the policy `separate-duties`: an official who checked a case may not decide it, and one who decided it may
+not pay it.
 
 Each function first looks for a conflict in the events that are already loaded. It reads the policy only if it finds
 one, so an ordinary case costs no query.
@@ -22,7 +23,10 @@ from shared.contracts.people import PeopleProposed, PersonStruck
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 CHECKING_STEP_KINDS = ("register", "check", "inquire", "report", "compute-income", "examine")
-"""Assigning a case or passing its documents on is not checking it, so the head who does that may still decide."""
+"""The kinds of step that count as checking a case.
+
+Assigning a case and forwarding its documents are not included, so a head who does only that may still decide the case.
+"""
 CHECKING_EVENT_TYPES = (
     RegistrationCorrected,
     ApplicantDetailsGiven,
@@ -42,12 +46,13 @@ HAS_VOTED_SQL = (
 )
 
 
-async def filter_barred_checkers(
+async def find_accounts_barred_from_deciding(
     work: UnitOfWork, case: Case, accounts: Collection[UUID], numbers: Mapping[UUID, str] | None = None
 ) -> set[UUID]:
     """Return those of the accounts that may not decide the case because they registered or checked it.
 
-    `numbers` are the IINs of the members without an account, who may be officials as well.
+    `numbers` holds the IINs of commission members without an account. Such a member is barred too if an official with
+    the same IIN checked the case.
     """
     authors = {
         event.author
@@ -62,18 +67,21 @@ async def filter_barred_checkers(
 
 
 async def require_may_decide(work: UnitOfWork, case: Case, account: UUID) -> None:
-    """Raise CheckerMayNotDecide if the policy forbids this account to vote on, approve or determine the case."""
-    if await filter_barred_checkers(work, case, [account]):
+    """Raise CheckerMayNotDecide if this account registered or checked the case and the policy `separate-duties` is on."""
+    if await find_accounts_barred_from_deciding(work, case, [account]):
         raise CheckerMayNotDecide
 
 
 async def require_may_pay(work: UnitOfWork, case: Case, account: UUID) -> None:
-    """Raise DeciderMayNotPay if the policy forbids this account to pay the case or to say where its money goes."""
-    if await is_barred_decider(work, case, account):
+    """Raise DeciderMayNotPay if this account helped to decide the case and the policy `separate-duties` is on.
+
+    Call it before recording a payment, or changing the bank account to which the case's money goes.
+    """
+    if await is_barred_from_paying(work, case, account):
         raise DeciderMayNotPay
 
 
-async def is_barred_decider(work: UnitOfWork, case: Case, account: UUID) -> bool:
+async def is_barred_from_paying(work: UnitOfWork, case: Case, account: UUID) -> bool:
     return await _has_decided(work, case, account) and await are_duties_separated(work, case.registered.provider)
 
 
@@ -84,8 +92,8 @@ async def are_duties_separated(work: UnitOfWork, provider: str) -> bool:
 async def _has_decided(work: UnitOfWork, case: Case, account: UUID) -> bool:
     """Return whether the account determined the case, approved its protocol or voted on it.
 
-    Only the sitting's own events say who voted. Every voter is asked to sign or approve the protocol, so they are read
-    only for a signer.
+    Votes are stored only in the sitting's stream, which costs a query. Every voter is asked to sign or approve the
+    protocol, so that query runs only for an account that appears as a signer.
     """
     events, ids = case.events.values(), {account} | await _find_seats_without_account(work, case, account)
     if any(_get_step_kind(case, event) in DECIDING_STEP_KINDS and _get_decider(event) in ids for event in events):
@@ -103,11 +111,14 @@ def _get_decider(event: CaseEvent) -> UUID | None:
 
 
 async def _find_seats_without_account(work: UnitOfWork, case: Case, account: UUID) -> set[UUID]:
-    """Return the ids under which this official was appointed by name to the body that signed on paper."""
+    """Return the member ids under which this official sits on the case's commission as a member without an account.
+
+    Such members sign only on paper, so the lookup is skipped unless the case's protocol has a scan.
+    """
     scheduled, bodies = case.get_latest_event(ApplicationScheduled), (event.body for event in case.events.values())
     if not (scheduled and any(isinstance(body, ProtocolSigned | ProtocolApproved) and body.scans for body in bodies)):
         return set()
-    numbers = (await load_deciding_body(work, scheduled.body)).get_numbers_of_members_without_account()
+    numbers = (await load_deciding_body(work, scheduled.body)).get_iins_of_members_without_account()
     own_number = (await load_official_numbers(work, [account])).get(account) if numbers else None
     return {member for member, number in numbers.items() if number == own_number}
 

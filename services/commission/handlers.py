@@ -1,11 +1,14 @@
-"""The handlers that appoint a person to a commission or council. They also update the upcoming sittings."""
+"""Command handlers that appoint a person to a commission or council, and add that person to its upcoming sittings."""
 
 from uuid import UUID
 
 from services.commission.body.access import load_deciding_body
 from services.commission.body.commands import AppointMemberWithoutAccount, AppointToDecidingBody
 from services.commission.body.domain import DecidingBody
-from services.commission.body.members_without_account import require_not_seated_by_name, seat_member_without_account
+from services.commission.body.members_without_account import (
+    require_not_member_without_account,
+    seat_member_without_account,
+)
 from services.commission.body.refusals import UnknownPerson
 from services.commission.duties import are_duties_separated
 from services.commission.sitting.domain import Sitting
@@ -37,7 +40,7 @@ async def appoint_to_deciding_body(
         if display_name and display_name != UNKNOWN_NAME_PLACEHOLDER
         else None
     )
-    await require_not_seated_by_name(work, body, command.account, display_name or "", command.since)
+    await require_not_member_without_account(work, body, command.account, display_name or "", command.since)
     body.appoint_to_seat(command.account, command.seat, command.since, name)
     for sitting in body.list_sittings_on_or_after(command.since):
         await _invite_to_sitting(work, body, sitting, command.account)
@@ -48,7 +51,10 @@ async def appoint_to_deciding_body(
 async def appoint_member_without_account(
     work: UnitOfWork, acting: ActorContext, body_id: UUID, command: AppointMemberWithoutAccount, issuer: DocumentIssuer
 ) -> str:
-    """Appoint a person by name, add them to the upcoming sittings, and return the member's id."""
+    """Appoint a person who has no account to a commission or council, and return the new member's id.
+
+    The member is also added to the upcoming sittings.
+    """
     body = await load_deciding_body(work, body_id)
     acting.require_current_version(body)
     require_paper_signatures_accepted(issuer)  # otherwise the member could never sign
@@ -62,7 +68,7 @@ async def appoint_member_without_account(
 async def _require_no_self_appointment(
     work: UnitOfWork, acting: ActorContext, body: DecidingBody, account: UUID
 ) -> None:
-    """Raise SelfGrantForbidden if the caller appoints themselves where duties are separated."""
+    """Raise SelfGrantForbidden if the caller appoints themselves while the policy `separate-duties` is on."""
     if await are_duties_separated(work, body.provider):
         numbers = (await load_official_numbers(work, [account])).values()
         if account == acting.account or any(map(acting.identity.has_number, numbers)):

@@ -1,4 +1,4 @@
-"""Loads the commission service's documents that form an ended case's result, for a copy by e-mail."""
+"""Loads the documents that form an ended case's result, so that copies can be e-mailed to the applicant."""
 
 from services.commission.contract.api import build_printable_contract
 from services.commission.contract.domain import GrantContract, contract_stream_id
@@ -15,7 +15,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def load_mailed_documents(work: UnitOfWork, case: Case, _: bytes, specimen: bool) -> dict[str, PdfDocument]:
-    """Return the official's decision, the issued result documents and the signed contract that the case has."""
+    """Return the case's decision, issued result documents and signed contract, as far as they exist, by document location."""
     documents: dict[str, PdfDocument] = {}
     if decisions := list_official_decisions(case):
         location = build_document_location("determination", case.application, version=len(decisions))

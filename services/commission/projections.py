@@ -12,7 +12,7 @@ from uuid import UUID
 from pydantic_core import from_json
 
 from services.commission.body.rules import SittingRules, get_sitting_rules
-from services.commission.sitting.hearing_facts import build_hearing_facts
+from services.commission.sitting.hearing_facts import build_case_facts_for_members
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_assigned_executor
 from shared.case.benefit_texts import describe_benefit_option, get_benefit_unit
@@ -127,7 +127,7 @@ def build_case_summary(case: Case) -> dict[str, Any]:
         "procedure": {"code": case.registered.procedure, "title": case.procedure.title.text_by_language},
         "body": case.procedure.deciding_body.title.text_by_language,
         "act": case.edition.act.code,
-        **build_hearing_facts(case),
+        **build_case_facts_for_members(case),
         **({"checklist": checklist} if (checklist := collect_checklist(case)) else {}),
     }
 
@@ -195,7 +195,7 @@ async def query_cases_awaiting_sitting(store: EventStore, provider: str, terms: 
 
 
 async def query_open_sittings(store: EventStore, providers: Iterable[str]) -> list[UUID]:
-    """Return the sittings with a case of these providers whose protocol is not yet approved, most urgent first."""
+    """Return the ids of these providers' sittings whose protocol is not yet approved, most urgent first."""
     return [row["sitting"] for row in await store.pool.fetch(OPEN_SITTINGS_SQL, list(providers))]
 
 

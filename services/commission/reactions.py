@@ -1,6 +1,6 @@
 """The commission service's handlers (reactions) for incoming integration events."""
 
-from services.commission.award.budget import free_money_if_grant_fell_away
+from services.commission.award.budget import release_money_if_no_longer_granted
 from services.commission.circumstance.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
 from services.commission.contract.handlers import close_contract_if_decision_was_cancelled
 from services.commission.entitlement.corrections import when_payment_details_are_corrected_then_change_them
@@ -27,15 +27,16 @@ from shared.kernel.subscriptions.reactions import Reaction
 
 
 async def when_case_changes_then_answer_withdrawal_request(work: UnitOfWork, row: EventRow) -> None:
-    """Answer the case's withdrawal requests. If the case has ended without its grant, here or elsewhere, free the sum.
+    """React to a change in a case: answer pending requests to withdraw it, and clean up if its grant no longer applies.
 
-    The event may also cancel the decision, or bring back a case whose decision was cancelled meanwhile.
+    If a complaint has cancelled the decision, close the unsigned contract. If the case has ended without a grant, in
+    this service or another, release its sum in the budgets.
     """
     case = await load_case(work, row.subject or "")
     await answer_withdrawal_requests(work, case, _undo_work_on_withdrawn_case)
     await close_contract_if_decision_was_cancelled(work, case)
     if case.progress.ended:
-        await free_money_if_grant_fell_away(work, case)
+        await release_money_if_no_longer_granted(work, case)
 
 
 async def when_complaint_is_decided_then_carry_it_out(work: UnitOfWork, row: EventRow) -> None:
@@ -44,7 +45,7 @@ async def when_complaint_is_decided_then_carry_it_out(work: UnitOfWork, row: Eve
 
 
 async def _undo_work_on_withdrawn_case(work: UnitOfWork, case: Case) -> None:
-    """Take the case off its agenda. An annulled case may also have a grant, whose money and yearly claim are freed."""
+    """Take a withdrawn case off its sitting's agenda. If the case was annulled after a grant, revoke that benefit too."""
     await take_case_off_agenda(work, case)
     determined = case.get_latest_event(ApplicationDetermined)
     if determined and determined.gives and case.procedure.gives and is_disowned(case):

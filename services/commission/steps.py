@@ -71,8 +71,8 @@ def require_no_later_step_done(case: Case, kind: str) -> None:
 def _require_case_not_handed_over_since(case: Case, step: str) -> None:
     """Raise LaterStepReliesOnSitting if the case has gone to another service since this step.
 
-    A change to the step would then be late. The sitting would accept it and the case would ignore it, so that neither
-    could go on.
+    It is then too late to change the step. The sitting would accept the change but the case would ignore it, and both
+    would be stuck.
     """
     handover = case.progress.handover
     if handover and handover.step and step in {handover.step.step, *case.procedure.preceding_steps[handover.step.step]}:

@@ -1,4 +1,4 @@
-"""HTTP routes that read a commission's verdict on an application, and list budgets with their commands."""
+"""HTTP routes that return a commission's decision on an application, the providers' budgets, and the budget commands."""
 
 from typing import Annotated
 from uuid import UUID
@@ -6,7 +6,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.award.budget_list import build_provider_budgets_response, load_budget_holders
+from services.commission.award.budget_list import build_provider_budgets_response, load_granting_providers
 from services.commission.award.schemas import ProviderBudgetsResponse, VerdictResponse
 from services.commission.award.verdict import build_verdict_response
 from services.commission.entitlement.api import OfficialOrAuditorCaller
@@ -48,7 +48,7 @@ async def list_budgets(
     language: RequestLanguage,
 ) -> list[ProviderBudgetsResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    holders = (await load_budget_holders(work)).values()
+    holders = (await load_granting_providers(work)).values()
     readable = {holder.code for holder in holders if can_read(caller, CasePart.PAYMENTS, CaseScope(holder.code))}
     listed = [holder for holder in holders if holder.code in readable or caller.has_role(Role.OPERATOR)]
     await work.prefetch_events((), [YearlyBudget.create_id(h.code, year) for h in listed for year in h.years])
@@ -60,7 +60,7 @@ async def list_budget_commands(
     provider: str, request: Request, caller: OfficialOrAuditorCaller
 ) -> list[AvailableCommandResponse]:
     require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
-    holder = (await load_budget_holders(await begin_unit_of_work_for_reading(request, caller))).get(provider)
+    holder = (await load_granting_providers(await begin_unit_of_work_for_reading(request, caller))).get(provider)
     if holder is None:
         raise NotFound
     return await filter_available_commands(request, offer_budget_commands(provider, holder.years), zone=holder.zone)

@@ -1,15 +1,18 @@
-"""Keeps the provider's yearly budget, and a call's money, in step with the sums that commissions grant.
+"""Records the sums that commissions grant, in the provider's yearly budget and in the budget of a call for
+applications.
 
-A vote in favour earmarks the sum, so that the protocol's last signature cannot fail for lack of money. The final
-protocol reserves it, and it is freed when the grant falls away. Without a budget for the year of the vote, nothing is
-checked. Benefits reserve their money elsewhere, when an official grants them. A successor takes only the sum that
-its predecessors' contracts do not cover.
+A vote in favour earmarks the sum, so that the last signature on the sitting's protocol cannot fail for lack of money.
+The sum is reserved when the protocol becomes final, and released if the application loses its grant. If the year of the
+vote has no budget, no yearly limit is checked.
+
+Benefits are not handled here: their money is reserved when an official grants them. A successor (a case that decides an
+application again) takes only the sum that the earlier cases' contracts do not cover.
 """
 
 from collections.abc import Iterable, Mapping
 from decimal import Decimal
 
-from services.commission.award.calls import set_call_shares
+from services.commission.award.calls import record_shares_in_call_budgets
 from services.commission.award.shares import load_grant_shares
 from services.commission.entitlement.budget import NO_GRANT, GrantShare, YearlyBudget
 from services.commission.entitlement.updates import save_budget
@@ -22,10 +25,10 @@ from shared.contracts.commission import ApplicationDecided
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def account_for_grants(work: UnitOfWork, cases: Iterable[Case]) -> None:
-    """Bring the budget up to date with these cases, after the command's events have been saved.
+async def record_grants_in_budgets(work: UnitOfWork, cases: Iterable[Case]) -> None:
+    """Update the yearly budget and the call's budget with the sums that commissions currently grant to these cases.
 
-    Call it after anything that records, changes or undoes a vote, makes a protocol final, or ends a case. Repeating it
+    Call it after saving a new, changed or undone vote, a protocol that became final, or the end of a case. Repeating it
     changes nothing. Raises CallMoneyExceeded, InsufficientBudget, SumAboveCeiling, ReferenceAmountNotSet,
     LessThanBefore or RefusalAfterOwnComplaint.
     """
@@ -35,23 +38,23 @@ async def account_for_grants(work: UnitOfWork, cases: Iterable[Case]) -> None:
             require_vote_not_worse(case)
             if share.sum:
                 await require_sum_within_ceiling(work, case.edition, case.applied_at, Decimal(case.awarded), "")
-    await _set_shares(work, shares)
+    await _record_shares_in_budgets(work, shares)
 
 
-async def free_money_if_grant_fell_away(work: UnitOfWork, case: Case) -> None:
-    """Free the case's sum if it is no longer granted. For an ended case, this is never refused."""
+async def release_money_if_no_longer_granted(work: UnitOfWork, case: Case) -> None:
+    """Release the case's sum in the budgets if the sum is no longer granted. For an ended case, this raises no refusal."""
     if not is_sum_granted(case):
-        await _set_shares(work, await load_grant_shares(work, [case]))
+        await _record_shares_in_budgets(work, await load_grant_shares(work, [case]))
 
 
-async def _set_shares(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
-    await set_call_shares(work, shares)
+async def _record_shares_in_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
+    await record_shares_in_call_budgets(work, shares)
     for case, share in sorted(shares.items(), key=lambda pair: bool(pair[1].sum)):  # a new ranking frees money first
-        await _set_grant_share(work, case, share)
+        await _record_share_in_yearly_budget(work, case, share)
 
 
-async def _set_grant_share(work: UnitOfWork, case: Case, share: GrantShare) -> None:
-    """Record the share in the budget of the latest vote's year, and none in the years of earlier votes."""
+async def _record_share_in_yearly_budget(work: UnitOfWork, case: Case, share: GrantShare) -> None:
+    """Record the case's granted sum in the budget of the year of its latest vote, and clear it in earlier votes' years."""
     if not case.procedure.awards_sum:
         return
     events = sorted(case.events.values(), key=lambda event: event.version)

@@ -13,8 +13,12 @@ from shared.texts.languages import Language
 
 
 @dataclass(frozen=True)
-class BudgetHolder:
-    """A provider whose benefits need a budget (`is_required`), or whose commissions grant sums and may have one."""
+class GrantingProvider:
+    """A provider that grants money and so can have a yearly budget.
+
+    `is_required` is true if the provider's benefits cannot be granted without a budget. For sums that a commission
+    grants, a budget is optional.
+    """
 
     code: str
     title: TrilingualName
@@ -24,15 +28,18 @@ class BudgetHolder:
     is_active: bool
 
 
-async def load_budget_holders(work: UnitOfWork) -> dict[str, BudgetHolder]:
-    """Return the providers by code. Expired acts count too, because their last cases are still decided."""
-    holders: dict[str, BudgetHolder] = {}
+async def load_granting_providers(work: UnitOfWork) -> dict[str, GrantingProvider]:
+    """Return the providers that grant money, by provider code.
+
+    Providers of expired acts are included, because the last cases under those acts may still await a decision.
+    """
+    holders: dict[str, GrantingProvider] = {}
     for edition in await load_regulation_edition_contents(work.store):
         procedure, zone = edition.procedure, ZoneInfo(edition.act.zone)
         is_required = bool(procedure.gives and procedure.gives.budget)
         if is_required or procedure.awards_sum:
             earlier, year = holders.get(procedure.provider.code), work.now.astimezone(zone).year
-            holders[procedure.provider.code] = BudgetHolder(
+            holders[procedure.provider.code] = GrantingProvider(
                 procedure.provider.code,
                 procedure.provider.title,
                 zone,
@@ -44,7 +51,7 @@ async def load_budget_holders(work: UnitOfWork) -> dict[str, BudgetHolder]:
 
 
 async def build_provider_budgets_response(
-    work: UnitOfWork, holder: BudgetHolder, language: Language, *, with_amounts: bool
+    work: UnitOfWork, holder: GrantingProvider, language: Language, *, with_amounts: bool
 ) -> ProviderBudgetsResponse:
     years = []
     for year in holder.years:

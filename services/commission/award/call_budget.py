@@ -1,4 +1,4 @@
-"""The `CallBudget` aggregate: the sums that the winners of one call take from its money."""
+"""The `CallBudget` aggregate, which records the sum granted to each winner of one call for applications."""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
@@ -16,10 +16,12 @@ from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainE
 
 
 class CallBudget(Aggregate):
-    """The grants of one call. They all pass through this stream, so concurrent sittings cannot exceed its money.
+    """The sums granted in one call for applications.
 
-    The money itself is stated by the latest edition that has the call. As in the yearly budget, a sum is earmarked
-    until its protocol is final, and the provider's key (`key_id`) encrypts it.
+    Every grant of the call is written to this one stream, so concurrent sittings cannot together exceed the call's
+    money limit. That limit is not stored here: it comes from the latest edition of the regulation that announces the
+    call. A sum is only earmarked until the sitting's protocol is final. The provider's key (`key_id`) encrypts the
+    sums.
     """
 
     is_cached = True
@@ -49,15 +51,19 @@ class CallBudget(Aggregate):
         return DataOwner(self.key_id)
 
     def sum_shares(self, *, is_final: bool | None = None, without: Container[UUID] = ()) -> Decimal:
-        """Return the total of the reserved (`is_final`) or earmarked shares, or by default of both."""
+        """Return the total granted in the call, leaving out the applications in `without`.
+
+        If `is_final` is True, count only reserved sums. If it is False, count only earmarked sums.
+        """
         shares = (share for application, share in self.shares.items() if application not in without)
         return sum((share.sum for share in shares if is_final in (None, share.is_final)), Decimal(0))
 
     def set_shares(self, shares: Mapping[UUID, GrantShare], money: Decimal | None, kept: Container[UUID] = ()) -> None:
-        """Earmark, reserve or free these applications' sums together. Raises CallMoneyExceeded.
+        """Earmark, reserve or release these applications' sums. Raises CallMoneyExceeded if the total would exceed
+        `money`.
 
-        Reserved sums stand even if a later edition lowers the money below them. Nothing more is then granted.
-        The shares of the `kept` applications only carry on a reserved sum, so they stand too.
+        Sums that are already reserved remain valid even if a later edition of the regulation lowers `money` below their
+        total. The applications in `kept` only take over or hold such a reserved sum, so they are not refused either.
         """
         changed = {a: share for a, share in shares.items() if share != self.shares.get(a, NO_GRANT)}
         total = self.sum_shares(without=shares) + sum(share.sum for share in shares.values())

@@ -1,6 +1,7 @@
-"""Finds a call by its code across the editions of its procedure, with its applications and its budget.
+"""Loads a call for applications, with its cases and its budget.
 
-Moving a call or changing its money publishes a new edition, so the applications of one call can have different ones.
+Changing a call's dates or money publishes a new edition of the regulation. The applications of one call can therefore
+belong to different editions, so a call is looked up by its code in all editions.
 """
 
 from collections.abc import Container, Iterable, Mapping
@@ -11,7 +12,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from services.commission.award.call_budget import CallBudget
-from services.commission.award.shares import find_kept_shares, load_grant_shares
+from services.commission.award.shares import find_applications_with_reserved_sums, load_grant_shares
 from services.commission.entitlement.budget import GrantShare
 from shared.case.case import Case
 from shared.case.competition import find_call
@@ -26,7 +27,10 @@ APPLICATIONS_IN_PERIOD_SQL = (
     " and coalesce(data::jsonb #>> '{moments,applied}', data::jsonb #>> '{moments,receipt}')::timestamptz"
     " between $2 and $3"
 )
-"""It reads the event store, because an application that a read model has not seen yet would be left out of a ranking."""
+"""Selects the applications filed for a procedure between two times.
+
+It reads the event store, because a read model may lag, and a missed application would be left out of the ranking.
+"""
 
 
 class CallKey(NamedTuple):
@@ -36,9 +40,10 @@ class CallKey(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class CurrentCall:
-    """A call as its latest edition states it. `period` spans the times that any edition has given it.
+    """A call for applications, as defined by the latest edition of the regulation that announces it.
 
-    `has_budget` is true if any edition has ranked the call or stated its money.
+    `period` runs from the earliest opening time to the latest closing time in any edition. `has_budget` is true if any
+    edition ranks the call by points or gives it a money limit.
     """
 
     edition: RegulationEdition
@@ -73,14 +78,14 @@ async def load_current_calls(work: UnitOfWork) -> dict[CallKey, CurrentCall]:
 
 
 async def load_current_call(work: UnitOfWork, key: CallKey) -> CurrentCall:
-    """Raises NotFound."""
+    """Return the latest definition of one call for applications. Raises NotFound."""
     if (current := (await load_current_calls(work)).get(key)) is None:
         raise NotFound
     return current
 
 
 async def load_cases_of_call(work: UnitOfWork, current: CurrentCall) -> list[Case]:
-    """Return every case of the call that this service knows, including ended ones and successors."""
+    """Return every case filed in this call for applications, including ended cases and their successors."""
     rows = await work.store.pool.fetch(APPLICATIONS_IN_PERIOD_SQL, current.key.procedure, *current.period)
     subjects = [row["subject"] for row in rows]
     await work.prefetch_events(subjects)
@@ -89,9 +94,10 @@ async def load_cases_of_call(work: UnitOfWork, current: CurrentCall) -> list[Cas
 
 
 async def load_call_budget(work: UnitOfWork, current: CurrentCall, changing: Container[UUID] = ()) -> CallBudget:
-    """Return the call's budget, or else a new one that is not saved.
+    """Return the stored budget of a call for applications, or build an unsaved one if none is stored.
 
-    A new one starts with what a body granted before the call stated any money, except to the `changing` applications.
+    A new budget starts with the sums that commissions granted before the call had a money limit. The applications in
+    `changing` are left out, because the caller is about to set their sums.
     """
     if stored := await work.find_aggregate(CallBudget, CallBudget.create_id(*current.key)):
         return stored
@@ -102,16 +108,20 @@ async def load_call_budget(work: UnitOfWork, current: CurrentCall, changing: Con
     return budget
 
 
-def calculate_free_money(current: CurrentCall, budget: CallBudget, without: Iterable[UUID] = ()) -> Decimal | None:
-    """Return what is neither reserved nor earmarked, as if `without` had no shares. None means that there is no limit."""
+def calculate_call_money_left(current: CurrentCall, budget: CallBudget, without: Iterable[UUID] = ()) -> Decimal | None:
+    """Return the call's money that is neither reserved nor earmarked, or None if the call has no money limit.
+
+    Sums granted to the applications in `without` count as free.
+    """
     money = current.call.tenge
     return None if money is None else max(money - budget.sum_shares(without=set(without)), Decimal(0))
 
 
-async def set_call_shares(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
-    """Record what these cases take from their calls' money. Raises CallMoneyExceeded.
+async def record_shares_in_call_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
+    """Record each case's granted sum in the budget of its call for applications. Raises CallMoneyExceeded.
 
-    The latest edition says whether a call has money, because it may have been stated after a case was filed.
+    The money limit comes from the latest edition of the regulation, because it may have been added after the case was
+    filed.
     """
     shares_by_call: dict[CallKey, dict[UUID, GrantShare]] = {}
     for case, share in shares.items():
@@ -122,7 +132,7 @@ async def set_call_shares(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -
         if not current.has_budget:
             continue
         budget = await load_call_budget(work, current, call_shares)
-        budget.set_shares(call_shares, current.call.tenge, find_kept_shares(shares))
+        budget.set_shares(call_shares, current.call.tenge, find_applications_with_reserved_sums(shares))
         if budget.shares:
             await work.load_person_keys([budget.key_id])
             work.save_aggregate(budget)

@@ -11,13 +11,13 @@ class SumAboveRequest(Refused):
 
 
 class SumNotDecidedHere(Refused):
-    """The procedure grants a benefit, whose sum follows from `what` and `count`."""
+    """A sum was proposed, but the procedure grants a benefit. A benefit's sum is calculated from `what` and `count`."""
 
     status = 422
     field = "/sum"
 
 
 class CallMoneyExceeded(Refused):
-    """The sums granted in the call would be more than its money."""
+    """The total granted in a call for applications would exceed the call's money limit."""
 
     param_names = ("money", "needed")

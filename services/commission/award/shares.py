@@ -1,4 +1,4 @@
-"""Works out what each case takes from the yearly budget and from its call's money."""
+"""Calculates the sum (share) that each case takes from the yearly budget and from the budget of its call for applications."""
 
 from collections.abc import Iterable, Mapping
 from decimal import Decimal
@@ -13,10 +13,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def load_grant_shares(work: UnitOfWork, cases: Iterable[Case]) -> dict[Case, GrantShare]:
-    """Return the shares of these cases, and of the predecessors that keep money for them.
+    """Return the sum that each case takes from the budgets, and the sum that its predecessor still holds for it.
 
-    A case that was closed for a successor keeps its sum until the successor is granted or ends, so that nobody else is
-    given it meanwhile. Only the successor changes that share.
+    When a complaint cancels a decision, the case is closed and a successor case decides again. The closed case keeps
+    its sum until the successor is granted or ends, so that the money goes to nobody else meanwhile.
     """
     shares = {}
     for case in cases:
@@ -30,8 +30,11 @@ async def load_grant_shares(work: UnitOfWork, cases: Iterable[Case]) -> dict[Cas
     return shares
 
 
-def find_kept_shares(shares: Mapping[Case, GrantShare]) -> set[UUID]:
-    """Return the cases that keep a sum for a successor, and the successors that take no more than that sum."""
+def find_applications_with_reserved_sums(shares: Mapping[Case, GrantShare]) -> set[UUID]:
+    """Return the applications whose sums are already reserved, and so need no check against the call's money limit.
+
+    These are cases that were closed after a successful complaint, and their successor cases if they take no larger sum.
+    """
     kept = {case.application: _build_share(case).sum for case in shares if is_closed_for_successor(case)}
     return {*kept} | {
         case.application

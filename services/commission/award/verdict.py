@@ -17,7 +17,7 @@ from shared.texts.languages import Language
 
 
 async def build_verdict_response(work: UnitOfWork, case: Case, language: Language) -> VerdictResponse:
-    """Raises NotFound if no vote stands."""
+    """Describe the commission's vote on the case. Raises NotFound if there was no vote, or if the vote was undone."""
     vote, gives = case.standing_vote, case.procedure.gives
     if vote is None or vote.step is None:
         raise NotFound
@@ -65,7 +65,10 @@ async def _describe_supported_benefit(
 async def _find_benefit_in_tenge(
     work: UnitOfWork, case: Case, gives: BenefitRules, proposed: Proposed
 ) -> Giving | None:
-    """Return the benefit as it was granted, or else as it would be on the case's last day. The MCI may be unknown."""
+    """Return the benefit with its sums in tenge, or None if the year's monthly calculation index (MCI) is unknown.
+
+    A benefit that was not granted is calculated as of today or, if the case has ended, as of its last day.
+    """
     determined, ended = case.get_latest_event(ApplicationDetermined), case.progress.ended
     if determined and determined.gives:
         return determined.gives

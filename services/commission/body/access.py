@@ -43,13 +43,17 @@ def require_deciding_body_access(caller: Caller, body: DecidingBody, *days: date
 
 
 def can_see_deciding_body(caller: Caller, body: DecidingBody, *days: date) -> bool:
-    """Return whether a seat or a role opens the body's work. A portal acts for an applicant, so it has no seat."""
+    """Return whether the caller may read the work of a commission or council.
+
+    The caller needs either a seat on one of `days`, or a role that may read the provider's sittings. A seat does not
+    count when an external portal calls, because a portal acts only for applicants.
+    """
     seated = any(t.account == caller.account and t.is_seat_held_on(day) for t in body.tenures for day in days)
     return (seated and caller.portal is None) or can_read(caller, CasePart.SITTINGS, CaseScope(body.provider))
 
 
 async def list_own_deciding_bodies(work: UnitOfWork, caller: Caller) -> list[UUID]:
-    """Return the ids of the bodies of the caller's providers, and of those in which the caller ever had a seat."""
+    """Return the ids of the commissions and councils that the caller may read by role, or ever had a seat in."""
     return [
         body.body
         for body in await load_all_deciding_bodies(work)

@@ -36,7 +36,7 @@ class AppointToDecidingBody(Command):
 
 
 class AppointMemberWithoutAccount(Command):
-    """Appoints a person who has no account. The secretary records their votes and their signature on paper."""
+    """Appoints a commission member who has no account. The secretary records that member's votes and paper signatures."""
 
     name: Annotated[PrintedText, Field(max_length=200)] = Field(examples=["А. Сериков"])
     seat: Literal[DecidingBodySeat.MEMBER, DecidingBodySeat.CHAIR, DecidingBodySeat.DEPUTY]

@@ -102,7 +102,9 @@ class DecidingBody(Aggregate):
         name: Personal | None
 
     class MemberWithoutAccountAppointed(Aggregate.Event):
-        """`member` is an id that stands for the person in this body. `number` is their IIN, if it was given."""
+        """A person without an account got a seat. `member` is an id generated for them, and `number` is their IIN, if
+        given.
+        """
 
         member: UUID
         seat: DecidingBodySeat
@@ -148,19 +150,22 @@ class DecidingBody(Aggregate):
         There is only one chair, one deputy and one secretary at a time. Raises CommissionSeatAlreadyTaken, or
         PersonAlreadyAppointed if the account holds the position from a different day.
         """
-        if self._check_is_new_appointment(account, seat, since):
+        if self._validate_appointment_and_check_if_new(account, seat, since):
             self._record_person_appointed(account, seat, since, name)
 
     def appoint_without_account(
         self, member: UUID, seat: DecidingBodySeat, since: date, name: Personal, number: Personal | None
     ) -> None:
-        """Appoint a person who has no account. Repeating it can add the IIN. Raises as `appoint_to_seat` does."""
-        if self._check_is_new_appointment(member, seat, since):
+        """Give a seat to a person who has no account. Raises PersonAlreadyAppointed or CommissionSeatAlreadyTaken.
+
+        Repeating an appointment only stores the IIN (`number`), if none was given before.
+        """
+        if self._validate_appointment_and_check_if_new(member, seat, since):
             self._record_member_without_account_appointed(member, seat, since, name, number)
         elif number and not self.without_account[member]:
             self._record_member_number_added(member, number)
 
-    def _check_is_new_appointment(self, account: UUID, seat: DecidingBodySeat, since: date) -> bool:
+    def _validate_appointment_and_check_if_new(self, account: UUID, seat: DecidingBodySeat, since: date) -> bool:
         tenures = [t for t in self.tenures if t.seat == seat and t.is_seat_held_on_or_after(since)]
         if own_tenure := next((t for t in tenures if t.account == account), None):
             if own_tenure.since != since:
@@ -222,8 +227,8 @@ class DecidingBody(Aggregate):
         """Return whether the account is the secretary of this commission or council on that day."""
         return self.get_membership_on_day(day).secretary == account
 
-    def get_numbers_of_members_without_account(self) -> dict[UUID, str]:
-        """Return the IINs that were given, by member."""
+    def get_iins_of_members_without_account(self) -> dict[UUID, str]:
+        """Return the IIN of each member who has no account, by member id. Members with an unknown IIN are left out."""
         return {member: number.text for member, number in self.without_account.items() if number and number.text}
 
     # -- state

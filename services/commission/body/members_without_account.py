@@ -1,6 +1,6 @@
 """Members of a commission or council who have no account, and whose votes and signatures the secretary records.
 
-Such a member has an id of its own, but no encryption key, so the provider's key encrypts the texts about them.
+Such a member has a generated id but no encryption key, so texts about the member are encrypted with the provider's key.
 """
 
 from collections.abc import Collection, Mapping
@@ -21,7 +21,9 @@ from shared.web.commands import ActorContext
 async def seat_member_without_account(
     work: UnitOfWork, acting: ActorContext, body: DecidingBody, command: AppointMemberWithoutAccount
 ) -> UUID:
-    """Give the seat and return the member's id. A person keeps one id in a body, so nobody counts twice in a quorum.
+    """Appoint a person who has no account to a commission or council, and return the member's id.
+
+    A person who was appointed before keeps the same id, so that nobody counts twice in a quorum.
 
     Raises MemberNumberRequired, SelfGrantForbidden or MemberHasAccount.
     """
@@ -34,7 +36,7 @@ async def seat_member_without_account(
     numbers = await load_official_numbers(work, accounts)
     if _find_same_person(body, accounts, numbers, command.name, command.iin):
         raise MemberHasAccount
-    numbers = body.get_numbers_of_members_without_account()
+    numbers = body.get_iins_of_members_without_account()
     member = _find_same_person(body, body.without_account, numbers, command.name, command.iin) or uuid4()
     office = derive_provider_encryption_key_id(body.provider)
     await work.load_person_keys([office])
@@ -45,13 +47,16 @@ async def seat_member_without_account(
     return member
 
 
-async def require_not_seated_by_name(
+async def require_not_member_without_account(
     work: UnitOfWork, body: DecidingBody, account: UUID, name: str, since: date
 ) -> None:
-    """Raise MemberSeatedByName if the account's owner has a seat without it, and so would count twice in a quorum."""
+    """Raise MemberSeatedByName if the account's owner is already a member without an account.
+
+    A second appointment would make that person count twice in a quorum.
+    """
     if members := _get_seat_holders(body, since).intersection(body.without_account):
         number = (await load_official_numbers(work, [account])).get(account)
-        if _find_same_person(body, members, body.get_numbers_of_members_without_account(), name, number):
+        if _find_same_person(body, members, body.get_iins_of_members_without_account(), name, number):
             raise MemberSeatedByName
 
 
@@ -62,7 +67,7 @@ def _get_seat_holders(body: DecidingBody, since: date) -> set[UUID]:
 def _find_same_person(
     body: DecidingBody, members: Collection[UUID], numbers: Mapping[UUID, str], name: str, number: str | None
 ) -> UUID | None:
-    """Return the member with this IIN. Otherwise return one with this name, unless the IINs show a namesake."""
+    """Return the member who has this IIN (`number`), or else one who has this name and no different IIN on record."""
     if number and (found := next((member for member in members if numbers.get(member) == number), None)):
         return found
     for member in members:
@@ -76,7 +81,10 @@ def _find_same_person(
 async def build_texts_about_members(
     work: UnitOfWork, body: DecidingBody, texts: dict[UUID, str]
 ) -> dict[UUID, Personal]:
-    """Return each member's text, such as the reason for a recusal, as personal data under the right key."""
+    """Wrap a text about each member, such as the reason for a recusal, as personal data.
+
+    The text is encrypted with the member's own key, or with the provider's key if the member has no account.
+    """
     office = derive_provider_encryption_key_id(body.provider)
     owners = {member: office if member in body.without_account else member for member in texts}
     await work.load_person_keys(owners.values())

@@ -46,13 +46,13 @@ class BodyTooSmall(Refused):
 
 
 class MemberHasAccount(Refused):
-    """A person with this IIN or name already has a seat in the body, with their account."""
+    """The person cannot be appointed by name, because a member with an account has the same IIN or name."""
 
     field = "/name"
 
 
 class MemberSeatedByName(Refused):
-    """A person with this account's IIN or name already has a seat in the body, without an account."""
+    """The account cannot be appointed, because a member without an account has the same IIN or name."""
 
     field = "/account"
 

@@ -44,7 +44,14 @@ class CommissionVotingRules(BaseModel):
 
 
 class CompetitionRules(BaseModel):
-    """The call that a sitting ranks by points, and its rules. `criteria` gives the most points for each criterion."""
+    """The rules by which a sitting ranks the applications of one call by points.
+
+    - `criteria`: the maximum points for each criterion, by code.
+    - `at_least`: the fewest points that can win.
+    - `tie`: whether the earlier application or the chair's points break a tie.
+    - `one_for`: set if each lot has only one winner.
+    - `among`: the fewest competitors that are needed for anybody to win.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -102,7 +109,7 @@ def get_sitting_rules(case: Case) -> SittingRules:
 
 
 def get_competition_rules(case: Case) -> CompetitionRules | None:
-    """Return the rules by which the case's call is ranked, or None if the body votes."""
+    """Return the rules for ranking the case by points, or None if the commission decides the case by vote."""
     scores = case.procedure.scores
     if scores is None or (call := find_call(case)) is None:
         return None

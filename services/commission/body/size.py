@@ -14,7 +14,10 @@ from shared.procedure.format import Procedure
 async def require_minimum_size(
     work: UnitOfWork, provider: str, composition: DecidingBodyMembership, procedures: Iterable[Procedure]
 ) -> None:
-    """Raise BodyTooSmall if the policy is on and these members are too few to decide in one of the procedures."""
+    """Raise BodyTooSmall if a commission has fewer members than one of these procedures requires.
+
+    The minimum applies only under the policy `separate-duties`.
+    """
     for rule in (procedure.deciding_body.minimum_size_rule for procedure in procedures):
         if len(composition.members) < rule.members and await are_duties_separated(work, provider):
             raise BodyTooSmall(members=len(composition.members), minimum=rule.members, paragraph=rule.paragraph)
@@ -26,11 +29,13 @@ def list_memberships_from(body: DecidingBody, day: date) -> dict[date, DecidingB
     return {each: body.get_membership_on_day(each) for each in days}
 
 
-async def require_size_kept(work: UnitOfWork, body: DecidingBody, before: dict[date, DecidingBodyMembership]) -> None:
-    """Raise BodyTooSmall if a removal takes the body below its minimum size on one of the days in `before`.
+async def require_minimum_size_after_removal(
+    work: UnitOfWork, body: DecidingBody, before: dict[date, DecidingBodyMembership]
+) -> None:
+    """Raise BodyTooSmall if removing a member has taken a commission or council below its minimum size.
 
-    A body is formed empty and filled one seat at a time. While it is too small it cannot convene, and a mistaken
-    appointment can still be undone.
+    `before` holds the membership before the removal, for each day to check. A day on which the commission was already
+    too small is skipped, so that a mistaken appointment can be undone while a new commission is being filled.
     """
     procedures = [
         procedure

@@ -12,7 +12,7 @@ from services.commission.circumstance.refusals import InvalidRowsInBenefitStopTa
 from services.commission.circumstance.schemas import RegistryImportResponse
 from services.commission.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.entitlement.commands import ResumePayments, StopPayments
-from services.commission.entitlement.four_eyes import run_or_queue
+from services.commission.entitlement.four_eyes import run_or_queue_for_confirmation
 from shared.case.read_access import CasePart, CaseScope, require_reader
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
@@ -69,7 +69,9 @@ async def import_benefit_stop_reason_table(
 async def cancel_reason_to_stop_benefits(
     provider: str, request: Request, by: ExecutorCommandRequest, command: CancelReasonToStopBenefits
 ) -> CommandAcceptedResponse:
-    return await by.execute(handlers.cancel_reason_or_queue, request.app.state.secret, provider, command)
+    return await by.execute(
+        handlers.cancel_stop_reason_or_queue_for_confirmation, request.app.state.secret, provider, command
+    )
 
 
 @router.get(
@@ -102,4 +104,4 @@ async def stop_benefit_payments(
 async def resume_benefit_payments(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: ResumePayments
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue, manual_stops.resume_payments, entitlement, command)
+    return await by.execute(run_or_queue_for_confirmation, manual_stops.resume_payments, entitlement, command)

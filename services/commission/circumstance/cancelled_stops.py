@@ -1,12 +1,16 @@
-"""Resumes a benefit whose stop was cancelled on a complaint."""
+"""Resumes a stopped benefit after a successful complaint has cancelled the decision to stop it."""
 
 from functools import partial
 from uuid import UUID
 
-from services.commission.circumstance.manual_stops import lift_stop
-from services.commission.confirmation.handlers import is_confirmation_required, queue_request, rehearse_command
+from services.commission.circumstance.manual_stops import resume_stopped_benefit
+from services.commission.confirmation.handlers import (
+    is_confirmation_required,
+    queue_for_confirmation,
+    run_command_without_commit,
+)
 from services.commission.entitlement.commands import ResumePayments
-from services.commission.entitlement.four_eyes import build_entitlement_request
+from services.commission.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.entitlement.refusals import (
     InsufficientBudget,
@@ -20,8 +24,11 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
-OBSTACLES_FOR_AN_EXECUTOR = (InsufficientBudget, MonthsAlreadyCoveredByLaterGrant, OverpaymentAlreadyRepaid)
-"""After these, the case shows that the resumption is awaited. The executor's own command then names the obstacle."""
+ERRORS_PREVENTING_RESUMPTION = (InsufficientBudget, MonthsAlreadyCoveredByLaterGrant, OverpaymentAlreadyRepaid)
+"""The errors that prevent resuming a benefit automatically.
+
+The case then shows that an executor must resume the benefit. The executor sees the error when they send that command.
+"""
 
 
 async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: EventRow) -> None:
@@ -38,16 +45,18 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
     command = ResumePayments(ground=stop.ground, reason=complaint.number)
     resume = partial(_resume, application=case.application, command=command, by=author)
     try:
-        await rehearse_command(work, resume)  # a refusal comes halfway, and must leave nothing behind
-    except OBSTACLES_FOR_AN_EXECUTOR:
+        await run_command_without_commit(work, resume)  # a refusal comes halfway, and must leave nothing behind
+    except ERRORS_PREVENTING_RESUMPTION:
         return
     if await is_confirmation_required(work, case.registered.provider):
         _, entitlement = await load_entitlement_with_case(work, case.application)
-        await queue_request(work, build_entitlement_request(work, author, case, entitlement, command))
+        await queue_for_confirmation(
+            work, build_entitlement_confirmation_request(work, author, case, entitlement, command)
+        )
     else:
         await resume(work)
 
 
 async def _resume(work: UnitOfWork, application: UUID, command: ResumePayments, by: UUID) -> str:
-    await lift_stop(work, *await load_entitlement_with_case(work, application), command, by)
+    await resume_stopped_benefit(work, *await load_entitlement_with_case(work, application), command, by)
     return str(application)

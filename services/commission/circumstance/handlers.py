@@ -12,7 +12,11 @@ from services.commission.circumstance.own_benefits import require_no_own_benefit
 from services.commission.circumstance.refusals import GroundIsPermanent
 from services.commission.circumstance.registry import BenefitStopTableEntry
 from services.commission.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.confirmation.handlers import is_confirmation_required, queue_request, rehearse_command
+from services.commission.confirmation.handlers import (
+    is_confirmation_required,
+    queue_for_confirmation,
+    run_command_without_commit,
+)
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.earlier_grants import require_no_overlapping_grant
 from services.commission.entitlement.payee import get_payee
@@ -80,7 +84,10 @@ async def record_reasons_to_stop_benefits(
 async def stop_all_entitlements(
     work: UnitOfWork, recipient: BenefitRecipient, circumstance: ReasonToStopBenefits, name_words: tuple[str, ...] = ()
 ) -> bool:
-    """Record the reason unless it is known, and return whether it stopped any of the person's benefits."""
+    """Record a new reason to stop a person's benefits, such as death, and stop the benefits to which it applies.
+
+    Return whether any benefit was stopped. A reason that is already recorded changes nothing.
+    """
     has_stopped = False
     if recipient.record_reason_to_stop_benefits(circumstance, work.now, name_words):
         await save_reasons_to_stop_benefits(work, recipient)
@@ -90,18 +97,19 @@ async def stop_all_entitlements(
     return has_stopped
 
 
-async def cancel_reason_or_queue(
+async def cancel_stop_reason_or_queue_for_confirmation(
     work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: CancelReasonToStopBenefits
 ) -> str:
-    """Cancel a reason to stop benefits or, under the policy `four-eyes`, queue that for a second official.
+    """Cancel a reason to stop a person's benefits. Under the policy `four-eyes`, queue the command for a second
+    official.
 
-    For a person without any benefit it releases no money, and no key of theirs could encrypt the request. It then takes
-    effect at once.
+    If the person has no benefit, the command is never queued: it releases no money, and the person has no key with
+    which to encrypt a queued command.
     """
     cancel = partial(cancel_reason_to_stop_benefits, acting=acting, secret=secret, provider=provider, command=command)
     if not await is_confirmation_required(work, provider):
         return await cancel(work)
-    await rehearse_command(work, cancel)
+    await run_command_without_commit(work, cancel)
     mark = compute_person_pseudonym(secret, command.number)
     benefit = await anext(iter_entitlements(work, (await load_recipients(work, provider, [mark]))[mark]), None)
     if benefit is None:
@@ -111,7 +119,7 @@ async def cancel_reason_or_queue(
         provider=provider, kind="lifting", target=f"lifting:{payee.person}", application=case.application
     )
     body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
-    await queue_request(work, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
+    await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
     return provider
 
 

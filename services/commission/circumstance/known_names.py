@@ -1,6 +1,7 @@
-"""Compare the names in a registry's table with those of the people whose benefits the table would stop.
+"""Compares the names in an uploaded table of people who died or moved away with the names known for the same IINs.
 
-A wholly different name usually means that another person's IIN was entered, such as that of the informant.
+A wholly different name usually means that the wrong IIN was entered, such as that of the person who reported a death.
+The table would then stop the wrong person's benefits.
 """
 
 from collections import defaultdict
@@ -19,7 +20,7 @@ from shared.identity.names import can_be_same_person
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
-APPLICATIONS_BY_MARK_SQL = (
+APPLICATIONS_BY_PSEUDONYM_SQL = (
     "select subject, data::jsonb #>> '{applicant,mark}' as mark from events"
     " where type = 'ApplicationRegistered' and data::jsonb #>> '{applicant,mark}' = any($1::text[])"
 )
@@ -29,14 +30,17 @@ select subject from events listed where type = 'PeopleListed'
 
 
 class RecipientNames:
-    """The names of one provider's recipients, and of the people whose application or list awaits a decision."""
+    """Looks up the known names of a provider's benefit recipients, and of people whose cases still await a decision."""
 
     def __init__(self, secret: bytes, provider: str) -> None:
         self._secret, self._provider = secret, provider
         self._pending_names_by_mark: dict[str, list[str]] = defaultdict(list)
 
     async def find_pending_list_batches(self, work: UnitOfWork) -> list[str]:
-        """Return the batches of undecided lists. Pass each to `load_list_batch`, because no index leads to them."""
+        """Return the event subjects of the batches of people on the provider's undecided lists of recipients.
+
+        No index finds a person on such a list, so the caller must load every batch with `load_list_batch`.
+        """
         subjects = [row["subject"] for row in await work.store.pool.fetch(UNGRANTED_LIST_BATCHES_SQL)]
         lists = {subject.partition(":")[0] for subject in subjects}
         pending = {list_id for list_id in lists if await self._load_pending_case(work, list_id)}
@@ -47,13 +51,13 @@ class RecipientNames:
         for person in (person for row in rows for person in work.parse_event(PeopleListed, row).people):
             self._pending_names_by_mark[person.mark].append(person.name.text or "")
 
-    async def find_differing_entries(
+    async def find_rows_with_differing_names(
         self, work: UnitOfWork, entries: Sequence[BenefitStopTableEntry]
     ) -> list[BenefitStopTableEntry]:
-        """Return the entries whose name contradicts the name on any benefit that they could stop."""
+        """Return the table rows whose name contradicts a name known for the same IIN from a benefit or an open case."""
         marks = [compute_person_pseudonym(self._secret, entry.iin) for entry in entries]
         names = {mark: [*self._pending_names_by_mark.get(mark, ())] for mark in marks}
-        for row in await work.store.pool.fetch(APPLICATIONS_BY_MARK_SQL, marks):
+        for row in await work.store.pool.fetch(APPLICATIONS_BY_PSEUDONYM_SQL, marks):
             if case := await self._load_pending_case(work, row["subject"]):
                 names[row["mark"]].append(get_applicant_name(case))
         for mark, recipient in (await load_recipients(work, self._provider, marks)).items():
@@ -65,7 +69,7 @@ class RecipientNames:
         ]
 
     async def _load_pending_case(self, work: UnitOfWork, subject: str) -> Case | None:
-        """Return the case if it is this provider's and still open, and if its registration has arrived here."""
+        """Return the case, or None if it has ended, belongs to another provider, or has not reached this service yet."""
         try:
             case = await load_case(work, UUID(subject))
         except EventDependencyMissing:

@@ -57,12 +57,14 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
     Raises InsufficientBudget if the freed money was granted to other people, and MonthsAlreadyCoveredByLaterGrant if
     the freed months were granted to the same person again.
     """
-    await lift_stop(work, *await load_entitlement_for_executor(work, acting, key), command, acting.account)
+    await resume_stopped_benefit(work, *await load_entitlement_for_executor(work, acting, key), command, acting.account)
     return str(key)
 
 
-async def lift_stop(work: UnitOfWork, case: Case, entitlement: Entitlement, command: ResumePayments, by: UUID) -> None:
-    """Resume a loaded entitlement in the name of the official `by`. Raises as `resume_payments` does."""
+async def resume_stopped_benefit(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, command: ResumePayments, by: UUID
+) -> None:
+    """Resume a stopped benefit in the name of the official `by`. Raises the same errors as `resume_payments`."""
     mistaken_stop = entitlement.find_payment_stop(command.ground)
     async with save_entitlement_and_budget_on_exit(work, entitlement):
         reason = get_payee(case, entitlement).as_personal_data(command.reason)

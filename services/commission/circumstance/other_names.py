@@ -1,7 +1,8 @@
-"""Warns the official who decides or pays a case if a registry reported one of its people under another name.
+"""Builds the warning that a person in a case was reported as dead or moved away under a different name.
 
-A registry's row about an unknown person cannot be compared when it is recorded. It stops later benefits all the same,
-because only an official can find out which of the two names belongs to the IIN.
+When an uploaded table reports an unknown IIN, there is no name to compare the row with. The row still stops benefits
+that are granted later. The official who decides or pays the case is therefore warned, and must find out which name
+belongs to the IIN.
 """
 
 from typing import NamedTuple
@@ -18,7 +19,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
 MAX_PEOPLE_IN_WARNING = 50
-REPORTED_PEOPLE_SQL = """
+LISTED_PEOPLE_WITH_STOP_REASON_SQL = """
 select (person ->> 'person')::uuid as id, person::text
   from events listed, jsonb_array_elements(listed.data::jsonb -> 'people') with ordinality p(person, place)
   where listed.subject = any($1::text[]) and listed.type = 'PeopleListed'
@@ -35,8 +36,12 @@ class _Person(NamedTuple):
 async def describe_people_reported_under_other_names(
     work: UnitOfWork, secret: bytes, case: Case, language: Language
 ) -> tuple[str, ...]:
-    """Return the name, the IIN and the reported reason of each such person. A long result ends in a count of the rest."""
-    people = await _load_reported_people(work, case) if case.procedure.people else _list_applicant(case)
+    """Return a warning line for each person in the case whom a registry reported, for example as dead, under another
+    name.
+
+    A line gives the person's name and IIN, and the reported reason. Lines beyond the limit are replaced by their count.
+    """
+    people = await _load_listed_people_with_stop_reason(work, case) if case.procedure.people else _list_applicant(case)
     streams = [BenefitRecipient.create_id(case.registered.provider, person.mark) for person in people]
     await work.prefetch_events((), streams)
     doubted = []
@@ -62,12 +67,15 @@ def _list_applicant(case: Case) -> list[_Person]:
     return [_Person(applicant.mark, get_applicant_name(case), applicant.number.text or "")] if applicant.mark else []
 
 
-async def _load_reported_people(work: UnitOfWork, case: Case) -> list[_Person]:
-    """Return the listed people for whom a reason was ever recorded. Only they are decrypted, because lists are long."""
+async def _load_listed_people_with_stop_reason(work: UnitOfWork, case: Case) -> list[_Person]:
+    """Return the people on the case's list of recipients for whom a reason to stop benefits was ever recorded.
+
+    The query filters them before decryption, because decrypting a whole list is slow.
+    """
     listed = case.get_latest_event(PeopleProposed)
     subjects = [part_of(case.application, part) for part in range(1, listed.parts + 1)] if listed else []
     prefix = BenefitRecipient.create_id(case.registered.provider, "")
-    rows = await work.store.pool.fetch(REPORTED_PEOPLE_SQL, subjects, prefix)
+    rows = await work.store.pool.fetch(LISTED_PEOPLE_WITH_STOP_REASON_SQL, subjects, prefix)
     removed = get_people_removed_from_list(case)
     keys = await work.vault.load_keys({row["id"] for row in rows} - removed)
     people = (ListedPerson.model_validate_json(row["person"], context=keys) for row in rows if row["id"] not in removed)

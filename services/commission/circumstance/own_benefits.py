@@ -13,10 +13,11 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 async def require_no_own_benefit(
     work: UnitOfWork, identity: CallerIdentity, provider: str, numbers: Sequence[str]
 ) -> None:
-    """Raise OwnBenefit if one of these IINs is the caller's, or has a benefit from a case to which the caller is a party.
+    """Raise OwnBenefit if the caller has a personal interest in the benefits of one of these IINs (`numbers`).
 
-    The guard of all commands is not enough here. A recorded reason also affects benefits that are granted later, and a
-    table is recorded by several commands.
+    The caller has an interest if the IIN is their own, or if they are a party to a case that granted the person a
+    benefit. The conflict-of-interest check that every command passes is not enough here: a recorded reason to stop
+    benefits also affects later grants, and one uploaded table is recorded by several commands.
     """
     if any(map(identity.has_number, numbers)):
         raise OwnBenefit

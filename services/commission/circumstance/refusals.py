@@ -16,7 +16,7 @@ class BenefitStopDateTooLongAgo(Refused, code="too-long-ago"):
 
 
 class GroundIsPermanent(Refused):
-    """A permanent reason to stop benefits, such as death, can have been a mistake but cannot cease to apply."""
+    """A permanent reason to stop benefits, such as death, can be cancelled only as a mistake, not as no longer applying."""
 
     status = 422
     field = "/why"
@@ -41,6 +41,6 @@ class TableHeadingContradictsStopReason(TableImportError, code="of-another-groun
 
 
 class OwnBenefit(Refused):
-    """A reason to stop benefits concerns the executor, or a case to which the executor is a party."""
+    """The executor may not record or cancel a reason to stop their own benefits, or those of a case they are a party to."""
 
     status = 422

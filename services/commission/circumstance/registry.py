@@ -62,7 +62,7 @@ def get_benefit_stop_table_format() -> TableDefinition:
 
 
 def _read_name(cell: cells.CellValue) -> str:
-    """Read a name that is only compared, so may be written in any way."""
+    """Read a person's name from a table cell without validating it, because it is only compared with known names."""
     name = cells.text(cell)[:MAX_NAME_LENGTH]
     return "" if means_nothing(name, may_be_name=True) else name
 

@@ -8,15 +8,15 @@ MAX_NAMED_STOPPED_PEOPLE = 1000
 
 
 class StoppedPerson(BaseModel):
-    """A person whose benefit a table has stopped."""
+    """A person whose benefit was stopped by an uploaded table of people who died or moved away."""
 
     number: str
     name: str = Field(description="The recipient's name in the case, not the one in the table")
 
 
 class RegistryImportResponse(TableAcceptedResponse):
-    """A registry's table was recorded."""
+    """The result of importing a table of people who died or moved away."""
 
     rows: int = Field(description="Number of people in the table, with or without a benefit")
-    stopped: int = Field(description="Number of people of whom this table has stopped a benefit")
+    stopped: int = Field(description="Number of people who had a benefit stopped by this table")
     people: list[StoppedPerson] = Field(description=f"The first {MAX_NAMED_STOPPED_PEOPLE} of those people")

@@ -77,7 +77,7 @@ class RegistryUpload:
             remarks=build_table_remarks(checked, language),
             rows=checked.rows,
             stopped=len(stopped),
-            people=await self._name_people(stopped[:MAX_NAMED_STOPPED_PEOPLE]),
+            people=await self._load_stopped_people(stopped[:MAX_NAMED_STOPPED_PEOPLE]),
         )
 
     @property
@@ -85,12 +85,16 @@ class RegistryUpload:
         return self.by.actor_context.identity.secret
 
     def _read_entries(self, rows: Path) -> Iterator[BenefitStopTableEntry]:
-        """Yield the validated rows. A row that the official has confirmed loses its name, so it is never compared."""
+        """Yield the table's validated rows. If the official has confirmed a row's IIN, clear its name to skip the name
+        check.
+        """
         for entry in read_validated_rows(rows, BenefitStopTableEntry):
             yield entry.model_copy(update={"name": ""}) if entry.iin in self.confirmed_iins else entry
 
     async def _check_all_batches(self, rows: Path) -> None:
-        """Check all batches before the first is recorded, so that a refused table changes nothing."""
+        """Check every row for a wrong name or a conflict of interest before any is recorded, so that a refusal changes
+        nothing.
+        """
         names, differing = RecipientNames(self._secret, self.provider), list[BenefitStopTableEntry]()
         for subject in await names.find_pending_list_batches(await self._begin_unit_of_work()):
             await names.load_list_batch(await self._begin_unit_of_work(), subject)
@@ -98,11 +102,14 @@ class RegistryUpload:
             work = await self._begin_unit_of_work()
             await require_no_own_benefit(work, self.by.actor_context.identity, self.provider, [e.iin for e in batch])
             if named := [entry for entry in batch if entry.name]:
-                differing += await names.find_differing_entries(work, named)
+                differing += await names.find_rows_with_differing_names(work, named)
         reject_differing_names(entry.location for entry in differing)
 
     async def _record_batches(self, rows: Path, row_count: int) -> tuple[str, list[str]]:
-        """Record each batch with its own command. Return the last command's token and the IINs that were stopped."""
+        """Record the table's rows with one command per batch.
+
+        Return the last command's consistency token, and the IINs of the people whose benefits were stopped.
+        """
         record = partial(
             handlers.record_reasons_to_stop_benefits, secret=self._secret, provider=self.provider, ground=self.ground
         )
@@ -118,8 +125,8 @@ class RegistryUpload:
             stopped += (batch[int(index)].iin for index in accepted.id.split()[1:])
         return after, list(dict.fromkeys(stopped))
 
-    async def _name_people(self, numbers: list[str]) -> list[StoppedPerson]:
-        """Return these recipients with their names, and log that the official has read them."""
+    async def _load_stopped_people(self, numbers: list[str]) -> list[StoppedPerson]:
+        """Look up the name of the benefit recipient for each IIN, and record the official's access in the access log."""
         work, people, applications = await self._begin_unit_of_work(), [], set()
         marks = [compute_person_pseudonym(self._secret, number) for number in numbers]
         recipients = await load_recipients(work, self.provider, marks)

@@ -27,13 +27,18 @@ ConfirmationKind = Literal[
     "list-payment",
 ]
 ConfirmationState = Literal["waiting", "confirmed", "rejected", "replaced"]
-KINDS_IDENTIFIED_BY_COMMAND = ("repayment", "lifting")
-"""One recipient may have several such requests. Their targets are equal, because a sum or a ground must stay secret."""
+KINDS_COMPARED_BY_REQUEST_BODY = ("repayment", "lifting")
+"""The kinds of queued command that count as duplicates only if their request bodies are equal too.
+
+One recipient may have several of these waiting. They share one `target`, because the target is stored unencrypted and
+so must not contain the sum or the reason that tells them apart.
+"""
 REMEMBERED_REJECTION_COUNT = 10
 
 
 class Proposal(BaseModel):
-    """What an official asked for. It holds no personal data.
+    """The unencrypted description of a command that waits for a second official's confirmation. It holds no personal
+    data.
 
     - `target`: what the command changes. A newer command that repeats this one has the same target.
     - `pinned_versions`: the versions of the entitlements that the official saw, if the command's effect depends on them.
@@ -54,8 +59,9 @@ class Proposal(BaseModel):
 class ConfirmationRequest(Aggregate):
     """A command that takes effect only when another official confirms it.
 
-    `command` is its request body as JSON, and `recipient` is the name of the person whom it concerns. A pay list has
-    neither: its lines are the proposal's pinned entitlements.
+    `command` is the command's request body as JSON, and `recipient` is the name of the person whom the command
+    concerns. Both are None for a command that creates a pay list, whose payments are listed in
+    `proposal.pinned_versions`.
     """
 
     class ConfirmationRequested(Aggregate.Created):
@@ -67,7 +73,10 @@ class ConfirmationRequest(Aggregate):
         at: datetime
 
     class RequestClosed(Aggregate.Event):
-        """`note` is the reason for a rejection, or the reference of the bank's paper that the second official saw."""
+        """A queued command was confirmed, rejected or replaced by a newer one.
+
+        `note` is the reason for a rejection, or the reference of the bank document that the confirming official saw.
+        """
 
         state: ConfirmationState
         note: Personal | None
@@ -95,15 +104,18 @@ class ConfirmationRequest(Aggregate):
         self.closed_by: UUID | None = None
 
     def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner | None:
-        """Return the person whom the command concerns. It is then padded, so that its length tells no ground or sum."""
+        """Return the person whom the queued command concerns.
+
+        An event that has a data owner is padded, so that its stored length does not reveal a reason or a sum.
+        """
         return DataOwner(self.command.person) if self.command else None
 
     def list_applications(self) -> list[UUID]:
         return [self.proposal.application] if self.proposal.application else []
 
     def repeats(self, older: "ConfirmationRequest") -> bool:
-        """Return whether this command takes the place of an older one with the same target."""
-        return self.proposal.kind not in KINDS_IDENTIFIED_BY_COMMAND or self.command == older.command
+        """Return whether this queued command replaces `older`, a queued command that changes the same thing."""
+        return self.proposal.kind not in KINDS_COMPARED_BY_REQUEST_BODY or self.command == older.command
 
     def require_waiting(self) -> None:
         if self.state != "waiting":
@@ -121,7 +133,7 @@ class ConfirmationRequest(Aggregate):
 
 
 class QueuedRequest(BaseModel):
-    """The part of a request by which the queue finds it."""
+    """An entry in the confirmation queue: the id of a waiting command, and the fields by which it can be looked up."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -133,9 +145,9 @@ class QueuedRequest(BaseModel):
 
 
 class ConfirmationQueue(Aggregate):
-    """A provider's waiting requests, oldest first, and its latest rejected ones.
+    """A provider's commands that wait for a second official, oldest first, and the most recently rejected ones.
 
-    Every request passes through this one stream, so a request never waits beside one that it repeats.
+    Every command is queued through this one stream, so two duplicates can never wait at the same time.
     """
 
     is_cached = True

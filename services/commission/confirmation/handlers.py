@@ -21,8 +21,8 @@ from shared.web.commands import ActorContext
 class ConfirmingContext(ActorContext):
     """The context in which a command runs when a second official, the `caller`, confirms it.
 
-    The command remains the act of its author, so `account` is the author's. The author's role was checked when the
-    command was sent, and the caller's role before this context is built.
+    `account` is the official who first sent the command, so the events name that official as their author. The author's
+    role was checked when the command was queued. The caller's role is checked before this context is built.
     """
 
     author: UUID = field(kw_only=True)
@@ -40,10 +40,13 @@ async def is_confirmation_required(work: UnitOfWork, provider: str) -> bool:
     return (await load_policies(work)).is_on(Policy.FOUR_EYES, provider)
 
 
-async def rehearse_command(work: UnitOfWork, handler: Callable[[UnitOfWork], Awaitable[str]]) -> tuple[str, bool]:
-    """Run a handler in a unit of work that is never committed. Return its result and whether it changed anything.
+async def run_command_without_commit(
+    work: UnitOfWork, handler: Callable[[UnitOfWork], Awaitable[str]]
+) -> tuple[str, bool]:
+    """Run a command handler without committing, and return its result and whether it would write any event.
 
-    A command that would be refused is thus refused to its author, and never reaches the second official.
+    This raises a command's errors before the command is queued, so that its author sees them instead of the second
+    official.
     """
     rehearsal = UnitOfWork(work.store, work.service, work.vault, work.now, work.actor)
     result = await handler(rehearsal)
@@ -60,9 +63,9 @@ async def load_confirmation_request(work: UnitOfWork, request: UUID) -> Confirma
     return await work.load_aggregate(ConfirmationRequest, ConfirmationRequest.create_id(request))
 
 
-async def queue_request(work: UnitOfWork, request: ConfirmationRequest) -> None:
-    """Save a new request in place of the waiting ones that it repeats."""
-    await close_repeated_requests(work, request)
+async def queue_for_confirmation(work: UnitOfWork, request: ConfirmationRequest) -> None:
+    """Queue a command for a second official's confirmation, and close any waiting duplicates of it."""
+    await close_duplicate_confirmation_requests(work, request)
     queue = await load_confirmation_queue(work, request.proposal.provider)
     keys = request.proposal.model_dump(include=set(QueuedRequest.model_fields))
     queue.add_request(QueuedRequest(request=request.request, **keys))
@@ -70,10 +73,11 @@ async def queue_request(work: UnitOfWork, request: ConfirmationRequest) -> None:
     work.save_aggregate(request)
 
 
-async def close_repeated_requests(work: UnitOfWork, newer: ConfirmationRequest) -> None:
-    """Close the waiting requests that a newer command repeats, so that they can no longer be confirmed.
+async def close_duplicate_confirmation_requests(work: UnitOfWork, newer: ConfirmationRequest) -> None:
+    """Close the queued commands that the command `newer` replaces, so that they can no longer be confirmed.
 
-    A command that takes effect at once needs this too, because requests still wait after the policy is switched off.
+    Call this even for a command that is not queued: older commands stay queued after the policy `four-eyes` is switched
+    off.
     """
     queue = await load_confirmation_queue(work, newer.proposal.provider)
     for entry in [entry for entry in queue.waiting.values() if entry.target == newer.proposal.target]:
@@ -84,7 +88,7 @@ async def close_repeated_requests(work: UnitOfWork, newer: ConfirmationRequest) 
 async def close_request(
     work: UnitOfWork, request: ConfirmationRequest, state: ConfirmationState, note: Personal | None, by: UUID
 ) -> None:
-    """Close a waiting request. Raises ConfirmationAlreadyClosed if another official closed it a moment ago."""
+    """Give a queued command its final `state` and remove it from the queue. Raises ConfirmationAlreadyClosed."""
     queue = await load_confirmation_queue(work, request.proposal.provider)
     if request.request not in queue.waiting:
         raise ConfirmationAlreadyClosed

@@ -10,15 +10,15 @@ class SecondOfficialNeeded(Refused):
 
 
 class ConfirmationAlreadyClosed(Refused):
-    """The request was already confirmed, rejected or replaced by a newer one."""
+    """The queued command was already confirmed, rejected or replaced by a newer one."""
 
 
 class ConfirmationOutdated(Refused):
-    """The benefit has changed since the request was made, so the request no longer means what its author saw."""
+    """The benefit has changed since the command was queued, so the command would no longer do what its author intended."""
 
 
 class BankReferenceMissing(Refused):
-    """A returned payment can be confirmed only with the reference of the bank's paper."""
+    """To confirm that the bank returned a payment, the second official must enter the bank document's number and date."""
 
     status = 422
     field = "/reference"

@@ -7,11 +7,11 @@ from shared.procedure.format import ProcedureStep
 SIGN_CONTRACT_STEP = "sign-contract"
 
 
-def is_contract_granted(case: Case) -> bool:
-    """Return whether the procedure has a contract and the last decision before it has granted the application.
+def should_case_get_contract(case: Case) -> bool:
+    """Return whether the case should get a contract: its procedure has one, and the application was granted.
 
-    An official who decides after the commission has the last word. If only some cases go to that official, the
-    commission's decision counts until this case does.
+    If an official decides after the commission, the official's decision counts. If only some cases go to that official,
+    the commission's decision counts unless this case has reached the official.
     """
     if not case.get_steps_of_kind(SIGN_CONTRACT_STEP):
         return False
@@ -27,13 +27,14 @@ def is_contract_granted(case: Case) -> bool:
 def is_contract_visible(case: Case, contract: GrantContract, *, to_applicant: bool) -> bool:
     """Return whether the case has come far enough for its contract to be read.
 
-    That is so once signing has opened. The other parties may also read it while only the notice to the applicant is
-    awaited. A stored contract proves nothing: a decision can be corrected, and a later step can end the case.
+    A contract is visible once its signing step has opened. Officials also see it while signing waits only for the
+    notice to the applicant. That the contract is stored is not enough, because the decision may still be corrected or
+    the case may end.
     """
     step = case.get_current_step(SIGN_CONTRACT_STEP)
     if contract.signatures or contract.end_state or case.progress.get_open_step(step.code):
         return True
-    return not to_applicant and is_contract_granted(case) and _is_only_notice_awaited(case, step)
+    return not to_applicant and should_case_get_contract(case) and _is_only_notice_awaited(case, step)
 
 
 def _is_only_notice_awaited(case: Case, step: ProcedureStep) -> bool:

@@ -6,8 +6,8 @@ from typing import Any
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.contract import api
 from services.commission.contract.domain import GrantContract
-from services.commission.contract.requisites import ContractRequisites, build_blanks_refusal
-from services.commission.duties import is_barred_decider
+from services.commission.contract.requisites import ContractPartyDetails, build_missing_party_details_error
+from services.commission.duties import is_barred_from_paying
 from shared.case.case import Case
 from shared.case.representation import can_act_for_applicant
 from shared.documents.published import load_document_settings
@@ -28,9 +28,10 @@ PAPER_SIGNATURE_SCHEMA: dict[str, dict[str, Any]] = {
 async def offer_contract_completion(
     work: UnitOfWork, case: Case, contract: GrantContract, caller: Caller, language: Language
 ) -> list[CandidateCommand]:
-    """Return the command that fills the contract's blanks. It is the caller's step if they can fill one.
+    """Return the command that enters a contract's missing requisites (party details such as address and bank account).
 
-    An applicant who filed online enters their own account, so the head is not required to know it.
+    The command is shown as the caller's task if the contract lacks details that the caller should enter. An applicant
+    who filed online enters their own bank account, so that is not the head's task.
     """
     if contract.signatures or contract.end_state or not (contract.incomplete or contract.entered_requisites):
         return []
@@ -38,9 +39,9 @@ async def offer_contract_completion(
     if not (is_head or case.registered.channel == "paper" or can_act_for_applicant(case, caller, work.now)):
         return []
     settings, parties = await load_document_settings(work, case.edition.act.code), contract.terms.parties
-    requisites = ContractRequisites(case, settings, parties, contract.entered_requisites, is_specimen=False)
+    requisites = ContractPartyDetails(case, settings, parties, contract.entered_requisites, is_specimen=False)
     own = [party for party in parties if is_head or party == APPLICANT_PARTY_CODE]
-    if await is_barred_decider(work, case, caller.account):
+    if await is_barred_from_paying(work, case, caller.account):
         own = [party for party in own if party != APPLICANT_PARTY_CODE]
     schema = requisites.build_form_schema(own, [APPLICANT_PARTY_CODE] if is_head else [], language)
     awaited = set(own) - {APPLICANT_PARTY_CODE} if is_head and case.registered.channel != "paper" else set(own)
@@ -69,7 +70,9 @@ def offer_contract_commands(case: Case, contract: GrantContract, caller: Caller)
         ("contract", f"{COMMISSION_API_PREFIX}/contracts/{contract.terms.application}/paper"),
     )
     blanks = (
-        build_blanks_refusal(case, contract.incomplete) if contract.incomplete and not contract.signatures else None
+        build_missing_party_details_error(case, contract.incomplete)
+        if contract.incomplete and not contract.signatures
+        else None
     )
     for party in terms.parties:
         if party not in contract.signatures and caller.has_role(SIGNER_ROLE_BY_CONTRACT_PARTY[party]):

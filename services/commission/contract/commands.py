@@ -8,27 +8,27 @@ from shared.identity.number import parse_bin
 from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText, Sha256HexDigest, Signature
 from shared.web.printed_text import PrintedText
 
-RequisiteLine = Annotated[PrintedText, Field(max_length=200)]
+PartyDetailText = Annotated[PrintedText, Field(max_length=200)]
 
 
 class PartyRequisitesInput(Command):
-    """Requisites of one party to a contract. They fill blanks, and never replace what the operator has set."""
+    """The name, BIN, address and bank account of one contract party. They never replace values that the operator has set."""
 
-    name: RequisiteLine | None = None
+    name: PartyDetailText | None = None
     bin: Annotated[str, Field(max_length=64), AfterValidator(parse_bin)] | None = None
-    address: RequisiteLine | None = None
+    address: PartyDetailText | None = None
     account: str | None = Field(None, max_length=64, description="IBAN", examples=["KZ86125KZT5004100100"])
 
 
-TypedRequisites = Annotated[
+EnteredPartyDetails = Annotated[
     dict[Annotated[str, Field(max_length=64)], PartyRequisitesInput], Field(max_length=8, description="By party")
 ]
 
 
 class CompleteContract(Command):
-    """Draws the contract up again, with the operator's present requisites and with these."""
+    """Drafts the contract again, using the parties' details from the operator's current settings and from this request."""
 
-    requisites: TypedRequisites = Field({})
+    requisites: EnteredPartyDetails = Field({})
 
 
 class SignContract(BackdatableCommand):

@@ -39,7 +39,8 @@ def build_contract_document(
     """Build the printable contract.
 
     `parties` maps each party to the name of its signer. `at` is when the contract was drafted. `number` is the
-    contract's own number, if it differs from the application's. `additions` fill the blanks of each party's requisites.
+    contract's own number, if it differs from the application's. `additions` holds each party's details, such as a bank
+    account, that the operator's settings lack.
     """
     values = {
         "number": number or case.registered.number,

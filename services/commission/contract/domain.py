@@ -98,9 +98,10 @@ class GrantContract(Aggregate):
         incomplete: tuple[str, ...] = ()
 
     class ContractRedrafted(Aggregate.Event, SensitiveModel):
-        """The unsigned contract was drawn up again with other requisites.
+        """The unsigned contract was drafted again, because a party's details (such as the bank account) changed.
 
-        `requisites` holds all that people typed, as JSON by party. `incomplete` names the parties that still have blanks.
+        `requisites` is JSON with all details entered by hand, by party. `incomplete` names the parties whose details
+        are still missing.
         """
 
         terms: GrantContractTerms
@@ -157,7 +158,7 @@ class GrantContract(Aggregate):
 
     @property
     def entered_requisites(self) -> Mapping[str, Mapping[str, str]]:
-        """The requisites that people typed for this contract, by party."""
+        """The details (such as address and bank account) that were entered by hand for this contract, by party."""
         return dict(json.loads((self.requisites and self.requisites.text) or "{}"))
 
     # -- rules
@@ -224,7 +225,9 @@ class GrantContract(Aggregate):
         self._record_contract_closed(reason, at, None)
 
     def close_for_successor(self, complaint: UUID, reason: Personal, at: datetime) -> None:
-        """Close the contract because a complaint has cancelled its decision. One that is in force stays so."""
+        """Close the contract because a complaint has cancelled the decision behind it. A contract in force is left
+        unchanged.
+        """
         if not (self.in_force or self.end_state):
             self._record_contract_closed(reason, at, complaint)
 

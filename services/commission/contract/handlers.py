@@ -5,8 +5,8 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.award.budget import free_money_if_grant_fell_away
-from services.commission.contract.access import SIGN_CONTRACT_STEP, is_contract_granted, is_contract_visible
+from services.commission.award.budget import release_money_if_no_longer_granted
+from services.commission.contract.access import SIGN_CONTRACT_STEP, is_contract_visible, should_case_get_contract
 from services.commission.contract.commands import (
     CloseCase,
     CompleteContract,
@@ -18,10 +18,10 @@ from services.commission.contract.documents import build_contract_document
 from services.commission.contract.domain import GrantContract, GrantContractTerms, contract_stream_id
 from services.commission.contract.refusals import CannotSignForAnotherParty, ContractContested, NotAContractParty
 from services.commission.contract.requisites import (
-    ContractRequisites,
-    merge_requisites,
-    require_may_type_applicants_account,
-    require_no_blanks_under_policy,
+    ContractPartyDetails,
+    merge_party_details,
+    require_complete_party_details,
+    require_may_enter_applicant_bank_account,
 )
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
@@ -55,10 +55,10 @@ async def draft_contracts_if_granted(
     at: datetime,
 ) -> None:
     """Draft a contract from a final protocol for each case that was granted, needs a contract and has none yet."""
-    granted = [case for case in cases if not case.progress.ended and is_contract_granted(case)]
+    granted = [case for case in cases if not case.progress.ended and should_case_get_contract(case)]
     await work.prefetch_events((), [contract_stream_id(case.application) for case in granted])
     drafts = [
-        ContractRequisites(
+        ContractPartyDetails(
             case,
             await load_document_settings(work, case.edition.act.code),
             case.get_current_step(SIGN_CONTRACT_STEP).parts,
@@ -87,7 +87,7 @@ async def draft_contracts_if_granted(
 
 
 def _create_contract(
-    terms: GrantContractTerms, requisites: ContractRequisites, stored: StoredDocument, at: datetime
+    terms: GrantContractTerms, requisites: ContractPartyDetails, stored: StoredDocument, at: datetime
 ) -> GrantContract:
     channel, applicant = requisites.case.registered.channel, requisites.case.registered.applicant.account
     text, incomplete = terms.text_to_sign, requisites.list_incomplete_parties()
@@ -97,15 +97,15 @@ def _create_contract(
 async def complete_contract(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CompleteContract, issuer: DocumentIssuer
 ) -> str:
-    """Fill the blanks of an unsigned contract, or correct what was typed, and draw the contract up again."""
+    """Add or correct the parties' details (such as a bank account) in an unsigned contract, and draft the contract again."""
     contract, case = await _load_contract_and_case(work, acting, application)
-    _authorize_completion(work, acting, case, contract, set(command.requisites))
+    _authorize_entering_party_details(work, acting, case, contract, set(command.requisites))
     case.require_case_not_ended()
     contract.require_unsigned()
-    await require_may_type_applicants_account(work, case, acting.account, command.requisites)
+    await require_may_enter_applicant_bank_account(work, case, acting.account, command.requisites)
     terms, settings = contract.terms, await load_document_settings(work, case.edition.act.code)
-    entered = merge_requisites(contract.entered_requisites, command.requisites, terms.parties)
-    requisites = ContractRequisites(case, settings, terms.parties, entered, issuer.specimens)
+    entered = merge_party_details(contract.entered_requisites, command.requisites, terms.parties)
+    requisites = ContractPartyDetails(case, settings, terms.parties, entered, issuer.specimens)
     incomplete, version = requisites.list_incomplete_parties(), len(contract.drafted_at) + 1
     if (entered, incomplete) != (contract.entered_requisites, contract.incomplete):
         document = _prepare_contract_document(
@@ -118,10 +118,13 @@ async def complete_contract(
     return str(application)
 
 
-def _authorize_completion(
+def _authorize_entering_party_details(
     work: UnitOfWork, acting: ActorContext, case: Case, contract: GrantContract, parties: set[str]
 ) -> None:
-    """Let the head enter any party's requisites, and the applicant or the chancellery only the applicant's."""
+    """Check that the caller may enter the contract details of these parties.
+
+    The head may enter any party's details. The applicant and the chancellery may enter only the applicant's.
+    """
     provider, is_applicant = case.registered.provider, can_act_for_applicant(case, acting.caller, work.now)
     is_head = not is_applicant and acting.caller.has_role(Role.HEAD, provider=provider)
     if is_head:
@@ -139,13 +142,17 @@ def _authorize_completion(
 
 def _prepare_contract_document(
     issuer: DocumentIssuer,
-    requisites: ContractRequisites,
+    requisites: ContractPartyDetails,
     amount: str,
     protocol_number: str,
     at: datetime,
     version: int,
 ) -> DocumentToStore:
-    case, signers, additions = requisites.case, dict.fromkeys(requisites.parties), requisites.build_additions()
+    case, signers, additions = (
+        requisites.case,
+        dict.fromkeys(requisites.parties),
+        requisites.build_extra_party_details(),
+    )
     document = build_contract_document(
         case, requisites.settings, signers, amount, protocol_number, at, (), issuer.specimens, additions=additions
     )
@@ -208,15 +215,16 @@ async def decline_contract(work: UnitOfWork, acting: ActorContext, application: 
             acting.account, reason, at, represents=_is_acting_as_representative(work, acting, case)
         )
     _save_contract(work, contract, case, at)
-    await free_money_if_grant_fell_away(work, case)
+    await release_money_if_no_longer_granted(work, case)
     return str(application)
 
 
 async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, command: CloseCase) -> str:
     """Close the case of a contract that is still unsigned after its deadline. Only the head may do this.
 
-    Raises ContractContested, because closing would take away the grant that the complainant must keep. Raises
-    CorrectionBeingHeard, because nobody can sign while a correction is heard.
+    Raises ContractContested if a complaint about the decision is open or has succeeded, because the complainant must
+    keep the grant. Raises CorrectionBeingHeard during a hearing on a correction of the decision, because nobody can
+    sign then.
     """
     contract, case = await _load_contract_and_case(work, acting, application)
     acting.caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
@@ -231,12 +239,15 @@ async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, 
     reason = Personal(person=case.person, text=command.reason)
     contract.close_unsigned_contract(reason, deadline.at.astimezone(case.calendar.zone) if deadline else None, work.now)
     _save_contract(work, contract, case, work.now)
-    await free_money_if_grant_fell_away(work, case)
+    await release_money_if_no_longer_granted(work, case)
     return str(application)
 
 
 async def close_contract_if_decision_was_cancelled(work: UnitOfWork, case: Case) -> None:
-    """End a case whose complaint has succeeded before its contract was signed, so that intake registers the successor."""
+    """Close the unsigned contract and end the case if a complaint has cancelled the case's decision.
+
+    The intake service then registers a successor case, in which the application is decided again.
+    """
     if case.progress.ended or not case.is_this_service_responsible or not (decided := find_awaited_cancellation(case)):
         return
     if contract := await work.find_aggregate(GrantContract, contract_stream_id(case.application)):
@@ -246,9 +257,12 @@ async def close_contract_if_decision_was_cancelled(work: UnitOfWork, case: Case)
 
 
 async def _require_complete_before_first_signature(work: UnitOfWork, case: Case, contract: GrantContract) -> None:
-    """Apply the policy `complete-contracts`. A contract that has a signature cannot change, so it is let through."""
+    """Raise ContractHasBlanks if a party's details are missing and the policy `complete-contracts` is on.
+
+    A contract that already has a signature is not checked, because its text can no longer change.
+    """
     if not (contract.signatures or contract.end_state):
-        await require_no_blanks_under_policy(work, case, contract.incomplete)
+        await require_complete_party_details(work, case, contract.incomplete)
 
 
 async def _load_contract_and_case(

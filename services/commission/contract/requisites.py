@@ -1,7 +1,7 @@
-"""Finds the blank requisites of a contract, and fills them with what people type.
+"""Finds and fills in a contract's missing requisites: each party's name, BIN, address and bank account.
 
-A party's requisites normally come from the operator's settings. The applicant's bank account comes with the
-application, if at all, and a typed one replaces it. Whatever is still missing would be printed as a blank line.
+A party's requisites normally come from the operator's settings. The applicant's bank account comes from the
+application, unless another is entered for the contract. A value that is still missing is printed as a blank line.
 """
 
 from collections.abc import Iterable, Mapping
@@ -25,26 +25,30 @@ from shared.procedure.kinds import APPLICANT_PARTY_CODE
 from shared.tables.iban import parse_iban
 from shared.texts.languages import Language
 
-RequisitesByParty = Mapping[str, Mapping[str, str]]
-SPECIMEN_REQUISITES = {"bin": "000000000000", "address": "Үлгі / Образец", "account": "KZ000000000000000000"}
-"""What a demonstration prints in place of a blank, so that its contracts can be signed without any setup."""
+ContractDetailsByParty = Mapping[str, Mapping[str, str]]
+DEMO_PARTY_DETAILS = {"bin": "000000000000", "address": "Үлгі / Образец", "account": "KZ000000000000000000"}
+"""Placeholder party details that a demo installation prints, so that its contracts can be signed without any setup."""
 
 
 @dataclass(frozen=True)
-class ContractRequisites:
-    """The requisites of one contract. `entered` are those that people typed for it."""
+class ContractPartyDetails:
+    """The names, BINs, addresses and bank accounts of one contract's parties. `entered` holds the values entered by hand."""
 
     case: Case
     settings: LegalActDocumentSettings
     parties: tuple[str, ...]
-    entered: RequisitesByParty
+    entered: ContractDetailsByParty
     is_specimen: bool
 
     def list_unset_fields(self, party: str) -> list[str]:
-        """Return the party's requisites that neither the settings nor the application provide."""
+        """Return the names of the party's details, such as `account`, that neither the settings nor the application
+        provide.
+        """
         if party == APPLICANT_PARTY_CODE:
             return (
-                [] if get_applicant_account(self.case, {}) or not self.case.procedure.asks_for_amount else ["account"]
+                []
+                if get_applicant_bank_account(self.case, {}) or not self.case.procedure.asks_for_amount
+                else ["account"]
             )
         details = find_party_official_details(self.case.edition, party, self.settings.requisites)
         names = ("bin", "address", "account") if party == "provider" else ("name", "bin", "address", "account")
@@ -55,18 +59,21 @@ class ContractRequisites:
             return ()
         return tuple(p for p in self.parties if set(self.list_unset_fields(p)) - set(self.entered.get(p, {})))
 
-    def build_additions(self) -> RequisitesByParty:
-        """Return what the document prints in addition to the operator's settings."""
+    def build_extra_party_details(self) -> ContractDetailsByParty:
+        """Return the details of each party that the contract prints in addition to those in the operator's settings."""
         additions = {}
         for party in self.parties:
-            values = {**(SPECIMEN_REQUISITES if self.is_specimen else {}), **self.entered.get(party, {})}
+            values = {**(DEMO_PARTY_DETAILS if self.is_specimen else {}), **self.entered.get(party, {})}
             additions[party] = {name: values[name] for name in self.list_unset_fields(party) if name in values}
-        known = {"account": get_applicant_account(self.case, self.entered), "address": get_applicant_address(self.case)}
+        known = {
+            "account": get_applicant_bank_account(self.case, self.entered),
+            "address": get_applicant_address(self.case),
+        }
         applicant = additions.get(APPLICANT_PARTY_CODE, {}) | {name: text for name, text in known.items() if text}
         return additions | {APPLICANT_PARTY_CODE: applicant}
 
     def build_form_schema(self, parties: Iterable[str], optional: Iterable[str], language: Language) -> dict[str, Any]:
-        """Return the schema of a form that asks for the unset requisites of these parties, with their present values."""
+        """Return the JSON schema of a form that asks for these parties' missing details, prefilled with earlier entries."""
         groups = {
             party: {
                 "type": "object",
@@ -84,17 +91,20 @@ class ContractRequisites:
         return {"type": "string", "maxLength": 200, **({"default": present} if present else {})}
 
 
-def get_applicant_account(case: Case, entered: RequisitesByParty) -> str | None:
-    """Return the account that was typed for the contract, or else the application's."""
+def get_applicant_bank_account(case: Case, entered: ContractDetailsByParty) -> str | None:
+    """Return the applicant's bank account: the one entered for the contract, or else the one in the application."""
     payment = get_payment_details(case)
     given = payment.iban.text if payment and payment.iban else None
     return entered.get(APPLICANT_PARTY_CODE, {}).get("account") or given
 
 
-def merge_requisites(
-    entered: RequisitesByParty, typed: Mapping[str, PartyRequisitesInput], parties: tuple[str, ...]
-) -> RequisitesByParty:
-    """Return the requisites entered so far with the newly typed ones. Raises NotAContractParty or InvalidBankAccountNumber."""
+def merge_party_details(
+    entered: ContractDetailsByParty, typed: Mapping[str, PartyRequisitesInput], parties: tuple[str, ...]
+) -> ContractDetailsByParty:
+    """Add newly `typed` details of contract parties to those `entered` earlier, and return the result.
+
+    Raises NotAContractParty or InvalidBankAccountNumber.
+    """
     merged = dict(entered)
     for party, details in typed.items():
         if party not in parties:
@@ -109,22 +119,25 @@ def merge_requisites(
     return merged
 
 
-async def require_may_type_applicants_account(
+async def require_may_enter_applicant_bank_account(
     work: UnitOfWork, case: Case, typist: UUID, typed: Mapping[str, PartyRequisitesInput]
 ) -> None:
-    """Raise DeciderMayNotPay if the typed requisites say where the money goes, and the policy bars the typist from that."""
+    """Raise DeciderMayNotPay if an official who decided the case enters the applicant's bank account.
+
+    This applies only under the policy `separate-duties`.
+    """
     if (details := typed.get(APPLICANT_PARTY_CODE)) and details.account is not None:
         await require_may_pay(work, case, typist)
 
 
-def build_blanks_refusal(case: Case, incomplete: Iterable[str]) -> ContractHasBlanks:
+def build_missing_party_details_error(case: Case, incomplete: Iterable[str]) -> ContractHasBlanks:
     return ContractHasBlanks(parties=[get_participant_title(case.edition, party) for party in incomplete])
 
 
-async def require_no_blanks_under_policy(work: UnitOfWork, case: Case, incomplete: tuple[str, ...]) -> None:
-    """Raise ContractHasBlanks if a party's requisites are incomplete and the provider's policy forbids that."""
+async def require_complete_party_details(work: UnitOfWork, case: Case, incomplete: tuple[str, ...]) -> None:
+    """Raise ContractHasBlanks if a contract party's details are missing and the policy `complete-contracts` is on."""
     if incomplete and (await load_policies(work)).is_on(Policy.COMPLETE_CONTRACTS, case.registered.provider):
-        raise build_blanks_refusal(case, incomplete)
+        raise build_missing_party_details_error(case, incomplete)
 
 
 def _capitalise(text: str) -> str:

@@ -111,7 +111,7 @@ def _is_official_decision_step_open(case: Case) -> bool:
 def _add_budget_command(
     offers: list[CandidateCommand], case: Case, year: int, summary: dict[str, object]
 ) -> list[CandidateCommand]:
-    """Add the command that sets the budget. If a lack of money holds up the grant, it is the step's first command."""
+    """Add the command that sets the yearly budget to `offers`. It comes first if the budget is too small for the grant."""
     left, needed = summary.get("left"), Decimal(calculate_added_sum(case, str(summary.get("total", 0))))
     set_budget = CandidateCommand(
         "set-budget",

@@ -8,8 +8,8 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
-from services.commission.award.budget import account_for_grants, free_money_if_grant_fell_away
-from services.commission.contract.access import is_contract_granted
+from services.commission.award.budget import record_grants_in_budgets, release_money_if_no_longer_granted
+from services.commission.contract.access import should_case_get_contract
 from services.commission.contract.handlers import draft_contracts_if_granted
 from services.commission.determination.commands import (
     GrantApplication,
@@ -91,14 +91,14 @@ async def grant_application(
     if gives and not case.procedure.people:
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
         await tell_recipient_if_payment_is_held(work, case, entitlement)
-    await account_for_grants(work, [case])
+    await record_grants_in_budgets(work, [case])
     await _draft_contract(work, issuer, case, at)
     return case.subject
 
 
 async def _draft_contract(work: UnitOfWork, issuer: DocumentIssuer, case: Case, at: datetime) -> None:
-    """Draft the contract, if the procedure has one that waited for this decision."""
-    if is_contract_granted(case) and (decided := case.get_latest_event(ApplicationDecided)):
+    """Draft the case's contract after the official's decision to grant, if the procedure has a contract."""
+    if should_case_get_contract(case) and (decided := case.get_latest_event(ApplicationDecided)):
         protocol = (await load_sitting(work, decided.sitting)).drafted_protocol
         if protocol.is_final:  # otherwise its approval drafts the contract
             await draft_contracts_if_granted(work, issuer, [case], protocol.number, protocol.digest, at)
@@ -124,7 +124,7 @@ async def refuse_application(
             application, "refused", command.ground, by=acting.account, at=at, answers=answers, **common_fields
         )
     )
-    await free_money_if_grant_fell_away(work, case)
+    await release_money_if_no_longer_granted(work, case)
     return case.subject
 
 

@@ -15,7 +15,10 @@ from shared.web.hearing_routes import AnnounceRefusal, announce_refusal_in_step
 async def announce_refusal(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: AnnounceRefusal, issuer: DocumentIssuer
 ) -> str:
-    """Announce a refusal, or the correction of a decision to one. That decision stands until it is corrected."""
+    """Tell the applicant that the official intends to refuse the application, so that the applicant can object.
+
+    If the refusal would correct an earlier decision, the earlier decision stays in force until the correction is made.
+    """
     case = await load_case(work, application)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))

@@ -1,12 +1,12 @@
 """Sends an application back to the commission or council, instead of deciding on its conclusion.
 
-The official may neither change the body's sum nor grant against its advice. Without this command, a mistake in a final
-protocol would leave only a wrong grant or a refusal on an untrue ground.
+The deciding official may neither change the commission's sum nor grant against its advice. Without this command, a
+mistake in a final protocol would force the official either to grant wrongly or to refuse for an untrue reason.
 """
 
 from uuid import UUID
 
-from services.commission.award.budget import free_money_if_grant_fell_away
+from services.commission.award.budget import release_money_if_no_longer_granted
 from services.commission.determination.commands import SendApplicationBack
 from services.commission.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from services.commission.determination.refusals import NoConclusionToSendBack
@@ -34,7 +34,7 @@ async def send_application_back(
     sitting = await load_sitting(work, sitting_id, only=[application])
     sitting.send_item_back(application, sitting.as_personal_data(application, command.reason), work.now)
     work.save_aggregate(sitting)
-    await free_money_if_grant_fell_away(work, case)
+    await release_money_if_no_longer_granted(work, case)
     return case.subject
 
 

@@ -17,7 +17,7 @@ from services.commission.entitlement.commands import (
     SetBankAccount,
     SetBudget,
 )
-from services.commission.entitlement.four_eyes import run_or_queue
+from services.commission.entitlement.four_eyes import run_or_queue_for_confirmation
 from services.commission.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
 from shared.identity.roles import Role
@@ -59,7 +59,7 @@ async def get_budget(
 async def record_benefit_payment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue, payment_handlers.record_payment, entitlement, command)
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.record_payment, entitlement, command)
 
 
 @entitlement_router.post(
@@ -68,14 +68,16 @@ async def record_benefit_payment(
 async def record_payment_returned_by_bank(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPaymentReturnedByBank
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue, payment_handlers.record_payment_returned_by_bank, entitlement, command)
+    return await by.execute(
+        run_or_queue_for_confirmation, payment_handlers.record_payment_returned_by_bank, entitlement, command
+    )
 
 
 @entitlement_router.post("/returns", name="give_back", status_code=201, summary="Record that overpaid money came back")
 async def record_repayment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordOverpaymentRepayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue, payment_handlers.record_repayment, entitlement, command)
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.record_repayment, entitlement, command)
 
 
 @entitlement_router.post(
@@ -84,18 +86,18 @@ async def record_repayment(
 async def cancel_last_repayment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelLastRepayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue, payment_handlers.undo_repayment, entitlement, command)
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.undo_repayment, entitlement, command)
 
 
 @entitlement_router.put("/account", name="name_account", summary="Set the recipient's bank account")
 async def set_bank_account(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: SetBankAccount
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue, payment_handlers.set_payment_details, entitlement, command)
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.set_payment_details, entitlement, command)
 
 
 @entitlement_router.put("/cash", summary="Pay the recipient in cash from now on")
 async def choose_cash_payment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: ChooseCashPayment
 ) -> CommandAcceptedResponse:
-    return await by.execute(run_or_queue, payment_handlers.set_payment_details, entitlement, command)
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.set_payment_details, entitlement, command)

@@ -6,7 +6,7 @@ from services.commission.entitlement import api
 from shared.web.available_commands.offer import CandidateCommand
 
 DRY_RUN_BUDGET = {"amount": "1" + "0" * 12}
-"""An amount that covers whatever has been granted, so that the dry run is not refused."""
+"""The request body for a dry run of `set-budget`. The amount is huge, because a budget below the sums granted is refused."""
 
 
 def offer_budget_commands(provider: str, years: Iterable[int]) -> Iterator[CandidateCommand]:

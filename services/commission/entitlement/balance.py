@@ -16,9 +16,10 @@ from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
 def spread_over_months(received: Mapping[date, Decimal], months: Iterable[date], each: Decimal) -> dict[date, Decimal]:
-    """Return how much of the received sums counts towards each of these months, whose payment is `each`.
+    """Distribute sums that were already received over a benefit's months, and return the amount counted for each month.
 
-    A sum counts towards its own month. What that month cannot take goes to the earliest months that have room.
+    Each month is worth `each`. A sum counts towards its own month first. Any excess goes to the earliest months not yet
+    full.
     """
     counted = {month: min(received.get(month, Decimal(0)), each) for month in months}
     rest = sum(received.values(), Decimal(0)) - sum(counted.values())
@@ -29,11 +30,14 @@ def spread_over_months(received: Mapping[date, Decimal], months: Iterable[date],
 
 
 class EntitlementBalance:
-    """The base class of `Entitlement` that reads its sums. The aggregate's events set these attributes.
+    """The base class of `Entitlement` that calculates what is paid, due and owed. The aggregate's events set the
+    attributes.
 
-    - `sent_payments`: every payment that was sent. `standing_payments` are those that have not come back.
-    - `spared_payments`: for each stop, the ordinals of the payments that the recipient keeps in spite of it.
-    - `earlier_sums`, `earlier_reservations`: what cancelled decisions paid by month, and reserved by budget.
+    - `sent_payments`: every payment that was sent.
+    - `unreturned_payments`: the sent payments that the bank has not returned.
+    - `spared_payments`: for each stop of the benefit, the ordinals of the payments that the recipient may keep.
+    - `earlier_sums`: what was paid under cancelled decisions on the same application, by month.
+    - `earlier_reservations`: what those decisions reserved, by the budget's stream id.
     """
 
     gives: Giving
@@ -42,7 +46,7 @@ class EntitlementBalance:
     annulled: bool
     paid_at: datetime | None
     sent_payments: list[SentPayment]
-    standing_payments: list[SentPayment]
+    unreturned_payments: list[SentPayment]
     stops: list[PaymentStop]
     spared_payments: dict[PaymentStop, tuple[int, ...]]
     repayments: list[Decimal]
@@ -64,9 +68,9 @@ class EntitlementBalance:
 
     @property
     def paid_sums(self) -> dict[date, Decimal]:
-        """What this entitlement has sent for each month, without the payments that came back."""
+        """The sum paid for each month, without the payments that the bank returned."""
         sums: dict[date, Decimal] = {}
-        for payment in self.standing_payments:
+        for payment in self.unreturned_payments:
             sums[payment.month] = sums.get(payment.month, 0) + payment.sum
         return sums
 
@@ -76,7 +80,7 @@ class EntitlementBalance:
 
     @property
     def unpaid_sums(self) -> dict[date, Decimal]:
-        """What is still open of each month's payment, even if the benefit is stopped."""
+        """The sum that is still unpaid for each month. Months after a stop of the benefit are included."""
         each, paid, earlier = Decimal(self.gives.sum), self.paid_sums, self.earlier_sums
         rests = {month: each - paid.get(month, 0) - earlier.get(month, 0) for month in self.months}
         return {} if self.replaced_by else {month: rest for month, rest in rests.items() if rest > 0}
@@ -100,19 +104,20 @@ class EntitlementBalance:
             month for month in unpaid if self.benefit_stopped_since is None or month < self.benefit_stopped_since
         )
 
-    def list_standing_payments(self, ordinal: int) -> tuple[SentPayment, ...]:
-        """Return those months' parts of one payment that have not come back."""
-        return tuple(payment for payment in self.standing_payments if payment.ordinal == ordinal)
+    def list_unreturned_payments(self, ordinal: int) -> tuple[SentPayment, ...]:
+        """Return the monthly parts of the payment with this ordinal, without the parts that the bank returned."""
+        return tuple(payment for payment in self.unreturned_payments if payment.ordinal == ordinal)
 
-    def find_standing_payment(self, month: date, ordinal: int | None = None) -> SentPayment | None:
-        """Return the month's payment with this ordinal, or else its latest, unless it has come back."""
-        candidates = (payment for payment in reversed(self.standing_payments) if payment.month == month)
+    def find_unreturned_payment(self, month: date, ordinal: int | None = None) -> SentPayment | None:
+        """Return the latest payment for this month that the bank has not returned. If `ordinal` is given, it must match."""
+        candidates = (payment for payment in reversed(self.unreturned_payments) if payment.month == month)
         return next((payment for payment in candidates if ordinal in (None, payment.ordinal)), None)
 
     def find_payment_sent_on(self, month: date, day: date, zone: tzinfo) -> SentPayment | None:
-        """Return the month's payment that a bank's paper with this day of sending means, even if it has come back.
+        """Return the payment for `month` that the bank says it sent on `day`, even if the bank has since returned it.
 
-        That is the first one of that day, or else the last one before it, because a bank may send a few days later.
+        Prefer the first payment recorded on that day. Otherwise take the last one before it, because a bank may send
+        the money a few days after the payment was recorded.
         """
         sent = [payment for payment in self.sent_payments if payment.month == month]
         by_then = [payment for payment in sent if payment.at.astimezone(zone).date() <= day]
@@ -124,13 +129,13 @@ class EntitlementBalance:
         """The overpayment: the amount paid for months in which the benefit was already stopped, minus the recipient's
         repayments.
         """
-        return self._calculate_sum_paid_despite(self.stops) - self.repaid_amount
+        return self._calculate_sum_paid_despite_stops(self.stops) - self.repaid_amount
 
-    def _calculate_sum_paid_despite(self, stops: Collection[PaymentStop]) -> Decimal:
-        return sum((p.sum for p in self.standing_payments if self._is_paid_despite(p, stops)), Decimal(0))
+    def _calculate_sum_paid_despite_stops(self, stops: Collection[PaymentStop]) -> Decimal:
+        return sum((p.sum for p in self.unreturned_payments if self._is_overpayment(p, stops)), Decimal(0))
 
-    def _is_paid_despite(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
-        """Return whether one of these stops means that the payment was not due."""
+    def _is_overpayment(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
+        """Return whether the payment was an overpayment, because one of these stops of the benefit covers its month."""
         return any(payment.month >= s.since and payment.ordinal not in self.spared_payments[s] for s in stops)
 
     def calculate_sum_for_months(self, months: Collection[date]) -> Decimal:
@@ -157,10 +162,11 @@ class EntitlementBalance:
 
     @property
     def reservations(self) -> dict[str, Decimal]:
-        """The cost by the stream id of the budget that bears it. A replaced benefit's cost is its successor's.
+        """The sum that this benefit reserves in each yearly budget, by the budget's stream id.
 
-        What a cancelled decision had reserved stays in that budget, even if its year is over. The bank's return of an
-        old payment therefore never needs new money.
+        A benefit that was replaced after its decision was cancelled reserves nothing: the new benefit takes its
+        reservation over. That reservation stays in its original budget even after the year ends, so resending an old
+        returned payment needs no new money.
         """
         if self.budget is None or self.replaced_by:
             return {}
@@ -181,18 +187,24 @@ class EntitlementBalance:
         )
 
     def was_one_time_benefit_paid_by_date(self, day: date, zone: tzinfo) -> bool:
-        """Return whether a one-time sum had been paid in full by this day. A successor's is paid in parts."""
-        paid_by_then = self._list_payments_made_by(day, zone)
-        return bool(paid_by_then) and len(paid_by_then) == len(self.standing_payments) and not self.unpaid_sums
+        """Return whether a one-time benefit had been paid in full by this day.
 
-    def _list_spared_payments(self, arose: date, zone: tzinfo) -> tuple[int, ...]:
-        """Return the ordinals of those parts of a half-paid one-time sum that were paid before a stop's reason arose."""
+        Such a benefit can be paid in several parts if it replaces the benefit of a cancelled decision.
+        """
+        paid_by_then = self._list_payments_made_by(day, zone)
+        return bool(paid_by_then) and len(paid_by_then) == len(self.unreturned_payments) and not self.unpaid_sums
+
+    def _list_payments_kept_despite_stop(self, arose: date, zone: tzinfo) -> tuple[int, ...]:
+        """Return the ordinals of the payments that the recipient keeps when a partly paid one-time benefit is stopped.
+
+        These are the payments made by the day on which the reason for the stop (such as death) arose.
+        """
         if self.gives.every or self.was_one_time_benefit_paid_by_date(arose, zone):
             return ()
         return tuple(payment.ordinal for payment in self._list_payments_made_by(arose, zone))
 
     def _list_payments_made_by(self, day: date, zone: tzinfo) -> list[SentPayment]:
-        return [payment for payment in self.standing_payments if payment.at.astimezone(zone).date() <= day]
+        return [payment for payment in self.unreturned_payments if payment.at.astimezone(zone).date() <= day]
 
     def calculate_benefit_stop_date(self, arose: date, zone: tzinfo) -> date:
         """Return the date from which the benefit stops, given the day on which the reason (such as death) arose.

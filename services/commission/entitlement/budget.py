@@ -28,7 +28,8 @@ NO_GRANT = GrantShare(Decimal(0), is_final=True)
 class YearlyBudget(Aggregate):
     """A provider's budget for one year. Each sum is reserved when it is granted, so the budget is never exceeded.
 
-    The reserved sums must still add up after an erasure, so the provider's key (`key_id`) encrypts them.
+    The sums are encrypted with the provider's key (`key_id`), not the recipient's, so that they still add up after a
+    recipient's data is erased.
     """
 
     is_cached = True
@@ -89,7 +90,7 @@ class YearlyBudget(Aggregate):
 
     @property
     def available_amount(self) -> Decimal:
-        """The amount that is neither reserved nor earmarked by a vote."""
+        """The part of the budget that is neither reserved nor earmarked by a commission's vote."""
         return self.remaining_amount - self.earmarked
 
     def change_budget_amount(self, amount: Decimal, by: UUID, at: datetime) -> None:

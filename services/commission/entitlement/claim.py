@@ -1,7 +1,7 @@
 """The `YearlyBenefitClaim` aggregate, with which earlier releases prevented granting a benefit twice in one year.
 
-A claim's stream name gives the benefit's category away, so no new claims are made: `BenefitRecipient` links a person to
-their grants instead. Stored claims are still honoured, and released when their decision is corrected.
+No new claims are made, because a claim's stream name reveals the benefit's category. `BenefitRecipient` links a person
+to their grants instead. A stored claim still blocks a second grant, until the decision behind it is corrected.
 """
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)

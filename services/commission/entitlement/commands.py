@@ -37,8 +37,8 @@ IinOrBin = Annotated[
 PaymentSentOn = Annotated[
     PlausibleDate | None,
     Field(
-        description="The day on which the returned payment was sent, from the bank's paper. Always send it: without it,"
-        " the month's latest payment is meant, so a return that was recorded before makes the money due a second time"
+        description="The day on which the returned payment was sent, from the bank's document. Always send it. Without it,"
+        " the month's latest payment counts as returned, so reporting an old return again makes the money due twice"
     ),
 ]
 

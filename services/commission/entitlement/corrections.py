@@ -1,13 +1,17 @@
-"""Applies a clerk's correction of the applicant's payment details, which is a changed account like any other."""
+"""Applies a clerk's correction of an applicant's payment details, with the same safeguards as any change of bank account."""
 
 from uuid import UUID
 
 from services.commission.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.confirmation.handlers import close_repeated_requests, is_confirmation_required, queue_request
-from services.commission.duties import is_barred_decider
+from services.commission.confirmation.handlers import (
+    close_duplicate_confirmation_requests,
+    is_confirmation_required,
+    queue_for_confirmation,
+)
+from services.commission.duties import is_barred_from_paying
 from services.commission.entitlement.commands import ChooseCashPayment, SetBankAccount
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, make_target
+from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, build_confirmation_target
 from services.commission.entitlement.payee import get_applicant_name, get_personal_text_or_empty
 from services.commission.entitlement.succession import load_newest_entitlement
 from services.commission.entitlement.values import PaymentDetailsChange
@@ -21,10 +25,11 @@ from shared.kernel.store.event_store import EventRow
 
 
 async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, row: EventRow) -> None:
-    """Apply a correction, or queue it for a second official. The request gets the id of the correction's event.
+    """Apply a clerk's correction of the applicant's payment details, or queue it for a second official's confirmation.
 
-    Under `separate-duties`, a clerk who also decided the case may not say where its money goes. Intake has already
-    accepted the correction, so it is queued even without the policy `four-eyes`.
+    The correction is queued under the policy `four-eyes`. It is also queued if the clerk helped to decide the case
+    under the policy `separate-duties`: it cannot be refused here, because the intake service has already accepted it.
+    The queued request gets the id of the correction's event.
     """
     if (clerk := ApplicantDetailsGiven.model_validate_json(row.data).corrected_by) is None:
         return
@@ -34,12 +39,12 @@ async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, 
     if payment is None or not is_relevant or await _is_correction_handled(work, case, row.id):
         return
     request = _build_correction_request(work, case, payment, row.id, clerk)
-    if await is_confirmation_required(work, case.registered.provider) or await is_barred_decider(work, case, clerk):
-        await queue_request(work, request)
+    if await is_confirmation_required(work, case.registered.provider) or await is_barred_from_paying(work, case, clerk):
+        await queue_for_confirmation(work, request)
     else:
         change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
         await apply_corrected_payment_details(work, case, change)
-        await close_repeated_requests(work, request)
+        await close_duplicate_confirmation_requests(work, request)
 
 
 async def _is_correction_handled(work: UnitOfWork, case: Case, correction: UUID) -> bool:
@@ -56,7 +61,7 @@ def _build_correction_request(
     proposal = Proposal(
         provider=case.registered.provider,
         kind=KIND_BY_COMMAND_TYPE[type(command)],
-        target=make_target(case.application, command),
+        target=build_confirmation_target(case.application, command),
         application=case.application,
         entitlement=case.application,
         is_correction=True,
@@ -66,9 +71,10 @@ def _build_correction_request(
 
 
 async def apply_corrected_payment_details(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> None:
-    """Make the corrected details count. Before the decision there is no entitlement, so only the case records them.
+    """Record corrected payment details on the case's benefit or, if none is granted yet, on the case itself.
 
-    If a successor has replaced the benefit, the money is paid there, so that one gets the details too.
+    If a later case's benefit has replaced this one, that benefit gets the details too, because it is the one being
+    paid.
     """
     if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
         entitlement.set_payment_details(change)

@@ -43,8 +43,9 @@ from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainE
 class Entitlement(EntitlementBalance, Aggregate):
     """A benefit granted to an applicant or to a person on a list of recipients. It continues after the case has ended.
 
-    Each payment is identified by its month. If the benefit replaces that of a cancelled decision, a month's payment is
-    only what the earlier payments leave open, and the month is paid a second time if one of those comes back.
+    Each payment is identified by its month. If the benefit replaces that of a cancelled decision, only the difference
+    is paid for each month. If the bank then returns a payment made under the cancelled decision, that sum becomes due
+    here as well.
     """
 
     class BenefitGranted(Aggregate.Created, SensitiveModel):
@@ -71,25 +72,32 @@ class Entitlement(EntitlementBalance, Aggregate):
         budget: str | None
 
     class EarlierBenefitTakenOver(Aggregate.Event, SensitiveModel):
-        """The benefit replaced that of a cancelled decision. `reserved` is what that had reserved, by budget stream."""
+        """This benefit replaced the benefit of a cancelled decision. `reserved` holds the old reservations, by budget
+        stream id.
+        """
 
         reserved: Annotated[dict[str, Decimal], Sensitive({})]
 
     class EarlierPaymentsCounted(Aggregate.Event, SensitiveModel):
-        """`sums` is what the recipient has received under the cancelled decisions, by the month towards which it counts."""
+        """Payments made under cancelled decisions were counted towards this benefit. `sums` holds the amount for each
+        month.
+        """
 
         sums: Annotated[dict[date, Decimal], Sensitive({})]
         at: datetime
 
     class BenefitHandedOver(Aggregate.Event):
-        """The benefit of the case `successor`, which has this `number`, replaced this one. Nothing more is due here."""
+        """This benefit was replaced by the benefit of the later case `successor`, whose case number is `number`.
+
+        Nothing more is due under this benefit.
+        """
 
         successor: UUID
         number: str
         at: datetime
 
     class BenefitReinstated(Aggregate.Event):
-        """The successor's benefit was annulled before any notification or payment, so this one goes on."""
+        """This benefit is in force again, because the benefit that replaced it was annulled before any notice or payment."""
 
         at: datetime
 
@@ -117,8 +125,9 @@ class Entitlement(EntitlementBalance, Aggregate):
     class PaymentReturnedByBank(Aggregate.Event):
         """The bank sent a payment back, so that month is due again.
 
-        `details_changed` is true if other payment details were set after that payment, so they remain usable.
-        `ordinal` says which payment it was. Earlier releases did not record it, and mean the month's latest.
+        `details_changed` is true if the recipient's payment details were changed after that payment, so the current
+        details are still usable. `ordinal` identifies the payment. Events of earlier releases lack it, and refer to the
+        month's latest payment.
         """
 
         month: date
@@ -129,12 +138,16 @@ class Entitlement(EntitlementBalance, Aggregate):
         ordinal: int | None = None
 
     class HeldForReturnedAccount(Aggregate.Event):
-        """The money stays due, because the bank has returned another payment from the same account."""
+        """Payments were put on hold, because the bank returned another benefit's payment from the same account."""
 
         at: datetime
 
     class BenefitStopped(Aggregate.Event, SensitiveModel):
-        """`spared` are the ordinals of the parts of a one-time sum that were paid in time, and so are not owed."""
+        """The benefit was stopped, for example because the recipient died.
+
+        `spared` holds the ordinals of the parts of a one-time benefit that were paid before then, and so need not be
+        repaid.
+        """
 
         stop: Annotated[PaymentStop, Sensitive(BLANK_STOP)]
         by: UUID
@@ -189,7 +202,7 @@ class Entitlement(EntitlementBalance, Aggregate):
             for month in self.months
             if self.paid_at
         ]
-        self.standing_payments = list(self.sent_payments)
+        self.unreturned_payments = list(self.sent_payments)
         self.last_returned_sum = Decimal(0)
         self.earlier_sums: dict[date, Decimal] = {}
         self.earlier_reservations: dict[str, Decimal] = {}
@@ -205,12 +218,13 @@ class Entitlement(EntitlementBalance, Aggregate):
         return DataOwner(self.share.of.person) if self.share else get_applicant(str(self.application))
 
     def blank_sensitive_fields(self) -> None:
-        """Forget the benefit, its payments and its stops, as an erasure does. No event is written.
+        """Clear the benefit, its payments and its stops in memory, for a recipient whose data was erased. No event is
+        written.
 
-        Events of earlier releases hold them unencrypted, so deleting the recipient's key does not remove them.
+        Earlier releases stored these values unencrypted, so deleting the recipient's key does not remove them.
         """
         self.gives, self.months, self.stops, self.repayments = BLANK_BENEFIT, [], [], []
-        self.sent_payments, self.standing_payments, self.earlier_sums = [], [], {}
+        self.sent_payments, self.unreturned_payments, self.earlier_sums = [], [], {}
 
     # -- rules
 
@@ -228,12 +242,14 @@ class Entitlement(EntitlementBalance, Aggregate):
             self._record_recipient_told_of_hold(at)
 
     def take_over(self, reserved: dict[str, Decimal], received: Mapping[date, Decimal], at: datetime) -> None:
-        """Take over the reservations of a cancelled decision's benefit, and count what was received under it."""
+        """Take over the budget reservations of a cancelled decision's benefit, and count its payments towards this
+        benefit.
+        """
         self._record_earlier_benefit_taken_over(reserved)
         self._record_earlier_payments_counted(spread_over_months(received, self.months, Decimal(self.gives.sum)), at)
 
     def recount_earlier_payments(self, received: Mapping[date, Decimal], at: datetime) -> None:
-        """Count the earlier benefit's payments again, because one may have come back or been repaid."""
+        """Update the sums counted from a cancelled decision's benefit, after one of its payments was returned or repaid."""
         if (sums := spread_over_months(received, self.months, Decimal(self.gives.sum))) != self.earlier_sums:
             self._record_earlier_payments_counted(sums, at)
 
@@ -244,9 +260,9 @@ class Entitlement(EntitlementBalance, Aggregate):
 
         Raises NoPaymentMadeForMonth, or RepaymentExceedsDebt if the recipient has already repaid it.
         """
-        if (sent := self.find_standing_payment(month, ordinal)) is None:
+        if (sent := self.find_unreturned_payment(month, ordinal)) is None:
             raise NoPaymentMadeForMonth
-        if self._is_paid_despite(sent, self.stops) and sent.sum > self.overpaid_amount:
+        if self._is_overpayment(sent, self.stops) and sent.sum > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
         details_changed = month in self.months_paid_before_change and sent.to != self.payment_details
         self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal)
@@ -261,7 +277,9 @@ class Entitlement(EntitlementBalance, Aggregate):
             raise BenefitAlreadyStopped(since=same.since)
         if first > self.last_benefit_date:
             raise BenefitEndsBeforeStopDate
-        self._record_benefit_stopped(PaymentStop(first, ground, since), by, at, self._list_spared_payments(since, zone))
+        self._record_benefit_stopped(
+            PaymentStop(first, ground, since), by, at, self._list_payments_kept_despite_stop(since, zone)
+        )
 
     def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
         """Resume a benefit that was stopped by mistake.
@@ -271,7 +289,9 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         if stop is None:
             raise BenefitStopReasonNotRecorded
-        if self.repaid_amount > self._calculate_sum_paid_despite([other for other in self.stops if other != stop]):
+        if self.repaid_amount > self._calculate_sum_paid_despite_stops(
+            [other for other in self.stops if other != stop]
+        ):
             raise OverpaymentAlreadyRepaid
         self._record_benefit_resumed(stop, reason, by, at)
 
@@ -343,7 +363,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         unpaid, to = self.unpaid_sums, to or self.payment_details
         payments = [SentPayment(month, at, to, unpaid.get(month, Decimal(0)), ordinal) for month in months]
         self.sent_payments += payments
-        self.standing_payments += payments
+        self.unreturned_payments += payments
         self.has_returned_payment = self.is_recipient_told_of_hold = False
         self.paid_at = at
 
@@ -352,12 +372,12 @@ class Entitlement(EntitlementBalance, Aggregate):
         self, month: date, reason: Personal, by: UUID, at: datetime, details_changed: bool, ordinal: int | None
     ) -> None:
         self.has_returned_payment |= not details_changed
-        sent = self.find_standing_payment(month, ordinal)  # None after an erasure
+        sent = self.find_unreturned_payment(month, ordinal)  # None after an erasure
         sent_to, self.last_returned_sum = (sent.to, sent.sum) if sent else (None, Decimal(0))
         if sent_to or not details_changed:
             self.returned_accounts.append(ReturnedAccount(sent_to, at))
         self.months_paid_before_change = tuple(paid for paid in self.months_paid_before_change if paid != month)
-        self.standing_payments = [payment for payment in self.standing_payments if payment is not sent]
+        self.unreturned_payments = [payment for payment in self.unreturned_payments if payment is not sent]
 
     @event(BenefitStopped)
     def _record_benefit_stopped(self, stop: PaymentStop, by: UUID, at: datetime, spared: tuple[int, ...]) -> None:

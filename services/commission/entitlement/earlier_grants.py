@@ -44,12 +44,13 @@ def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition) -> li
     return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
 
 
-async def load_held_claims(
+async def load_active_yearly_claims(
     work: UnitOfWork, case: Case, definition: BenefitDefinition, years: Iterable[int]
 ) -> list[YearlyBenefitClaim]:
-    """Return the claims on this benefit that earlier releases recorded for the case's beneficiaries in these years.
+    """Return the once-a-year claims on this benefit that the case's beneficiaries hold for these years.
 
-    A predecessor's claim passes to the case, so it is left out.
+    Only earlier releases recorded such claims. A claim made by a predecessor (a case whose cancelled decision this case
+    makes again) is left out, because it must not block this case.
     """
     streams = [
         YearlyBenefitClaim.create_id(case.registered.procedure, definition.code, year, mark)
@@ -115,7 +116,7 @@ async def _find_recent_benefit_applications(work: UnitOfWork, case: Case, defini
     """
     application_year, current_year = (case.calendar.to_local_date(at).year for at in (case.applied_at, work.now))
     years = range(application_year - 1, current_year + 1)
-    return {claim.application for claim in await load_held_claims(work, case, definition, years)}
+    return {claim.application for claim in await load_active_yearly_claims(work, case, definition, years)}
 
 
 async def calculate_benefit_of_case(
@@ -128,8 +129,9 @@ async def calculate_benefit_of_case(
 ) -> Giving:
     """Calculate the benefit as decided on `day`, for months that no other grant covers.
 
-    A successor pays what the first decision should have: from the month of applying, until the end of that decision's
-    year or until a grant that was made in the meantime begins. Raises ReferenceAmountNotSet.
+    A successor case, which makes a cancelled decision again, pays what the first decision should have paid. Its
+    payments start in the month of the application. They end with the first decision's year, or where a grant made in
+    the meantime begins. Raises ReferenceAmountNotSet.
     """
     gives, entered = case.procedure.gives, await load_entered_reference_amounts(work, case.edition.act.code)
     assert gives

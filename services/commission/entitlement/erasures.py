@@ -11,18 +11,20 @@ from shared.contracts.intake import ApplicantErased
 from shared.contracts.people import PeopleListed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-SELECT_APPLICANTS_BY_MARK_SQL = (
+APPLICANTS_BY_PSEUDONYM_SQL = (
     "select data::jsonb #>> '{applicant,person}' as person, data::jsonb #>> '{applicant,mark}' as mark from events"
     " where type = 'ApplicationRegistered' and data::jsonb #>> '{applicant,mark}' = any($1::text[])"
 )
 
 
 async def forget_reasons_of_erased_recipients(work: UnitOfWork, recipients: Sequence[BenefitRecipient]) -> None:
-    """Make these recipients forget the reasons to stop benefits that were recorded before their data was erased."""
+    """Drop, in memory, each recipient's reasons to stop benefits that were recorded before the recipient's data was
+    erased.
+    """
     by_mark = {recipient.mark: recipient for recipient in recipients if recipient.circumstances}
     if not by_mark:
         return
-    applicants = await work.store.pool.fetch(SELECT_APPLICANTS_BY_MARK_SQL, list(by_mark))
+    applicants = await work.store.pool.fetch(APPLICANTS_BY_PSEUDONYM_SQL, list(by_mark))
     marks_by_person = {row["person"]: row["mark"] for row in applicants}
     parts = {part_of(on.application, on.part) for recipient in by_mark.values() for on in recipient.lists}
     for part in parts:

@@ -1,6 +1,6 @@
 """Runs a command on one entitlement at once or, under the policy `four-eyes`, queues it for a second official.
 
-Stopping a benefit is not among these commands. It sends no money anywhere, and waiting could cause an overpayment.
+A command that stops a benefit is never queued. It sends no money anywhere, and waiting could cause an overpayment.
 """
 
 from collections.abc import Awaitable, Callable
@@ -9,10 +9,10 @@ from uuid import UUID, uuid4
 
 from services.commission.confirmation.domain import ConfirmationKind, ConfirmationRequest, Proposal
 from services.commission.confirmation.handlers import (
-    close_repeated_requests,
+    close_duplicate_confirmation_requests,
     is_confirmation_required,
-    queue_request,
-    rehearse_command,
+    queue_for_confirmation,
+    run_command_without_commit,
 )
 from services.commission.entitlement import commands
 from services.commission.entitlement.domain import Entitlement
@@ -34,32 +34,38 @@ KIND_BY_COMMAND_TYPE: dict[type[Any], ConfirmationKind] = {
     commands.ResumePayments: "resumption",
 }
 STATE_DEPENDENT_KINDS = ("payment", "repayment-undone", "resumption")
-"""The commands whose bodies do not say what they will do, such as which sum goes to which account."""
+"""The kinds of command whose effect, such as the sum paid, depends on the entitlement's state and not on the request
+body.
+
+Such a command cannot be confirmed if the entitlement has changed since the command was queued.
+"""
 
 
-async def run_or_queue(
+async def run_or_queue_for_confirmation(
     work: UnitOfWork, acting: ActorContext, handler: EntitlementHandler[CommandT], key: UUID, command: CommandT
 ) -> str:
     case, entitlement = await load_entitlement_with_case(work, key)
-    request = build_entitlement_request(work, acting.account, case, entitlement, command)
+    request = build_entitlement_confirmation_request(work, acting.account, case, entitlement, command)
     if not await is_confirmation_required(work, case.registered.provider):
         result = await handler(work, acting, key, command)
-        await close_repeated_requests(work, request)
+        await close_duplicate_confirmation_requests(work, request)
         return result
-    result, has_effect = await rehearse_command(work, lambda rehearsal: handler(rehearsal, acting, key, command))
+    result, has_effect = await run_command_without_commit(
+        work, lambda rehearsal: handler(rehearsal, acting, key, command)
+    )
     if has_effect:
-        await queue_request(work, request)
+        await queue_for_confirmation(work, request)
     return result
 
 
-def build_entitlement_request(
+def build_entitlement_confirmation_request(
     work: UnitOfWork, author: UUID, case: Case, entitlement: Entitlement, command: Command
 ) -> ConfirmationRequest:
     kind, payee = KIND_BY_COMMAND_TYPE[type(command)], get_payee(case, entitlement)
     proposal = Proposal(
         provider=case.registered.provider,
         kind=kind,
-        target=make_target(entitlement.key, command),
+        target=build_confirmation_target(entitlement.key, command),
         application=case.application,
         entitlement=entitlement.key,
         pinned_versions={entitlement.key: entitlement.version} if kind in STATE_DEPENDENT_KINDS else {},
@@ -68,8 +74,11 @@ def build_entitlement_request(
     return ConfirmationRequest(uuid4(), proposal, body, name, author, work.now)
 
 
-def make_target(key: UUID, command: Command) -> str:
-    """Name what the command changes. An account and the choice of cash exclude each other, but two months do not."""
+def build_confirmation_target(key: UUID, command: Command) -> str:
+    """Return a key for what the command changes on an entitlement, by which duplicate queued commands are found.
+
+    Setting a bank account and choosing cash share a key. Returned payments get a separate key for each month.
+    """
     if isinstance(command, commands.SetBankAccount | commands.ChooseCashPayment):
         return f"details:{key}"
     month = f":{command.month:%Y-%m}" if isinstance(command, commands.RecordPaymentReturnedByBank) else ""

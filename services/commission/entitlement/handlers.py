@@ -15,12 +15,12 @@ from services.commission.entitlement.earlier_grants import (
     calculate_benefit_of_case,
     find_earlier_grants,
     link_application_to_beneficiaries,
-    load_held_claims,
+    load_active_yearly_claims,
 )
 from services.commission.entitlement.refusals import BenefitAlreadyGrantedThisYear, NoBudgetForYear
 from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.entitlement.succession import (
-    annul_and_reinstate,
+    annul_and_reinstate_earlier_entitlement,
     find_earlier_entitlement,
     replace_earlier_entitlement,
 )
@@ -83,9 +83,11 @@ async def grant_benefit(
 
 
 async def require_proposal_not_less(work: UnitOfWork, case: Case, gives: BenefitRules, proposal: Proposed) -> None:
-    """Raise LessThanBefore or ShorterThanBefore if granting this today would leave a complainant with less.
+    """Raise LessThanBefore or ShorterThanBefore if the proposed benefit gives a complainant less than their earlier
+    grant.
 
-    A right is taken to renew the one that lasts longest. If today's index is not entered, only the decision is checked.
+    The benefit is calculated as if granted today. A non-cash benefit is assumed to renew the existing one that ends
+    last. If today's monthly calculation index is unknown, the check is skipped here and made when the official decides.
     """
     if not case.registered.held:
         return
@@ -103,26 +105,29 @@ async def _reserve_and_save_entitlement(
 ) -> Entitlement:
     """Save the application's `Entitlement` (granted benefit), and reserve its cost in the budget of the decision's year.
 
-    A successor's takes the place of the cancelled decision's, and reserves only the difference.
+    If the case makes a cancelled decision again, the new entitlement replaces the old one and reserves only the
+    difference.
     """
     year = case.calendar.to_local_date(at).year
     if earlier := await find_earlier_entitlement(work, case):
         await _find_budget(work, case, gives, year)
         if received := sum(earlier[1].received_sums.values()):
             benefit = benefit.model_copy(update={"paid_before": f"{received:.2f}"})
-        entitlement = await _open_entitlement(work, case, benefit, at, year)
+        entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year)
         await replace_earlier_entitlement(work, case, entitlement, *earlier, at)
         return entitlement
     await reserve_money_in_budget(work, case, gives, benefit, year)
-    entitlement = await _open_entitlement(work, case, benefit, at, year)
+    entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year)
     if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
         await release_money_reserved_in_budget(work, case, gives, stopped_amount, year)
     work.save_aggregate(entitlement)
     return entitlement
 
 
-async def _open_entitlement(work: UnitOfWork, case: Case, benefit: Giving, at: datetime, year: int) -> Entitlement:
-    """Create the entitlement, or reuse that of a grant which is being corrected. Its recorded stops then still apply."""
+async def _create_or_reuse_entitlement(
+    work: UnitOfWork, case: Case, benefit: Giving, at: datetime, year: int
+) -> Entitlement:
+    """Create the case's entitlement. If a corrected decision left one behind, reuse it, so that its stops still apply."""
     if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
         entitlement.grant_benefit_again(benefit, get_budget_stream(case, year))
         return entitlement
@@ -133,13 +138,13 @@ async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: 
     """Undo everything that `grant_benefit` did for the determination made at `at`."""
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
     if earlier := await find_earlier_entitlement(work, case):
-        await annul_and_reinstate(work, entitlement, earlier[1])
+        await annul_and_reinstate_earlier_entitlement(work, entitlement, earlier[1])
     else:
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.annul_grant()
     if gives.once_a_year:
         definition, year = gives.get_benefit(entitlement.gives.what), get_claim_year(case, at)
-        for claim in await load_held_claims(work, case, definition, [year]):
+        for claim in await load_active_yearly_claims(work, case, definition, [year]):
             claim.release_benefit_claim()
             work.save_aggregate(claim)
 
@@ -208,10 +213,10 @@ def _require_benefit_not_granted_yet(
 async def _require_no_yearly_claim(
     work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
 ) -> None:
-    """Raise BenefitAlreadyGrantedThisYear if an earlier release recorded this year's grant only as a claim."""
+    """Raise BenefitAlreadyGrantedThisYear if an earlier release recorded a `YearlyBenefitClaim` on the benefit for `year`."""
     definition = gives.get_benefit(benefit.what)
     assert gives.once_a_year
-    if claims := await load_held_claims(work, case, definition, [year]):
+    if claims := await load_active_yearly_claims(work, case, definition, [year]):
         raise BenefitAlreadyGrantedThisYear(
             number=claims[0].number, what=definition.title, paragraph=gives.once_a_year.paragraph
         )

@@ -60,11 +60,11 @@ def get_applicant_name(case: Case) -> str:
     return case.corrected_fields.get("applicant.name") or get_personal_text_or_empty(case.registered.applicant.name)
 
 
-def list_details_changes(case: Case, entitlement: Entitlement | None) -> list[PaymentDetailsChange]:
+def list_payment_details_changes(case: Case, entitlement: Entitlement | None) -> list[PaymentDetailsChange]:
     """Return the changes of a recipient's payment details, oldest first.
 
-    Corrections made before the decision are known only to the case, and changes by earlier releases only to the
-    entitlement.
+    Two sources are merged. Only the case records corrections made before the decision, and only the entitlement records
+    changes made by earlier releases.
     """
     own = entitlement.details_changes if entitlement else []
     bodies = (event.body for event in sorted(case.events.values(), key=lambda event: event.version))
@@ -72,7 +72,7 @@ def list_details_changes(case: Case, entitlement: Entitlement | None) -> list[Pa
     return [*(change for change in published if change not in own), *own]
 
 
-def find_hold_reason(case: Case, entitlement: Entitlement) -> PaymentHoldReason | None:
+def find_entitlement_hold_reason(case: Case, entitlement: Entitlement) -> PaymentHoldReason | None:
     """Return why no money can be sent to the recipient, or None if it can or if the benefit is given in kind."""
     if is_granted_in_kind(case):
         return None

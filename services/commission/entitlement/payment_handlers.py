@@ -19,7 +19,7 @@ from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.refusals import ApplicantNotNotifiedYet, BenefitReplaced, ReturnAlreadyRecorded
 from services.commission.entitlement.succession import (
-    hold_if_paid_alike,
+    hold_payments_if_same_account,
     load_newest_entitlement,
     require_not_sent_in_earlier_case,
 )
@@ -60,7 +60,9 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
 async def set_payment_details(
     work: UnitOfWork, acting: ActorContext, key: UUID, command: SetBankAccount | ChooseCashPayment
 ) -> str:
-    """Set how the recipient is paid. Entering the same details again confirms them after a returned payment.
+    """Set the recipient's bank account, or choose payment in cash.
+
+    After the bank has returned a payment, entering the same account again confirms it and lets payments continue.
 
     Raises InvalidBankAccountNumber if the IBAN is invalid, or BenefitReplaced.
     """
@@ -97,7 +99,7 @@ async def record_payment_returned_by_bank(
         await require_not_sent_in_earlier_case(work, case, command.sent_on)
     month, zone = command.month.replace(day=1), case.calendar.zone
     sent = entitlement.find_payment_sent_on(month, command.sent_on, zone) if command.sent_on else None
-    if sent and sent not in entitlement.standing_payments:
+    if sent and sent not in entitlement.unreturned_payments:
         raise ReturnAlreadyRecorded(sent=case.calendar.to_local_date(sent.at))
     ordinal = sent.ordinal if sent else None
     await make_months_due_again(work, case, entitlement, [month], command.reason, acting.account, ordinal)
@@ -113,9 +115,10 @@ async def make_months_due_again(
     by: UUID,
     ordinal: int | None = None,
 ) -> None:
-    """Record that the payments of these months came back: those with this ordinal, or else the latest.
+    """Record that the bank returned the payments for these months, so that the months are due again.
 
-    If a successor has replaced the benefit, the money is due there. Raises NoPaymentMadeForMonth or RepaymentExceedsDebt.
+    `ordinal` selects the payment; the default is each month's latest. If a later case's benefit has replaced this one,
+    the money becomes due under that benefit. Raises NoPaymentMadeForMonth or RepaymentExceedsDebt.
     """
     personal_reason = get_payee(case, entitlement).as_personal_data(reason)
     for month in months:
@@ -125,7 +128,7 @@ async def make_months_due_again(
     newest_case, newest = await load_newest_entitlement(work, case, entitlement)
     if newest is not entitlement and entitlement.has_returned_payment:
         async with save_entitlement_and_budget_on_exit(work, newest):
-            hold_if_paid_alike(work, newest_case, newest, case, entitlement)
+            hold_payments_if_same_account(work, newest_case, newest, case, entitlement)
     await tell_recipient_if_payment_is_held(work, newest_case, newest)
 
 
@@ -159,7 +162,7 @@ def authorize_caller_as_executor(work: UnitOfWork, acting: ActorContext, provide
 async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case, Entitlement]:
     """Load an entitlement together with the case that granted it. Raises NotFound.
 
-    The entitlement of an erased recipient is blank.
+    If the recipient's data was erased, the entitlement's benefit, payments and stops are empty.
     """
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(key))
     case = await load_case(work, entitlement.application)

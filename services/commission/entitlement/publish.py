@@ -5,7 +5,7 @@ displays.
 from collections.abc import Iterable
 
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import find_hold_reason
+from services.commission.entitlement.payee import find_entitlement_hold_reason
 from shared.case.case import Case
 from shared.case.loading import get_loaded_case
 from shared.case.payment_status import is_granted_in_kind
@@ -52,14 +52,17 @@ def publish_entitlement_event(
         payment=entitlement.payment_details,
         payment_changed_at=entitlement.details_changes[-1].happened_at if entitlement.details_changes else None,
         paid_to=entitlement.sent_payments[-1].to if entitlement.paid_months else None,
-        held=find_hold_reason(case, entitlement) is not None,
+        held=find_entitlement_hold_reason(case, entitlement) is not None,
         reports_return=isinstance(event, Entitlement.PaymentReturnedByBank),
     )
     yield part_of(entitlement.application, entitlement.share.part), changed
 
 
 def _add_complaint_note(stopped: GrantStopped, case: Case) -> GrantStopped:
-    """Record that the message about the stop says how to complain. It does whenever the law of that day is known."""
+    """Set `explains_complaint` on the event that reports a stopped benefit.
+
+    The recipient's notice explains how to complain whenever the complaint rules for that day are known.
+    """
     rule = find_complaint_rule(case.calendar.to_local_date(stopped.happened_at))
     return stopped.model_copy(update={"explains_complaint": rule is not None})
 

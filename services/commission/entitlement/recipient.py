@@ -67,7 +67,11 @@ class BenefitRecipient(Aggregate):
         entitlement: UUID
 
     class BenefitStopReasonRecorded(Aggregate.Event, SensitiveModel):
-        """`name_words` are keyed hashes of the name that a registry gave, unless an official has vouched for the row."""
+        """A reason to stop the person's benefits, such as death, was recorded.
+
+        `name_words` holds keyed hashes of the words of the name in the uploaded table. It is empty if the table gave no
+        name, or if an official confirmed that the row means this person.
+        """
 
         circumstance: Annotated[ReasonToStopBenefits, Sensitive(BLANK_REASON)]
         at: datetime
@@ -127,7 +131,11 @@ class BenefitRecipient(Aggregate):
         return [recorded for recorded in self.circumstances if recorded.ground == ground]
 
     def list_reasons_under_other_names(self, name_words: tuple[str, ...]) -> list[ReasonToStopBenefits]:
-        """Return the reasons that a registry reported under a name with none of these hashed words."""
+        """Return the reasons to stop benefits that were reported under a different name than the person's.
+
+        `name_words` holds the hashed words of the person's name. A reported name is different if it shares none of
+        them.
+        """
         return [
             reason
             for reason in self.circumstances

@@ -100,13 +100,15 @@ class ApplicantNotNotifiedYet(Refused, code="not-told-yet"):
 
 
 class ReturnAlreadyRecorded(Refused):
-    """The payment that was sent on the day `sent` has come back before, and its month may have been paid again since."""
+    """The bank's return of the payment sent on the day `sent` is already recorded, so it cannot be recorded again."""
 
     param_names = ("sent",)
 
 
 class PaymentSentInEarlierCase(Refused):
-    """The payment was sent before this benefit replaced that of the case `number`, so its return is recorded there."""
+    """The returned payment was sent under the earlier case with this `number`, so its return must be recorded in that
+    case.
+    """
 
     param_names = ("number",)
 
@@ -164,7 +166,7 @@ class PaymentCameBackFromAccount(Refused):
 
 
 class NobodyCanBePaid(Refused):
-    """Money is due, but each of its `people` recipients lacks usable payment details."""
+    """Payments are due, but none of the recipients has usable payment details. `people` is the number of those recipients."""
 
     param_names = ("people",)
     is_temporary = True
@@ -182,6 +184,6 @@ class NoRepaymentToCancel(Refused, code="nothing-returned"):
 
 
 class BenefitReplaced(Refused):
-    """The benefit of the case `number`, a successor, has replaced this one."""
+    """This benefit was replaced by the benefit of the later case with this `number`."""
 
     param_names = ("number",)

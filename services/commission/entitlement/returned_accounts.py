@@ -1,6 +1,7 @@
-"""Finds the accounts from which the bank has returned a payment, so that a person's other benefits do not go there.
+"""Finds the bank accounts from which a payment was returned, so that a person's other benefits are not sent there.
 
-Organisations copy a list from the last one, closed accounts included.
+This is needed because organisations often copy a list of recipients from their previous list, including closed
+accounts.
 """
 
 from collections.abc import Iterable
@@ -11,29 +12,35 @@ from services.commission.entitlement.payment_handlers import load_entitlement_wi
 from shared.contracts.payment_details import PaymentDetails
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-PAYEE_MARK_SQL = "coalesce(granted.data::jsonb #>> '{share,of,mark}', registered.data::jsonb #>> '{applicant,mark}')"
-"""SQL for `get_payee_pseudonym`. It needs the event `granted` that created an entitlement, and the join below."""
+PAYEE_PSEUDONYM_SQL = (
+    "coalesce(granted.data::jsonb #>> '{share,of,mark}', registered.data::jsonb #>> '{applicant,mark}')"
+)
+"""The SQL equivalent of `get_payee_pseudonym`.
+
+The query must select the entitlement's first event as `granted`, and include `JOIN_REGISTRATION_SQL`.
+"""
 JOIN_REGISTRATION_SQL = (
     "join events registered"
     " on registered.subject = granted.data::jsonb ->> 'application' and registered.type = 'ApplicationRegistered'"
 )
-RETURNED_ENTITLEMENTS_SQL = f"""select {PAYEE_MARK_SQL} as mark, array_agg(split_part(granted.stream, ':', 2)::uuid) as keys
+ENTITLEMENTS_WITH_RETURNED_PAYMENT_SQL = f"""select {PAYEE_PSEUDONYM_SQL} as mark,
+    array_agg(split_part(granted.stream, ':', 2)::uuid) as keys
   from events granted {JOIN_REGISTRATION_SQL}
   where granted.version = 1 and registered.data::jsonb ->> 'provider' = $1
     and granted.stream in (select stream from events where type in ('entitlement.sent-back', 'entitlement.account-held'))
   group by 1"""
 
 
-async def query_returned_entitlements(work: UnitOfWork, provider: str) -> dict[str, list[UUID]]:
-    """Return the keys of the provider's entitlements that ever had a returned account, by the recipient's pseudonym."""
-    rows = await work.store.pool.fetch(RETURNED_ENTITLEMENTS_SQL, provider)
+async def query_entitlements_with_returned_payment(work: UnitOfWork, provider: str) -> dict[str, list[UUID]]:
+    """Return the keys of the provider's entitlements that a returned payment ever affected, by the recipient's pseudonym."""
+    rows = await work.store.pool.fetch(ENTITLEMENTS_WITH_RETURNED_PAYMENT_SQL, provider)
     return {row["mark"]: row["keys"] for row in rows if row["mark"]}
 
 
-async def is_account_returned(work: UnitOfWork, account: str, keys: Iterable[UUID]) -> bool:
-    """Return whether a payment of these entitlements of one person came back from the account.
+async def has_account_returned_payment(work: UnitOfWork, account: str, keys: Iterable[UUID]) -> bool:
+    """Return whether the bank returned a payment from this account under any of one person's entitlements (`keys`).
 
-    That no longer counts once an official has entered the same account again.
+    A return is ignored if an official has entered the same account again since then.
     """
     returned_at, entered_at = [], []
     for key in keys:

@@ -1,7 +1,8 @@
-"""Passes a benefit from a cancelled decision to its successor, and back if the successor's decision is undone.
+"""Transfers a benefit from a case whose decision was cancelled to the successor case that decides again.
 
-Of a chain's entitlements only the newest is paid. The older ones keep the payments that they sent, so the bank's
-returns and overpayments are still recorded there, and `save_entitlement_and_budget_on_exit` carries the change forward.
+The benefit is transferred back if the successor's decision is undone. Only the newest entitlement of such a chain of
+cases is paid. Returned payments and overpayments are still recorded on the entitlement that sent the payment.
+`save_entitlement_and_budget_on_exit` then updates the newer entitlements.
 """
 
 from collections.abc import AsyncIterator
@@ -9,7 +10,7 @@ from contextlib import suppress
 from datetime import date, datetime
 
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import get_payee, list_details_changes
+from services.commission.entitlement.payee import get_payee, list_payment_details_changes
 from services.commission.entitlement.refusals import (
     BenefitAlreadyStopped,
     BenefitEndsBeforeStopDate,
@@ -23,7 +24,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def iter_earlier_entitlements(work: UnitOfWork, case: Case) -> AsyncIterator[tuple[Case, Entitlement]]:
-    """Yield the benefits that the case's predecessors granted, newest first."""
+    """Yield the benefits granted in earlier cases on the same application, each with its case, newest first."""
     for predecessor in reversed(case.registered.predecessors):
         entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(predecessor.application))
         if entitlement and not entitlement.annulled:
@@ -31,13 +32,16 @@ async def iter_earlier_entitlements(work: UnitOfWork, case: Case) -> AsyncIterat
 
 
 async def find_earlier_entitlement(work: UnitOfWork, case: Case) -> tuple[Case, Entitlement] | None:
-    """Return the benefit that this case's grant replaces, if a predecessor granted one."""
+    """Return the latest benefit granted in an earlier case on the same application, with that case, or None."""
     earlier = [found async for found in iter_earlier_entitlements(work, case)]
     return earlier[0] if earlier else None
 
 
 async def require_not_sent_in_earlier_case(work: UnitOfWork, case: Case, sent_on: date) -> None:
-    """Raise PaymentSentInEarlierCase if a predecessor has paid, and this case had granted nothing yet on that day."""
+    """Raise PaymentSentInEarlierCase if a payment sent on `sent_on` must belong to an earlier case on the application.
+
+    That is so if an earlier case made payments, and this case was decided only after that day.
+    """
     determined = case.get_latest_event(ApplicationDetermined)
     if determined is None or sent_on >= case.calendar.to_local_date(determined.happened_at):
         return
@@ -46,7 +50,7 @@ async def require_not_sent_in_earlier_case(work: UnitOfWork, case: Case, sent_on
 
 
 async def load_newest_entitlement(work: UnitOfWork, case: Case, entitlement: Entitlement) -> tuple[Case, Entitlement]:
-    """Return the entitlement under which this one's money is paid now, with its case. That is usually itself."""
+    """Return the entitlement that finally replaced this one, with its case. If none did, return the arguments unchanged."""
     while successor := entitlement.replaced_by:
         case = await load_case(work, successor)
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(successor))
@@ -56,7 +60,7 @@ async def load_newest_entitlement(work: UnitOfWork, case: Case, entitlement: Ent
 async def list_other_entitlements_of_chain(
     work: UnitOfWork, case: Case, entitlement: Entitlement
 ) -> list[tuple[Case, Entitlement]]:
-    """Return the entitlements that this one replaced or was replaced by. A stop concerns them all."""
+    """Return the entitlements that this one replaced or was replaced by, with their cases. A stop must apply to them all."""
     newest = await load_newest_entitlement(work, case, entitlement)
     chain = [newest, *[found async for found in iter_earlier_entitlements(work, newest[0])]]
     return [found for found in chain if found[1] is not entitlement]
@@ -65,9 +69,10 @@ async def list_other_entitlements_of_chain(
 async def replace_earlier_entitlement(
     work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement, at: datetime
 ) -> None:
-    """Let a newly granted entitlement, which has reserved nothing yet, take the earlier one's place. Save both.
+    """Replace a cancelled decision's entitlement (`earlier`) with a newly granted one, and save both.
 
-    The earlier reservation passes over, so the budget gives only the difference. Raises InsufficientBudget.
+    The new entitlement must not have reserved any money yet. It takes over the earlier reservation, so only the
+    difference is reserved in the budget. Raises InsufficientBudget.
     """
     reserved = earlier.reservations
     entitlement.take_over(reserved, earlier.received_sums, at)
@@ -85,26 +90,31 @@ async def replace_earlier_entitlement(
 def _carry_payment_details(
     work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement
 ) -> None:
-    """Use the newest payment details of either case, and send nothing to an account that has returned a payment."""
-    changes = [*list_details_changes(earlier_case, earlier)[-1:], *list_details_changes(case, entitlement)[-1:]]
+    """Give the new entitlement the newest payment details of either case, and hold it if that account returned a payment."""
+    changes = [
+        *list_payment_details_changes(earlier_case, earlier)[-1:],
+        *list_payment_details_changes(case, entitlement)[-1:],
+    ]
     newest = max(reversed(changes), key=lambda change: change.happened_at, default=None)
     if newest and newest.payment != get_payee(case, entitlement).details:
         entitlement.set_payment_details(newest)
     if earlier.has_returned_payment:
-        hold_if_paid_alike(work, case, entitlement, earlier_case, earlier)
+        hold_payments_if_same_account(work, case, entitlement, earlier_case, earlier)
 
 
-def hold_if_paid_alike(
+def hold_payments_if_same_account(
     work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement
 ) -> None:
-    """Hold the entitlement's money if it would go where the earlier one's payment came back from."""
+    """Put the entitlement's payments on hold if it has the same payment details as `earlier`, whose payment was returned."""
     is_alike = get_payee(case, entitlement).details == get_payee(earlier_case, earlier).details
     if is_alike and not entitlement.has_returned_payment:
         entitlement.hold_for_returned_account(work.now)
 
 
-async def annul_and_reinstate(work: UnitOfWork, entitlement: Entitlement, earlier: Entitlement) -> None:
-    """Annul a successor's entitlement, let the earlier one go on with its reservation, and save both."""
+async def annul_and_reinstate_earlier_entitlement(
+    work: UnitOfWork, entitlement: Entitlement, earlier: Entitlement
+) -> None:
+    """Annul an entitlement, put the `earlier` one that it replaced back in force with its reservation, and save both."""
     reserved = entitlement.reservations
     entitlement.annul_grant()
     earlier.reinstate(work.now)

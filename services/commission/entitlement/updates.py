@@ -8,7 +8,7 @@ from uuid import UUID
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.erasures import forget_reasons_of_erased_recipients
-from services.commission.entitlement.payee import find_hold_reason
+from services.commission.entitlement.payee import find_entitlement_hold_reason
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -20,8 +20,9 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Entitlement) -> AsyncIterator[None]:
     """Save the entitlement on exit, and adjust its budget reservation to its new cost.
 
-    If a successor has replaced it, that one counts this one's payments again. Money that thereby becomes due is stopped
-    if the recipient has died, for example. The entitlement's case must already be loaded. Raises InsufficientBudget.
+    If a newer entitlement has replaced this one, the newer one's sums are recalculated. Recorded reasons to stop
+    benefits, such as death, are then applied to any money that has become due. The entitlement's case must already be
+    loaded. Raises InsufficientBudget.
     """
     reserved = entitlement.reservations
     yield
@@ -42,7 +43,10 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
 async def adjust_reservations(
     work: UnitOfWork, application: UUID, before: Mapping[str, Decimal], after: Mapping[str, Decimal]
 ) -> None:
-    """Reserve or release the difference in each budget. The keys are stream ids. Raises InsufficientBudget."""
+    """Change an application's budget reservations from `before` to `after`. Raises InsufficientBudget.
+
+    Both arguments map the stream id of a yearly budget to the sum reserved in it.
+    """
     for stream in sorted({*before, *after}):
         if difference := after.get(stream, Decimal(0)) - before.get(stream, 0):
             budget = await work.load_aggregate(YearlyBudget, stream)
@@ -52,7 +56,7 @@ async def adjust_reservations(
 
 async def tell_recipient_if_payment_is_held(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
     """Tell the recipient if money that is still to be paid cannot be sent to them."""
-    if find_hold_reason(case, entitlement):
+    if find_entitlement_hold_reason(case, entitlement):
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.tell_recipient_of_hold(work.now)
 
@@ -65,7 +69,8 @@ async def save_budget(work: UnitOfWork, budget: YearlyBudget) -> None:
 async def save_reasons_to_stop_benefits(work: UnitOfWork, recipient: BenefitRecipient) -> None:
     """Save a recipient whose reasons to stop benefits have changed.
 
-    A person who has applied has their own key. That key is then used, so that an erasure destroys the reasons.
+    If the person has ever applied, the reasons are encrypted with their own key, so that erasing their data destroys
+    the reasons.
     """
     cases = [await load_case(work, application) for application in recipient.applications]
     recipient.key_id = next((case.person for case in cases if not case.is_erased), recipient.key_id)

@@ -34,7 +34,9 @@ class RecipientListPersonEntry(BaseModel):
 
 
 class PaymentDetailsChange(BaseModel):
-    """A change of how a recipient is paid. `PaymentDetailsChanged` describes the fields."""
+    """A change of a recipient's bank account, or a switch to cash. The fields are those of the event
+    `PaymentDetailsChanged`.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -46,9 +48,10 @@ class PaymentDetailsChange(BaseModel):
 
 
 class SentPayment(NamedTuple):
-    """One month's payment as it was sent, even if it came back later. `to` is None if nobody recorded it.
+    """One month's payment as it was sent, even if the bank returned it later.
 
-    `ordinal` counts the entitlement's payments from 1, and is 0 for the payment of a whole list of recipients.
+    `to` holds the payment details used, if they were recorded. `ordinal` numbers the entitlement's payments from 1. It
+    is 0 if the payment was made to a whole list of recipients at once.
     """
 
     month: date
@@ -59,7 +62,7 @@ class SentPayment(NamedTuple):
 
 
 class ReturnedAccount(NamedTuple):
-    """Where a payment came back from, and when that was recorded. `to` is None if nobody recorded where it was sent."""
+    """The account from which the bank returned a payment (`to`, or None if unknown), and when the return was recorded."""
 
     to: PaymentDetails | None
     at: datetime

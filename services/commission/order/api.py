@@ -1,4 +1,6 @@
-"""HTTP routes for payment orders. A treasury reads an order and reports its outcomes, and officials read those."""
+"""HTTP routes for payment orders. A treasury reads an order and reports which payments succeeded; officials read the
+reports.
+"""
 
 from bisect import bisect_right
 from collections.abc import Awaitable, Callable
@@ -56,7 +58,10 @@ async def select_recipient_list(application: UUID) -> OrderLoader:
 
 
 def build_order_router(path: str, kind: str, select_order: Callable[..., Awaitable[OrderLoader]]) -> APIRouter:
-    """Build the three routes of one kind of order. `select_order` reads the parameters of its path."""
+    """Build the routes that read a payment order, report its outcomes and list its outcomes, for one kind of order.
+
+    `select_order` is a FastAPI dependency that turns the parameters in `path` into a function that loads the order.
+    """
     router, selected = APIRouter(prefix=ORDERS_PATH + path, tags=["orders"]), Depends(select_order)
 
     @router.get("", summary=f"The payment order of {kind}, line by line", response_model_exclude_unset=True)
@@ -91,7 +96,7 @@ def build_order_router(path: str, kind: str, select_order: Callable[..., Awaitab
 async def _build_order_page(
     request: Request, caller: Caller, load_order: OrderLoader, cursor: str | None, limit: int
 ) -> Page[schemas.OrderLineResponse]:
-    """Return a page of the agency's lines, after recording the reading for each payee on it."""
+    """Return a page of the payment order's lines that the calling agency may see, and record whose data it was given."""
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, handlers.get_agency(caller).procedures)
     lines, next_cursor = await _load_page(order, cursor, limit)
@@ -102,7 +107,9 @@ async def _build_order_page(
         if not line.payee.is_personal_data_erased
     ]
     if payees:
-        record = partial(handlers.record_reading, caller=caller, route=request.scope["route"].path, people=payees)
+        record = partial(
+            handlers.record_payment_order_read, caller=caller, route=request.scope["route"].path, people=payees
+        )
         await get_service_node(request).execute_command(record, SYSTEM_ACTOR)
     items = [schemas.build_order_line_response(order.path, line, outcomes[line.line], sent_back) for line in lines]
     return Page(items=items, next=next_cursor)
@@ -132,7 +139,7 @@ async def _build_outcomes_page(
 
 
 async def _load_page(order: PaymentOrder, cursor: str | None, limit: int) -> tuple[list[OrderLine], str | None]:
-    """Return the lines after the cursor, which holds a line's number, and the next page's cursor."""
+    """Return one page of a payment order's lines, and the next page's cursor. A cursor holds the last line number read."""
     start = bisect_right(order.line_numbers, decode_cursor(cursor, tuple[int])[0]) if cursor else 0
     numbers = order.line_numbers[start : start + limit]
     has_more = start + limit < len(order.line_numbers)

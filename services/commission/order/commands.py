@@ -7,13 +7,13 @@ from pydantic import Field
 from shared.web.commands import Command, PlausibleDate, ShortInputLine
 
 MAX_REPORTED_LINES = 1000
-"""The maximum number of lines in one report, because a report is written in one commit."""
+"""The maximum number of payment order lines in one report by a treasury. A report is written in one commit."""
 
 PaymentOutcome = Literal["paid", "returned"]
 
 
 class LineOutcome(Command):
-    """What became of one line of a payment order."""
+    """Whether the payment on one line of a payment order was paid or returned."""
 
     line: int = Field(ge=1, strict=True, description="The line's number in the order")
     outcome: PaymentOutcome = Field(examples=["paid"])
@@ -25,6 +25,6 @@ class LineOutcome(Command):
 
 
 class ReportOutcomes(Command):
-    """Reports what became of some lines of a payment order. If one line is refused, none is recorded."""
+    """Reports whether some lines of a payment order were paid or returned. If one line is refused, none is recorded."""
 
     lines: list[LineOutcome] = Field(min_length=1, max_length=MAX_REPORTED_LINES)

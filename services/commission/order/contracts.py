@@ -1,13 +1,13 @@
-"""The payment order of a grant contract in force. It has one line."""
+"""Builds the payment order for a grant contract that is in force. The order has a single line."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from uuid import UUID
 
 from services.commission.contract.domain import GrantContract, contract_stream_id
-from services.commission.contract.requisites import get_applicant_account
+from services.commission.contract.requisites import get_applicant_bank_account
 from services.commission.entitlement.payee import Payee, get_applicant_name, get_personal_text_or_empty
-from services.commission.order.lines import OrderLine, PaymentOrder, SentBenefit
+from services.commission.order.lines import BenefitPaymentReference, OrderLine, PaymentOrder
 from shared.case.loading import load_case
 from shared.case.payment_status import ZERO_TENGE
 from shared.contracts.payment_details import PaymentDetails
@@ -24,18 +24,18 @@ class ContractLines:
     async def load_lines(self, numbers: Sequence[int]) -> list[OrderLine]:
         return [self.line for _ in numbers]
 
-    async def load_benefits(self, _: Sequence[OrderLine], /) -> dict[int, SentBenefit]:
+    async def load_benefits(self, _: Sequence[OrderLine], /) -> dict[int, BenefitPaymentReference]:
         return {}
 
 
 async def load_contract_order(application: UUID, work: UnitOfWork, procedures: Collection[str] | None) -> PaymentOrder:
-    """Return the contract's order. Its sum is the one that the parties signed."""
+    """Return the payment order for the sum in an application's signed contract. Raises NotFound."""
     contract = await work.load_aggregate(GrantContract, contract_stream_id(application))
     case = await load_case(work, application)
     has_order = contract.in_force and case.procedure.asks_for_amount and contract.terms.amount != ZERO_TENGE
     if not has_order or (procedures is not None and case.registered.procedure not in procedures):
         raise NotFound
-    account = get_applicant_account(case, contract.entered_requisites)
+    account = get_applicant_bank_account(case, contract.entered_requisites)
     details = PaymentDetails(iban=Personal(person=case.person, text=account)) if account else None
     number = get_personal_text_or_empty(case.registered.applicant.number)
     payee = Payee(case.person, number, get_applicant_name(case), details, "")

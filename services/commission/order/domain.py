@@ -16,7 +16,10 @@ from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainE
 
 
 class RecordedOutcome(NamedTuple):
-    """One reported outcome. `reference` and `reason` are None if the treasury gave none, or after an erasure."""
+    """A treasury's report that one line of a payment order was paid or returned.
+
+    `reference` and `reason` are None if the treasury gave none, or if the payee's data was erased.
+    """
 
     order: str
     line: int
@@ -28,11 +31,11 @@ class RecordedOutcome(NamedTuple):
 
 
 class PaymentOutcomes(Aggregate):
-    """The outcomes of one payee's lines, on every order that pays the same grant or benefit.
+    """Everything that a treasury has reported about the payments of one grant or benefit, across all payment orders.
 
-    Its key is that of the entitlement, or the application of a contract. It is separate from the entitlement, because
-    most people on a list have none, and because a confirmation must not outdate a pay list that waits for a second
-    official.
+    Its key is the entitlement's key or, for a contract, the application id. It is separate from `Entitlement` for two
+    reasons. Most people on a list of recipients have no stored entitlement. And a report must not change the
+    entitlement's version, because that would drop the entitlement from a pay list that awaits confirmation.
     """
 
     class OutcomesOpened(Aggregate.Created):
@@ -66,7 +69,7 @@ class PaymentOutcomes(Aggregate):
         return [recorded for recorded in self.outcomes if recorded.order == order]
 
     def is_repeated(self, order: str, report: LineOutcome) -> bool:
-        """Return whether the report says what the line's outcome is already, or is an older report sent again."""
+        """Return whether a treasury's report is a duplicate: it repeats the line's current outcome, or an older report."""
         earlier = self.list_outcomes(order)
         return any(
             recorded.outcome == report.outcome

@@ -1,4 +1,4 @@
-"""Records a treasury's readings of a payment order, and its reports on the order's lines."""
+"""Records that a treasury has read a payment order, and records its reports of paid and returned payments."""
 
 import asyncio
 from collections.abc import Mapping, Sequence
@@ -6,9 +6,9 @@ from datetime import UTC, datetime
 from typing import NamedTuple
 from uuid import uuid4
 
-from services.commission.confirmation.handlers import close_repeated_requests
+from services.commission.confirmation.handlers import close_duplicate_confirmation_requests
 from services.commission.entitlement.commands import RecordPaymentReturnedByBank
-from services.commission.entitlement.four_eyes import build_entitlement_request
+from services.commission.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.entitlement.payment_handlers import make_months_due_again
 from services.commission.entitlement.recipient import BenefitRecipient
 from services.commission.entitlement.refusals import RepaymentExceedsDebt
@@ -16,7 +16,7 @@ from services.commission.entitlement.updates import get_payee_pseudonym
 from services.commission.order import refusals
 from services.commission.order.commands import LineOutcome, ReportOutcomes
 from services.commission.order.domain import PaymentOutcomes
-from services.commission.order.lines import OrderLine, OrderLoader, PaymentOrder, SentBenefit, load_outcomes
+from services.commission.order.lines import BenefitPaymentReference, OrderLine, OrderLoader, PaymentOrder, load_outcomes
 from shared.contracts.disclosures import DisclosedPerson, PaymentOrderRead
 from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed, ShareConfirmed
 from shared.contracts.people import part_of
@@ -32,12 +32,16 @@ MAX_LISTED_REFUSALS = 20
 
 
 class ReportedLine(NamedTuple):
-    """One line of a report, with what is known about it. A contract's line has no `benefit`."""
+    """A treasury's report on one line of a payment order, with that line, its earlier reports and the benefit that it
+    paid.
+
+    `benefit` is None if the line pays a contract.
+    """
 
     report: LineOutcome
     line: OrderLine
     outcomes: PaymentOutcomes
-    benefit: SentBenefit | None
+    benefit: BenefitPaymentReference | None
 
 
 def get_agency(caller: Caller) -> AgencyIdentity:
@@ -46,8 +50,13 @@ def get_agency(caller: Caller) -> AgencyIdentity:
     return caller.agency
 
 
-async def record_reading(work: UnitOfWork, caller: Caller, route: str, people: Sequence[DisclosedPerson]) -> str:
-    """Record that the agency is given these people's lines, so that they see it and their erasure is passed on."""
+async def record_payment_order_read(
+    work: UnitOfWork, caller: Caller, route: str, people: Sequence[DisclosedPerson]
+) -> str:
+    """Record that an agency has read these people's lines of a payment order.
+
+    The people can then see who received their data, and the agency is told if their data is later erased.
+    """
     agency = get_agency(caller)
     read = PaymentOrderRead(
         happened_at=work.now,
@@ -65,10 +74,13 @@ async def record_reading(work: UnitOfWork, caller: Caller, route: str, people: S
 async def report_outcomes(
     work: UnitOfWork, acting: ActorContext, load_order: OrderLoader, command: ReportOutcomes
 ) -> str:
-    """Record the outcomes and return the order's path. Raises NotFound, or the errors of the refused lines."""
+    """Record which lines of a payment order were paid or returned, and return the order's URL path.
+
+    Raises NotFound, or the combined errors of the refused lines.
+    """
     order = await load_order(work, get_agency(acting.caller).procedures)
     acting.set_actor_role(work, Role.PAYER, provider=order.provider)
-    places = _find_places_of_lines(order, command.lines)
+    places = _map_line_numbers_to_request_indexes(order, command.lines)
     lines = await order.source.load_lines(list(places))
     outcomes, benefits = await load_outcomes(work, lines), await order.source.load_benefits(lines)
     returned = [line for line in lines if command.lines[places[line.line]].outcome == "returned"]
@@ -89,15 +101,15 @@ async def report_outcomes(
 
 
 async def _prefetch_recipients(
-    work: UnitOfWork, order: PaymentOrder, lines: Sequence[OrderLine], benefits: Mapping[int, SentBenefit]
+    work: UnitOfWork, order: PaymentOrder, lines: Sequence[OrderLine], benefits: Mapping[int, BenefitPaymentReference]
 ) -> None:
-    """Read these payees' reasons to stop benefits in one query. Each return checks them again."""
+    """Load these payees' reasons to stop benefits in one query, because each returned payment is checked against them."""
     marks = (get_payee_pseudonym(line.case, benefits[line.line].entitlement) for line in lines if benefits)
     await work.prefetch_events((), [BenefitRecipient.create_id(order.provider, mark) for mark in marks if mark])
 
 
-def _find_places_of_lines(order: PaymentOrder, reports: Sequence[LineOutcome]) -> dict[int, int]:
-    """Return each reported line's place in the request. Raises UnknownOrderLine or OrderLineReportedTwice."""
+def _map_line_numbers_to_request_indexes(order: PaymentOrder, reports: Sequence[LineOutcome]) -> dict[int, int]:
+    """Map each reported line number to its index in the request. Raises UnknownOrderLine or OrderLineReportedTwice."""
     places: dict[int, int] = {}
     refused: list[Refused] = []
     for place, report in enumerate(reports):
@@ -110,37 +122,42 @@ def _find_places_of_lines(order: PaymentOrder, reports: Sequence[LineOutcome]) -
 
 
 async def _record_line(work: UnitOfWork, acting: ActorContext, order: PaymentOrder, reported: ReportedLine) -> None:
-    """Record one line's outcome, unless it is known already.
+    """Record that one line of a payment order was paid or returned, unless that is already recorded.
 
-    Of an erased payee only the bare outcome is kept. Refusing it would refuse the other people's lines too.
+    If the payee's data was erased, the outcome is stored without its reference and reason. It is not refused, because
+    that would refuse the other people's lines too.
     """
     report, line, outcomes, benefit = reported
-    _require_plausible_day(work, order, line, report)
+    _require_plausible_outcome_date(work, order, line, report)
     is_erased = line.payee.is_personal_data_erased
     if is_erased:
         report = report.model_copy(update={"reference": None, "reason": None})
     if outcomes.is_repeated(order.path, report):
         return
-    if benefit and report.outcome == "paid" and benefit.has_come_back(line):
+    if benefit and report.outcome == "paid" and benefit.was_returned_by_bank(line):
         raise refusals.PaymentAlreadyReturned(line=line.line)
     outcomes.record_outcome(order.path, report, get_agency(acting.caller).title, work.now)
     work.save_aggregate(outcomes)
     if is_erased:
         return
     if report.outcome == "paid":
-        _publish_confirmation(work, order, reported)
+        _publish_payment_confirmation(work, order, reported)
     elif benefit:
-        await _return_benefit(work, acting, line, benefit, report.reason or "")
+        await _record_returned_benefit_payment(work, acting, line, benefit, report.reason or "")
     else:
         texts = {"reference": report.reference or "", "reason": report.reason or ""}
         returned = ContractPaymentReturned(happened_at=work.now, order=order.path, on=report.on, sum=line.sum, **texts)
         work.record_integration_event(line.case.subject, returned)
 
 
-def _require_plausible_day(work: UnitOfWork, order: PaymentOrder, line: OrderLine, report: LineOutcome) -> None:
-    """Require a day from the order's until today. The order's day is taken in UTC, as the feed gives it.
+def _require_plausible_outcome_date(
+    work: UnitOfWork, order: PaymentOrder, line: OrderLine, report: LineOutcome
+) -> None:
+    """Raise an error if a payment's reported date is in the future, or before the payment order was issued.
 
-    A demonstration's clock may be set back, even to before the order, and its connectors may report the real day.
+    The date of issue is taken in UTC, because the agencies' event feed states it in UTC. A demo installation's clock
+    may be set back, so the upper limit also allows the system clock's date, and the lower limit allows the demo clock's
+    date.
     """
     if report.on > (today := line.case.calendar.to_local_date(max(work.now, datetime.now(UTC)))):
         raise refusals.OutcomeDateInFuture(line=line.line, today=today)
@@ -148,7 +165,7 @@ def _require_plausible_day(work: UnitOfWork, order: PaymentOrder, line: OrderLin
         raise refusals.OutcomeDateTooEarly(line=line.line, earliest=earliest)
 
 
-def _publish_confirmation(work: UnitOfWork, order: PaymentOrder, reported: ReportedLine) -> None:
+def _publish_payment_confirmation(work: UnitOfWork, order: PaymentOrder, reported: ReportedLine) -> None:
     report, line, _, benefit = reported
     fields = {"happened_at": work.now, "order": order.path, "line": line.line, "on": report.on, "sum": line.sum}
     if benefit and (share := benefit.entitlement.share):
@@ -160,13 +177,14 @@ def _publish_confirmation(work: UnitOfWork, order: PaymentOrder, reported: Repor
         work.record_integration_event(line.case.subject, PaymentConfirmed(months=months, reference=reference, **fields))
 
 
-async def _return_benefit(
-    work: UnitOfWork, acting: ActorContext, line: OrderLine, benefit: SentBenefit, reason: str
+async def _record_returned_benefit_payment(
+    work: UnitOfWork, acting: ActorContext, line: OrderLine, benefit: BenefitPaymentReference, reason: str
 ) -> None:
-    """Make the line's months due again, except those whose return an executor has recorded already.
+    """Make a benefit's months due again after the treasury reports their payment as returned.
 
-    No second official confirms this, because it is the bank's own word. An executor's waiting request for the same
-    month is closed: confirmed later, it would return the next payment of that month.
+    Months whose return is already recorded are skipped. No second official confirms this, because the report comes from
+    the payer itself. An executor's queued command to record the same return is closed: if confirmed later, it would
+    mark the month's next payment as returned.
     """
     entitlement, months = benefit.entitlement, benefit.months
     if not months:
@@ -177,6 +195,6 @@ async def _return_benefit(
         raise refusals.ReturnedPaymentWasRepaid(line=line.line) from None
     for month in months:
         same = RecordPaymentReturnedByBank(month=month, reason=reason or "-")
-        await close_repeated_requests(
-            work, build_entitlement_request(work, acting.account, line.case, entitlement, same)
+        await close_duplicate_confirmation_requests(
+            work, build_entitlement_confirmation_request(work, acting.account, line.case, entitlement, same)
         )

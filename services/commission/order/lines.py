@@ -1,7 +1,7 @@
-"""What the three kinds of payment order have in common.
+"""Types and helpers shared by the payment orders of contracts, pay lists and lists of recipients.
 
-No order is stored as such. Each is read from its contract, pay list or list of recipients, so those of earlier releases
-are orders too.
+A payment order is not stored. It is built from its contract or list on each read, so those of earlier releases have
+orders too.
 """
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
@@ -19,7 +19,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 class OrderLine(NamedTuple):
-    """One payment of an order. `key` identifies the payee's entitlement, or is the application of a contract."""
+    """One payment in a payment order. `key` is the key of the payee's entitlement or, for a contract, the application id."""
 
     line: int
     case: Case
@@ -28,39 +28,41 @@ class OrderLine(NamedTuple):
     sum: str
 
 
-class SentBenefit(NamedTuple):
-    """The benefit that a line paid, and which of its payments that was."""
+class BenefitPaymentReference(NamedTuple):
+    """The entitlement that one line of a payment order paid, and the ordinal of that payment within the entitlement."""
 
     entitlement: Entitlement
     ordinal: int
 
     @property
     def months(self) -> tuple[date, ...]:
-        """Those of the line's months that have not come back."""
-        return tuple(payment.month for payment in self.entitlement.list_standing_payments(self.ordinal))
+        """The months that this payment covered, without those that the bank returned."""
+        return tuple(payment.month for payment in self.entitlement.list_unreturned_payments(self.ordinal))
 
-    def has_come_back(self, line: OrderLine) -> bool:
-        """Return whether the return of any of the line's months is recorded. Nothing is known of an erased payee."""
+    def was_returned_by_bank(self, line: OrderLine) -> bool:
+        """Return whether the bank has returned all or part of the line's payment. It is False if the payee's data was
+        erased.
+        """
         if line.payee.is_personal_data_erased:
             return False
-        return sum(payment.sum for payment in self.entitlement.list_standing_payments(self.ordinal)) != Decimal(
+        return sum(payment.sum for payment in self.entitlement.list_unreturned_payments(self.ordinal)) != Decimal(
             line.sum
         )
 
 
 class LineSource(Protocol):
-    """Reads the lines of one order."""
+    """Loads the lines of one payment order from the contract or list that the order is built from."""
 
     async def load_lines(self, numbers: Sequence[int]) -> list[OrderLine]:
         """Return the lines with these numbers, in the same order."""
 
-    async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, SentBenefit]:
-        """Return the benefits that these loaded lines paid, by line number. A contract has none."""
+    async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, BenefitPaymentReference]:
+        """Return the benefit that each of these lines paid, by line number. The result is empty for a contract's order."""
 
 
 @dataclass(frozen=True, slots=True)
 class PaymentOrder:
-    """A payment order as one reader sees it. `line_numbers` are those of the reader's procedures, in ascending order."""
+    """A payment order, limited to the lines that one reader may see. `line_numbers` lists those lines in ascending order."""
 
     path: str
     provider: str
@@ -70,11 +72,14 @@ class PaymentOrder:
 
 
 OrderLoader = Callable[[UnitOfWork, Collection[str] | None], Awaitable[PaymentOrder]]
-"""Loads an order for a reader with these procedures, or with None for all. Raises NotFound if no line is theirs."""
+"""A function that loads a payment order, limited to the lines of the given procedures (None means all procedures).
+
+It raises NotFound if the order has no such line.
+"""
 
 
 async def load_outcomes(work: UnitOfWork, lines: Sequence[OrderLine]) -> dict[int, PaymentOutcomes]:
-    """Return what was reported about each line's payee, by line number."""
+    """Return the treasury's reports on the grant or benefit that each line pays, by line number."""
     await work.prefetch_events((), [PaymentOutcomes.create_id(line.key) for line in lines])
     return {
         line.line: await work.find_aggregate(PaymentOutcomes, PaymentOutcomes.create_id(line.key))
@@ -84,6 +89,8 @@ async def load_outcomes(work: UnitOfWork, lines: Sequence[OrderLine]) -> dict[in
 
 
 async def find_lines_sent_back(order: PaymentOrder, lines: Sequence[OrderLine]) -> set[int]:
-    """Return the numbers of the lines whose money has come back, wholly or in part, whoever recorded that."""
+    """Return the numbers of the lines whose payment was returned wholly or in part, as recorded by a treasury or an
+    executor.
+    """
     benefits = await order.source.load_benefits(lines)
-    return {line.line for line in lines if line.line in benefits and benefits[line.line].has_come_back(line)}
+    return {line.line for line in lines if line.line in benefits and benefits[line.line].was_returned_by_bank(line)}

@@ -1,4 +1,4 @@
-"""The payment order of a pay list. Its lines have the same numbers as in the table for the bank."""
+"""Builds the payment order for a pay list. Its line numbers match the rows of the spreadsheet for the bank."""
 
 import asyncio
 from collections.abc import Collection, Sequence
@@ -7,7 +7,7 @@ from uuid import uuid5
 
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import Payee, get_personal_text_or_empty
-from services.commission.order.lines import OrderLine, PaymentOrder, SentBenefit
+from services.commission.order.lines import BenefitPaymentReference, OrderLine, PaymentOrder
 from services.commission.payment.domain import IssuedPayList, PayListLine
 from services.commission.payment.handlers import load_entitlements_with_cases, load_pay_list_register
 from shared.case.loading import load_case
@@ -25,7 +25,7 @@ PAYMENTS_ON_LIST_SQL = """select stream, count(*) filter (where type = 'entitlem
     min((data::json #>> '{share,part}')::int) filter (where version = 1) as part
   from events where stream = any($1::text[])
     and (tx, position) < (select tx, position from events where stream = $2 and version = 1) group by 1"""
-"""Finds which of an entitlement's payments is on a pay list: the last one that was written before the list itself."""
+"""Selects, for each entitlement, the ordinal of its payment on a pay list: the last payment written before that list."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ class PayListLines:
         await self.work.prefetch_events({str(line.application) for line in stored.values()})
         return [await self._build_line(number, line) for number, line in stored.items()]
 
-    async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, SentBenefit]:
+    async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, BenefitPaymentReference]:
         streams = [Entitlement.create_id(line.key) for line in lines]
         found = await self.work.store.pool.fetch(PAYMENTS_ON_LIST_SQL, streams, self.pay_list.id)
         ordinals, parts = ({row["stream"]: row[name] for row in found} for name in ("ordinal", "part"))
@@ -48,7 +48,7 @@ class PayListLines:
                 await self.work.prepare_to_record_events(part_of(line.case.application, part))
         loaded = await load_entitlements_with_cases(self.work, [line.key for line in lines])
         return {
-            line.line: SentBenefit(entitlement, ordinals[entitlement.id])
+            line.line: BenefitPaymentReference(entitlement, ordinals[entitlement.id])
             for line, (_, entitlement) in zip(lines, loaded, strict=True)
         }
 
@@ -64,7 +64,7 @@ class PayListLines:
 async def load_pay_list_order(
     provider: str, number: int, work: UnitOfWork, procedures: Collection[str] | None
 ) -> PaymentOrder:
-    """Return the pay list's order. A pay list spans the provider's procedures, so a reader may see only some lines."""
+    """Return the payment order for a pay list, with only the lines of these `procedures` (None means all)."""
     pay_list = await work.load_aggregate(IssuedPayList, IssuedPayList.create_id(provider, number))
     applications = [str(line.application) for line in pay_list.lines]
     visible = set(applications)

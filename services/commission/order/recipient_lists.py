@@ -1,4 +1,4 @@
-"""The payment order of a paid list of recipients. Its lines have the same numbers as in the table for the bank."""
+"""Builds the payment order for a paid list of recipients. Its line numbers match the rows of the spreadsheet for the bank."""
 
 import asyncio
 from bisect import bisect_left
@@ -11,7 +11,7 @@ from uuid import UUID
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import Payee, get_personal_text_or_empty
 from services.commission.entitlement.values import RecipientListPersonEntry, make_entitlement_key
-from services.commission.order.lines import OrderLine, PaymentOrder, SentBenefit
+from services.commission.order.lines import BenefitPaymentReference, OrderLine, PaymentOrder
 from services.commission.people.domain import RecipientListPayment
 from services.commission.people.shares import find_or_build_share
 from services.commission.people.unbanked import find_unbanked_people, load_payable_people
@@ -31,7 +31,11 @@ _last_lines_by_list: dict[UUID, list[int]] = {}  # a paid list never changes
 
 @dataclass(frozen=True, slots=True)
 class RecipientListLines:
-    """Reads only the batches that hold the wanted lines. `last_lines` has the number of each batch's last line."""
+    """Loads payment order lines from a list of recipients, reading only the batches of people that hold the wanted
+    lines.
+
+    `last_lines` holds the number of each batch's last line, and `each` is the sum per person.
+    """
 
     work: UnitOfWork
     case: Case
@@ -48,13 +52,13 @@ class RecipientListLines:
                 self.entries[number] = self._build_entry(part, person)
         return [self._build_line(number, self.entries[number]) for number in numbers]
 
-    async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, SentBenefit]:
+    async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, BenefitPaymentReference]:
         await self.work.prefetch_events((), [Entitlement.create_id(line.key) for line in lines])
         benefits = {}
         for line in lines:
             entry = self.entries[line.line]
             share = await find_or_build_share(self.work, self.case, entry.part, entry.of)
-            benefits[line.line] = SentBenefit(share, 0)
+            benefits[line.line] = BenefitPaymentReference(share, 0)
         return benefits
 
     def _build_entry(self, part: int, person: ListedPerson) -> RecipientListPersonEntry:
@@ -70,7 +74,11 @@ class RecipientListLines:
 async def load_recipient_list_order(
     application: UUID, work: UnitOfWork, procedures: Collection[str] | None
 ) -> PaymentOrder:
-    """Return the list's order. People who were struck, stopped or held before the payment have no line."""
+    """Return the payment order for a paid list of recipients. Raises NotFound.
+
+    A person has no line if, before the payment, they were removed from the list, or their benefit was stopped or put on
+    hold.
+    """
     payment = await work.load_aggregate(RecipientListPayment, RecipientListPayment.create_id(application))
     case = await load_case(work, application)
     order, determined = find_case_order(case), case.get_latest_event(ApplicationDetermined)
@@ -78,13 +86,18 @@ async def load_recipient_list_order(
         raise NotFound
     if procedures is not None and case.registered.procedure not in procedures:
         raise NotFound
-    last_lines = await _find_last_lines(work, case, payment)
+    last_lines = await _find_last_line_number_of_each_batch(work, case, payment)
     source = RecipientListLines(work, case, payment, determined.gives.sum, last_lines)
     return PaymentOrder(order.path, case.registered.provider, payment.paid_at, range(1, last_lines[-1] + 1), source)
 
 
-async def _find_last_lines(work: UnitOfWork, case: Case, payment: RecipientListPayment) -> list[int]:
-    """Return the number of each batch's last line. It is cached, because counting 200,000 people takes seconds."""
+async def _find_last_line_number_of_each_batch(
+    work: UnitOfWork, case: Case, payment: RecipientListPayment
+) -> list[int]:
+    """Return the number of the last payment order line in each batch of a list of recipients.
+
+    The result is cached, because counting 200,000 people takes seconds.
+    """
     if cached := _last_lines_by_list.get(case.application):
         return cached
     proposed = case.get_latest_event(PeopleProposed)

@@ -1,10 +1,10 @@
-"""Errors for a treasury's report. Each names a `line` of the order, and points to its place in the request."""
+"""Errors for a treasury's report on a payment order. Each error names the `line` of the order that it concerns."""
 
 from shared.refusal import Refused
 
 
 class UnknownOrderLine(Refused):
-    """The order has no such line, or the line belongs to a procedure that the agency does not have."""
+    """The payment order has no such line, or the line belongs to a procedure that the agency may not access."""
 
     status = 422
     field = "/lines"
@@ -20,7 +20,7 @@ class OrderLineReportedTwice(Refused):
 
 
 class OutcomeDateInFuture(Refused):
-    """The reported day has not come yet."""
+    """The date that a treasury reported for a payment or its return is in the future."""
 
     status = 422
     field = "/lines"
@@ -28,7 +28,7 @@ class OutcomeDateInFuture(Refused):
 
 
 class OutcomeDateTooEarly(Refused):
-    """The reported day is before the order was issued, or before the line's previous outcome."""
+    """The date that a treasury reported is before the payment order was issued, or before the line's previous report."""
 
     status = 422
     field = "/lines"
@@ -36,7 +36,7 @@ class OutcomeDateTooEarly(Refused):
 
 
 class PaymentAlreadyReturned(Refused):
-    """The line cannot be reported as paid, because its return is recorded and its sum goes on another order."""
+    """The line cannot be reported as paid, because it is recorded as returned and will be paid by a later payment order."""
 
     param_names = ("line",)
 

@@ -14,7 +14,7 @@ from shared.pagination import Page
 
 
 class OrderLineResponse(BaseModel):
-    """One payment of an order. After the payee's erasure, their details and the sum are null."""
+    """One payment in a payment order. If the payee's data was erased, the payee's details and the sum are null."""
 
     line: int = Field(description="The line's number. Lines of other procedures are left out, so there may be gaps")
     application: UUID = Field(description="The case, which is the `subject` of its events in the feed")
@@ -41,7 +41,10 @@ class ReportedOutcomeResponse(BaseModel):
 
 
 class LineOutcomesResponse(BaseModel):
-    """One line of an order with its reported `outcomes`, oldest first. `name` and `sum` are null after an erasure."""
+    """One line of a payment order, with the treasury's reports on it (`outcomes`), oldest first.
+
+    `name` and `sum` are null if the payee's data was erased.
+    """
 
     line: int
     application: UUID
@@ -53,7 +56,11 @@ class LineOutcomesResponse(BaseModel):
 
 
 class OrderOutcomesResponse(Page[LineOutcomesResponse]):
-    """One page of an order's lines. `lines` counts all of them, and `paid` and `returned` those with that outcome."""
+    """One page of a payment order's lines, with the treasury's reports.
+
+    `lines` is the number of lines in the whole order. `paid` and `returned` count the lines whose latest report says
+    so.
+    """
 
     provider: str
     issued_at: AwareDatetime

@@ -1,7 +1,7 @@
-"""Finds the signs of diverted money among a provider's payments. The event store is searched for each request.
+"""Searches a provider's payments for signs of diverted money, such as a changed or shared bank account.
 
-No read model holds accounts or their digests, so the search also covers data of earlier releases, and finds nothing
-about a person whose key was erased.
+Each request searches the event store, because no read model holds bank accounts. The search therefore covers data of
+earlier releases too, and finds nothing about a person whose data was erased.
 """
 
 import asyncio
@@ -18,26 +18,29 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 LIST_SEARCH_PERIOD = timedelta(days=730)
 """Older lists of people are not searched for shared accounts, because each can have 200,000 lines."""
 BATCHES_PER_QUERY = 20
-IS_PROVIDERS_SQL = """(select data::jsonb ->> 'provider' from events
+BELONGS_TO_PROVIDER_SQL = """(select data::jsonb ->> 'provider' from events
     where subject = application and type = 'ApplicationRegistered' limit 1) = $1"""
-"""Every query starts from an index of the few events that it looks for, and only then asks whose case each is."""
+"""The SQL condition that `application` belongs to the provider `$1`.
+
+Queries apply it last, after an index has narrowed the search to a few events.
+"""
 JOIN_ENTITLEMENT_SQL = """cross join lateral (
     select data::jsonb ->> 'application' as application, substr(stream, length('entitlement:') + 1) as key,
       data::jsonb #> '{share,of}' as listed
     from events granted where granted.stream = found.stream and version = 1 limit 1
   ) entitlement"""
-ENTITLEMENT_CHANGES_SQL = (
+FROM_PAYMENT_DETAILS_EVENTS_SQL = (
     f"events found {JOIN_ENTITLEMENT_SQL} where type in ('entitlement.account-named', 'entitlement.details-set')"
 )
-CHANGED_DETAILS_SQL = f"""select application::uuid, key::uuid from (
-    select application, key, at from {ENTITLEMENT_CHANGES_SQL}
+CHANGED_PAYMENT_DETAILS_SQL = f"""select application::uuid, key::uuid from (
+    select application, key, at from {FROM_PAYMENT_DETAILS_EVENTS_SQL}
     union all
     select subject, subject, at from events where type = 'PaymentDetailsChanged'
-  ) changes where {IS_PROVIDERS_SQL} group by application, key order by max(at) desc, key limit $2 offset $3"""
+  ) changes where {BELONGS_TO_PROVIDER_SQL} group by application, key order by max(at) desc, key limit $2 offset $3"""
 REPEATED_PAYMENTS_SQL = f"""select application::uuid, key::uuid
   from (select stream, min(version) as returned from events where type = 'entitlement.sent-back' group by stream) found
   join events paid on paid.stream = found.stream and paid.version > returned and paid.type = 'entitlement.paid'
-  {JOIN_ENTITLEMENT_SQL} where {IS_PROVIDERS_SQL}
+  {JOIN_ENTITLEMENT_SQL} where {BELONGS_TO_PROVIDER_SQL}
   group by application, key order by max(paid.at) desc, key limit $2 offset $3"""
 ACCOUNT_COLUMNS_SQL = """application::uuid, (account ->> 'person')::uuid as person,
   account ->> 'sealed' as account, name ->> 'sealed' as name"""
@@ -47,12 +50,12 @@ ENTERED_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
       and (type = 'PaymentDetailsChanged' or data::jsonb ->> 'corrected_by' is null)
     union all
     select application, coalesce(data::jsonb -> 'account', data::jsonb #> '{{change,payment,iban}}'), listed -> 'name'
-    from {ENTITLEMENT_CHANGES_SQL}
-  ) accounts where account ? 'sealed' and {IS_PROVIDERS_SQL}"""
-RECENT_BATCHES_SQL = f"""select application || ':' || generate_series(1, (data::jsonb ->> 'parts')::int) as subject
+    from {FROM_PAYMENT_DETAILS_EVENTS_SQL}
+  ) accounts where account ? 'sealed' and {BELONGS_TO_PROVIDER_SQL}"""
+RECENT_RECIPIENT_BATCHES_SQL = f"""select application || ':' || generate_series(1, (data::jsonb ->> 'parts')::int) as subject
   from (select subject as application, data from events where type = 'PeopleProposed') lists
-  where (data::jsonb ->> 'happened_at')::timestamptz > $2 and {IS_PROVIDERS_SQL}"""
-LISTED_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
+  where (data::jsonb ->> 'happened_at')::timestamptz > $2 and {BELONGS_TO_PROVIDER_SQL}"""
+RECIPIENT_LIST_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
     select split_part(subject, ':', 1) as application, person -> 'account' as account, person -> 'name' as name
     from events, jsonb_array_elements(data::jsonb -> 'people') person
     where subject = any($1::text[]) and type = 'PeopleListed'
@@ -60,7 +63,10 @@ LISTED_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
 
 
 class AccountHolder(NamedTuple):
-    """A person for whom an account was given. `name` is encrypted, and None for the applicant of `application`."""
+    """A person for whom a bank account was entered.
+
+    `account` and `name` are encrypted. `name` is None if the person is the applicant of `application`.
+    """
 
     application: UUID
     person: UUID
@@ -69,15 +75,18 @@ class AccountHolder(NamedTuple):
 
 
 async def query_recipients(work: UnitOfWork, sql: str, provider: str, limit: int, skip: int) -> list[tuple[UUID, UUID]]:
-    """Run `CHANGED_DETAILS_SQL` or `REPEATED_PAYMENTS_SQL`. Return (application, entitlement key) pairs, newest first."""
+    """Run `CHANGED_PAYMENT_DETAILS_SQL` or `REPEATED_PAYMENTS_SQL`, and return one page of its findings.
+
+    Each finding is an application id with an entitlement key. The newest comes first.
+    """
     return [(row["application"], row["key"]) for row in await work.store.pool.fetch(sql, provider, limit, skip)]
 
 
 async def find_shared_accounts(work: UnitOfWork, secret: bytes, provider: str) -> list[list[AccountHolder]]:
-    """Return the holders of each account that was given for several people, largest group first.
+    """Return a group of people for each bank account that was entered for more than one person, largest group first.
 
-    Replaced accounts count too, because a thief may restore the true account after a payment. Accounts are compared by
-    keyed digest, so only a few of them are decrypted at any time.
+    Accounts that were later replaced count too, because a thief may restore the true account after a payment. Accounts
+    are compared by keyed digest, so that only a few are held decrypted at any time.
     """
     holders: dict[str, dict[UUID, AccountHolder]] = {}
     async for rows in _iter_encrypted_accounts(work, provider):
@@ -93,6 +102,9 @@ async def find_shared_accounts(work: UnitOfWork, secret: bytes, provider: str) -
 async def _iter_encrypted_accounts(work: UnitOfWork, provider: str) -> AsyncIterator[Sequence[Record]]:
     pool = work.store.pool
     yield await pool.fetch(ENTERED_ACCOUNTS_SQL, provider)
-    batches = [row["subject"] for row in await pool.fetch(RECENT_BATCHES_SQL, provider, work.now - LIST_SEARCH_PERIOD)]
+    batches = [
+        row["subject"]
+        for row in await pool.fetch(RECENT_RECIPIENT_BATCHES_SQL, provider, work.now - LIST_SEARCH_PERIOD)
+    ]
     for start in range(0, len(batches), BATCHES_PER_QUERY):
-        yield await pool.fetch(LISTED_ACCOUNTS_SQL, batches[start : start + BATCHES_PER_QUERY])
+        yield await pool.fetch(RECIPIENT_LIST_ACCOUNTS_SQL, batches[start : start + BATCHES_PER_QUERY])

@@ -7,7 +7,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import get_applicant_name, get_payee, list_details_changes
+from services.commission.entitlement.payee import get_applicant_name, get_payee, list_payment_details_changes
 from services.commission.oversight import queries
 from services.commission.payment.confirmation_values import format_payment_details
 from shared.case.case import Case
@@ -18,11 +18,11 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
 FINDINGS_PER_PAGE = 25
-MAX_NAMED_HOLDERS = 20
+MAX_NAMED_ACCOUNT_HOLDERS = 20
 
 
 class ReviewedRecipient(BaseModel):
-    """A recipient in a finding. `entitlement` is null if the person has no benefit of their own to open."""
+    """A recipient named in the review of suspicious payments. `entitlement` is null if there is no benefit to link to."""
 
     application: UUID
     entitlement: UUID | None
@@ -31,7 +31,7 @@ class ReviewedRecipient(BaseModel):
 
 
 class AccountChangeResponse(BaseModel):
-    """One change of payment details. `was` and `now` are an account, the word for cash, or a dash."""
+    """One change of a recipient's payment details. `was` and `now` each hold an IBAN, the word for cash, or a dash."""
 
     at: AwareDatetime
     was: str
@@ -52,13 +52,13 @@ class SentPaymentResponse(BaseModel):
 
 
 class RepeatedPaymentFinding(ReviewedRecipient):
-    """`payments` holds every sending of each month that was sent more than once."""
+    """A recipient who was paid more than once for the same month. `payments` lists every payment for such months."""
 
     payments: list[SentPaymentResponse]
 
 
 class SharedAccountFinding(BaseModel):
-    """An account that was given for several `people`. `recipients` names the first twenty."""
+    """A bank account that was entered for several people. `people` counts them, and `recipients` names the first twenty."""
 
     account: str
     people: int
@@ -66,7 +66,7 @@ class SharedAccountFinding(BaseModel):
 
 
 class PaymentReviewResponse(BaseModel):
-    """One page of each kind of finding. `more` is true if any kind has a further page."""
+    """One page of the review of suspicious payments. `more` is true if any of the three lists continues on the next page."""
 
     changed_accounts: list[ChangedAccountFinding]
     repeated_payments: list[RepeatedPaymentFinding]
@@ -83,7 +83,7 @@ async def build_payment_review(
     work: UnitOfWork, secret: bytes, provider: str, page: int, language: Language
 ) -> PaymentReviewResponse:
     skip, size = (page - 1) * FINDINGS_PER_PAGE, FINDINGS_PER_PAGE
-    changed = await queries.query_recipients(work, queries.CHANGED_DETAILS_SQL, provider, size + 1, skip)
+    changed = await queries.query_recipients(work, queries.CHANGED_PAYMENT_DETAILS_SQL, provider, size + 1, skip)
     repeated = await queries.query_recipients(work, queries.REPEATED_PAYMENTS_SQL, provider, size + 1, skip)
     shared = (await queries.find_shared_accounts(work, secret, provider))[skip:]
     repeats = [await _build_repeated_payment(work, *found, language) for found in repeated[:size]]
@@ -114,7 +114,7 @@ async def _build_changed_account(
         entitlement.share.payment_details if entitlement and entitlement.share else get_registered_payment_details(case)
     )
     changes = []
-    for change in list_details_changes(case, entitlement):
+    for change in list_payment_details_changes(case, entitlement):
         changes.append(
             AccountChangeResponse(
                 at=change.happened_at.astimezone(case.calendar.zone),
@@ -148,7 +148,7 @@ async def _build_repeated_payment(
 
 
 async def _build_shared_account(work: UnitOfWork, holders: list[queries.AccountHolder]) -> SharedAccountFinding:
-    named, recipients = holders[:MAX_NAMED_HOLDERS], []
+    named, recipients = holders[:MAX_NAMED_ACCOUNT_HOLDERS], []
     keys = await work.vault.load_keys(holder.person for holder in named)
     for holder in named:
         recipient = _describe_recipient(await load_case(work, holder.application), None)

@@ -122,7 +122,7 @@ async def create_pay_list(
         return await by.execute(handlers.issue_pay_list, provider, command)
     except NobodyCanBePaid:
         if by.optional_key:  # not a dry run; the refused command itself writes nothing
-            tell = partial(handlers.tell_people_left_off, acting=by.actor_context, provider=provider)
+            tell = partial(handlers.notify_recipients_who_cannot_be_paid, acting=by.actor_context, provider=provider)
             await get_service_node(by.request).execute_command(tell, SYSTEM_ACTOR)
         raise
 
@@ -147,7 +147,7 @@ async def download_pay_list(
 
 
 async def _yield_bank_table_lines(pay_list: IssuedPayList) -> AsyncIterator[list[BankTableLine]]:
-    """Yield all lines as one batch, because a pay list has at most `MAX_PAY_LIST_LINES`."""
+    """Yield the pay list's rows for the bank's spreadsheet. One batch is enough, because a pay list's length is limited."""
     yield [
         BankTableLine(
             get_personal_text_or_empty(line.number),

@@ -14,7 +14,10 @@ from services.commission.entitlement.payment_handlers import load_entitlement_wi
 from services.commission.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payment.available_commands import offer_payer_commands
 from services.commission.payment.confirmation_api import AccountReaderCaller
-from services.commission.payment.confirmation_commands import add_confirmation_commands, offer_request_commands
+from services.commission.payment.confirmation_commands import (
+    add_confirmation_commands,
+    offer_confirm_and_reject_commands,
+)
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payment.handlers import find_cases_payable_to_returned_accounts
 from services.commission.payment.schemas import build_payer_response
@@ -69,4 +72,4 @@ async def list_confirmation_commands(
     work = await begin_unit_of_work_for_reading(request, caller)
     queued = await load_confirmation_request(work, confirmation)
     require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
-    return await filter_available_commands(request, await offer_request_commands(work, queued, language))
+    return await filter_available_commands(request, await offer_confirm_and_reject_commands(work, queued, language))

@@ -22,10 +22,10 @@ class CreateBankPayList(Command):
 
 
 class ConfirmRequest(Command):
-    """Confirms another official's command, which takes effect now."""
+    """Confirms a command that another official sent and that waits for confirmation. That command then takes effect."""
 
     reference: Annotated[NonEmptyInputText, Field(max_length=200)] | None = Field(
-        None, description="The number and date of the bank's paper. Needed for a returned payment"
+        None, description="The number and date of the bank's document. Needed for a returned payment"
     )
 
 

@@ -77,7 +77,7 @@ async def get_confirmation_request(
 async def confirm_request(
     confirmation: UUID, by: SecondOfficialRequest, command: ConfirmRequest
 ) -> CommandAcceptedResponse:
-    """Runs the queued command. The response is the one that the command would have given without the policy."""
+    """Runs the queued command, and returns the response that the command gives when it needs no confirmation."""
     return await by.execute(confirming.confirm_request, confirmation, command)
 
 

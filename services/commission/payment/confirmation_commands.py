@@ -38,9 +38,10 @@ async def add_confirmation_commands(
     concerns_resource: Callable[[QueuedRequest], bool],
     language: Language,
 ) -> list[CandidateCommand]:
-    """Return a resource's commands, followed by those for its waiting requests.
+    """Return `offers`, followed by commands to confirm or reject each queued command that concerns the same resource.
 
-    Requests stay in the queue if the policy is switched off, so that none takes effect or is lost unnoticed.
+    Offers that will need a second official's confirmation get a note that says so. Queued commands are offered even
+    after the policy `four-eyes` is switched off, so that none is lost unnoticed.
     """
     commands = list(offers)
     if not any(caller.has_role(role, provider=provider) for role in CONFIRMING_ROLES):
@@ -53,11 +54,13 @@ async def add_confirmation_commands(
         ]
     waiting = list(filter(concerns_resource, (await load_confirmation_queue(work, provider)).waiting.values()))
     for entry in waiting[:MAX_OFFERED_REQUESTS]:
-        commands += await offer_request_commands(work, await load_confirmation_request(work, entry.request), language)
+        commands += await offer_confirm_and_reject_commands(
+            work, await load_confirmation_request(work, entry.request), language
+        )
     return commands
 
 
-async def offer_request_commands(
+async def offer_confirm_and_reject_commands(
     work: UnitOfWork, request: ConfirmationRequest, language: Language
 ) -> list[CandidateCommand]:
     if request.state != "waiting":

@@ -6,10 +6,10 @@ from zoneinfo import ZoneInfo
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.confirmation.domain import ConfirmationKind, ConfirmationRequest, ConfirmationState
-from services.commission.entitlement.payee import get_payee, get_personal_text_or_empty, list_details_changes
+from services.commission.entitlement.payee import get_payee, get_personal_text_or_empty, list_payment_details_changes
 from services.commission.entitlement.payer import load_payer
 from services.commission.payment.confirmation_values import describe_request, format_payment_details
-from services.commission.payment.handlers import DuePayment, load_drawn_payments
+from services.commission.payment.handlers import DuePayment, load_queued_pay_list_payments
 from services.commission.people.unbanked import load_payable_people
 from shared.case.loading import load_case
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name
@@ -29,7 +29,7 @@ class ConfirmationListItem(BaseModel):
 
     - `author`: the name of the official who sent it.
     - `closed_by`: the name of the official who confirmed, rejected or replaced it.
-    - `note`: the reason for a rejection, or the reference of the bank's paper.
+    - `note`: the reason for a rejection, or the reference of the bank's document about a returned payment.
     """
 
     id: UUID
@@ -47,7 +47,10 @@ class ConfirmationListItem(BaseModel):
 
 
 class ConfirmationQueueResponse(BaseModel):
-    """The oldest of a provider's waiting commands, and the latest rejected ones. `count` covers all that wait."""
+    """A provider's oldest commands that wait for a second official, and the most recently rejected ones.
+
+    `count` is the number of all waiting commands, including those that are not listed.
+    """
 
     count: int
     waiting: list[ConfirmationListItem]
@@ -55,7 +58,7 @@ class ConfirmationQueueResponse(BaseModel):
 
 
 class ConfirmationLineResponse(BaseModel):
-    """One payee of a pay list, or of a list of people, that waits for confirmation."""
+    """One payee in a queued command that creates a pay list or pays a list of recipients."""
 
     application: UUID
     entitlement: UUID | None = None
@@ -69,7 +72,9 @@ class ConfirmationLineResponse(BaseModel):
 
 
 class ConfirmationResponse(ConfirmationListItem):
-    """A command that needs a second official, with its values and one page of its payees."""
+    """A command that needs a second official's confirmation, with its details (`says`) and one page of its payees
+    (`lines`).
+    """
 
     says: list[CommandConfirmationValue]
     lines: list[ConfirmationLineResponse]
@@ -103,7 +108,9 @@ async def build_confirmation_response(
     proposal, lines, pages = request.proposal, list[ConfirmationLineResponse](), 0
     if request.state == "waiting" and proposal.kind == "pay-list":
         keys = list(proposal.pinned_versions)
-        drawn = await load_drawn_payments(work, request, keys[(page - 1) * LINES_PER_PAGE : page * LINES_PER_PAGE])
+        drawn = await load_queued_pay_list_payments(
+            work, request, keys[(page - 1) * LINES_PER_PAGE : page * LINES_PER_PAGE]
+        )
         lines, pages = [_build_pay_list_line(payment, language) for payment in drawn], -(-len(keys) // LINES_PER_PAGE)
     elif request.state == "waiting" and proposal.kind == "list-payment" and proposal.application:
         lines, pages = await _build_listed_people_lines(work, proposal.application, page, language)
@@ -123,7 +130,7 @@ def _build_pay_list_line(payment: DuePayment, language: Language) -> Confirmatio
         account=format_payment_details(payee.details, language),
         sum=f"{entitlement.calculate_sum_for_months(months):.2f}",
         left_off=not months,
-        account_changed=sent[-1].to != payee.details if sent else bool(list_details_changes(case, entitlement)),
+        account_changed=sent[-1].to != payee.details if sent else bool(list_payment_details_changes(case, entitlement)),
         repeated=any(earlier.month in months for earlier in sent),
     )
 

@@ -7,7 +7,7 @@ from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee, get_personal_text_or_empty
 from services.commission.entitlement.payer import load_payer
 from services.commission.payment.confirming import parse_queued_command
-from services.commission.payment.handlers import find_cases_payable_to_returned_accounts, load_drawn_payments
+from services.commission.payment.handlers import find_cases_payable_to_returned_accounts, load_queued_pay_list_payments
 from services.commission.people.bank_table import get_cash_label
 from services.commission.people.handlers import calculate_recipient_list_payment
 from shared.case.case import Case
@@ -26,14 +26,14 @@ SummaryValues = dict[str, object]
 
 
 def format_payment_details(details: PaymentDetails | None, language: Language) -> str:
-    """Return the whole account, the word for cash, or a dash if there is neither."""
+    """Format payment details for display: the full IBAN, the word for cash, or a dash if there is neither."""
     if details and details.cash:
         return get_cash_label(language)
     return get_personal_text_or_empty(details.iban if details else None) or UNKNOWN_NAME_PLACEHOLDER
 
 
 async def describe_request(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> SummaryValues:
-    """Return the values to show, by the field names of the command `confirm-request`."""
+    """Return the details of a queued command for the second official to check, keyed by the labels of `confirm-request`."""
     proposal = request.proposal
     values: SummaryValues = {
         "change": get_display_name_for_code("confirmations", proposal.kind, language),
@@ -54,7 +54,7 @@ async def describe_request(work: UnitOfWork, request: ConfirmationRequest, langu
 
 
 async def _describe_pay_list(work: UnitOfWork, request: ConfirmationRequest) -> SummaryValues:
-    drawn = await load_drawn_payments(work, request, list(request.proposal.pinned_versions))
+    drawn = await load_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions))
     sums = [payment.entitlement.calculate_sum_for_months(payment.months) for payment in drawn if payment.months]
     left_off = {"changed_since": len(drawn) - len(sums)} if len(sums) < len(drawn) else {}
     payer, numbers = await load_payer(work, request.proposal.provider), {p.case.registered.number for p in drawn}
@@ -100,7 +100,7 @@ async def _describe_command_body(work: UnitOfWork, request: ConfirmationRequest,
 async def _describe_current_state(
     work: UnitOfWork, request: ConfirmationRequest, case: Case, language: Language
 ) -> SummaryValues:
-    """Return the sum and the account that the command concerns, but does not name itself."""
+    """Return the sum and the bank account that a queued command affects, where its request body does not state them."""
     kind, key = request.proposal.kind, request.proposal.entitlement
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(key)) if key else None
     details = get_payee(case, entitlement).details if entitlement else get_payment_details(case)
@@ -114,7 +114,7 @@ async def _describe_current_state(
         month, day = command.month.replace(day=1), command.sent_on
         sent_to = [payment.to for payment in entitlement.sent_payments if payment.month == month]
         zone = case.calendar.zone
-        sent = entitlement.find_payment_sent_on(month, day, zone) if day else entitlement.find_standing_payment(month)
+        sent = entitlement.find_payment_sent_on(month, day, zone) if day else entitlement.find_unreturned_payment(month)
         return {
             "total": f"{sent.sum:.2f}" if sent else entitlement.gives.sum,
             "sent_to": tuple(format_payment_details(to, language) for to in sent_to),

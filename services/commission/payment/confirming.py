@@ -17,7 +17,7 @@ from services.commission.entitlement.corrections import apply_corrected_payment_
 from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, EntitlementHandler
 from services.commission.entitlement.values import PaymentDetailsChange
 from services.commission.payment.commands import ConfirmRequest, RejectRequest
-from services.commission.payment.handlers import load_drawn_payments, send_payments
+from services.commission.payment.handlers import load_queued_pay_list_payments, send_payments
 from services.commission.people.commands import PayListedRecipients
 from services.commission.people.handlers import pay_approved_recipient_list
 from shared.case.loading import load_case
@@ -47,7 +47,7 @@ ENTITLEMENT_HANDLER_BY_KIND: dict[ConfirmationKind, EntitlementHandler[Any]] = {
 
 
 def parse_queued_command(request: ConfirmationRequest) -> Any:
-    """Return the request's command, or None for a pay list and after the erasure of the recipient's data."""
+    """Parse the request body of a queued command. Return None for a pay list, or if the recipient's data was erased."""
     text = request.command.text if request.command else None
     if not text:
         return None
@@ -71,7 +71,7 @@ async def confirm_request(work: UnitOfWork, acting: ActorContext, request_id: UU
 
 
 async def reject_request(work: UnitOfWork, acting: ActorContext, request_id: UUID, command: RejectRequest) -> str:
-    """Close the request without running its command. Raises ConfirmationAlreadyClosed."""
+    """Remove a queued command from the queue without running it. Raises ConfirmationAlreadyClosed."""
     request = await _load_request_for_official(work, acting, request_id)
     request.require_waiting()
     await close_request(work, request, "rejected", await _build_note(work, request, command.reason), acting.account)
@@ -79,7 +79,7 @@ async def reject_request(work: UnitOfWork, acting: ActorContext, request_id: UUI
 
 
 async def _load_request_for_official(work: UnitOfWork, acting: ActorContext, request_id: UUID) -> ConfirmationRequest:
-    """Load a request for an executor or the head of its provider who is no party to its case."""
+    """Load a queued command. The caller must be an executor or the head at its provider, and not a party to its case."""
     request = await load_confirmation_request(work, request_id)
     work.actor = build_event_actor(acting.caller, *CONFIRMING_ROLES, provider=request.proposal.provider)
     if application := request.proposal.application:
@@ -101,7 +101,7 @@ async def _build_note(work: UnitOfWork, request: ConfirmationRequest, text: str 
 async def _run_queued_command(work: UnitOfWork, acting: ConfirmingContext, request: ConfirmationRequest) -> str:
     proposal, command = request.proposal, parse_queued_command(request)
     if proposal.kind == "pay-list":
-        drawn = await load_drawn_payments(work, request, list(proposal.pinned_versions))
+        drawn = await load_queued_pay_list_payments(work, request, list(proposal.pinned_versions))
         if not (payments := [payment for payment in drawn if payment.months]):
             raise ConfirmationOutdated
         return await send_payments(work, acting, proposal.provider, payments)
@@ -118,7 +118,7 @@ async def _run_queued_command(work: UnitOfWork, acting: ConfirmingContext, reque
 
 
 async def _require_entitlement_unchanged(work: UnitOfWork, request: ConfirmationRequest) -> None:
-    """Raise ConfirmationOutdated if the command would now do something else than when it was sent."""
+    """Raise ConfirmationOutdated if the entitlement, or the months due for payment, changed after the command was queued."""
     for key, version in request.proposal.pinned_versions.items():
         case, entitlement = await payment_handlers.load_entitlement_with_case(work, key)
         due_then, due_now = (

@@ -53,9 +53,10 @@ def offer_entitlement_commands(
 
 
 def _offer_return_command(case: Case, entitlement: Entitlement, today: date) -> CandidateCommand:
-    """Return the command to record a bank's return.
+    """Return the command that records a payment as returned by the bank.
 
-    It asks which payment is meant if a month was sent more than once, or may have been sent under a cancelled decision.
+    The form asks for the date of sending if the month alone may not identify the payment. That happens if a month was
+    paid more than once, or if payments were made under a cancelled decision.
     """
     months = [payment.month for payment in entitlement.sent_payments]
     is_ambiguous = bool(case.registered.held) or any(months.count(month) > 1 for month in entitlement.paid_months)

@@ -13,14 +13,17 @@ from typing import NamedTuple
 from uuid import UUID, uuid4
 
 from services.commission.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.confirmation.handlers import is_confirmation_required, queue_request
+from services.commission.confirmation.handlers import is_confirmation_required, queue_for_confirmation
 from services.commission.duties import require_may_pay
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import find_hold_reason, get_payee
+from services.commission.entitlement.payee import find_entitlement_hold_reason, get_payee
 from services.commission.entitlement.payer import load_payer
 from services.commission.entitlement.payment_handlers import authorize_caller_as_executor, load_entitlement_with_case
 from services.commission.entitlement.refusals import NobodyCanBePaid, NoPaymentDue
-from services.commission.entitlement.returned_accounts import is_account_returned, query_returned_entitlements
+from services.commission.entitlement.returned_accounts import (
+    has_account_returned_payment,
+    query_entitlements_with_returned_payment,
+)
 from services.commission.entitlement.updates import (
     save_entitlement_and_budget_on_exit,
     tell_recipient_if_payment_is_held,
@@ -47,9 +50,9 @@ class DuePayment(NamedTuple):
 async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: CreateBankPayList) -> str:
     """Pay the provider's due entitlements and return the number of the new pay list.
 
-    Under the policy `four-eyes`, the list only exists under that number once a second official has confirmed it.
-
-    People without usable payment details are left off and stay due. Raises NoPaymentDue or NobodyCanBePaid.
+    Under the policy `four-eyes`, the command is only queued, and the list is created when a second official confirms
+    it. People without usable payment details are left off, and their money stays due. Raises NoPaymentDue or
+    NobodyCanBePaid.
     """
     authorize_caller_as_executor(work, acting, provider)
     today = (await load_payer(work, provider)).today
@@ -58,14 +61,17 @@ async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, 
         return await send_payments(work, acting, provider, payments)
     versions = {payment.entitlement.key: payment.entitlement.version for payment in payments}
     proposal = Proposal(provider=provider, kind="pay-list", target="pay-list", pinned_versions=versions)
-    await queue_request(work, ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now))
+    await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now))
     return str(len((await load_pay_list_register(work, provider)).lists) + 1)
 
 
-async def load_drawn_payments(work: UnitOfWork, request: ConfirmationRequest, keys: Sequence[UUID]) -> list[DuePayment]:
-    """Return these lines of a pay list that waits for confirmation, with the months that were due when it was drawn.
+async def load_queued_pay_list_payments(
+    work: UnitOfWork, request: ConfirmationRequest, keys: Sequence[UUID]
+) -> list[DuePayment]:
+    """Return the payments for these entitlement keys on a pay list that waits for a second official's confirmation.
 
-    A line has no months if its entitlement has changed since then, such as by a stop or a new account. It is left off.
+    Each payment has the months that were due when the list was queued. If the entitlement has changed since then, for
+    example by a stop or a new bank account, the payment has no months and will be left off the list.
     """
     payments = []
     for case, entitlement in await load_entitlements_with_cases(work, keys):
@@ -84,7 +90,9 @@ async def select_payments(
         DuePayment(case, entitlement, months)
         for case, entitlement in await _load_entitlements_to_pay(work, acting, provider, today, limit)
         if (months := entitlement.get_months_due_for_payment(today))
-        and not (get_payee(case, entitlement).is_personal_data_erased or find_hold_reason(case, entitlement))
+        and not (
+            get_payee(case, entitlement).is_personal_data_erased or find_entitlement_hold_reason(case, entitlement)
+        )
     ]
     if not payments:
         totals = await projections.query_payment_totals(work.store, provider, today)
@@ -106,7 +114,7 @@ async def send_payments(work: UnitOfWork, acting: ActorContext, provider: str, p
             name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
         }
         lines.append(PayListLine(application=case.application, sum=total, cash=payee.cash, **payee_fields))
-    await tell_people_left_off(work, acting, provider)
+    await notify_recipients_who_cannot_be_paid(work, acting, provider)
     register.add_pay_list_to_register(
         len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
     )
@@ -116,7 +124,11 @@ async def send_payments(work: UnitOfWork, acting: ActorContext, provider: str, p
 
 
 async def _announce_pay_list(work: UnitOfWork, provider: str, number: int, payments: Sequence[DuePayment]) -> None:
-    """Publish `PayListDrawn`. It precedes the payments, so that the command's consistency token still names a case."""
+    """Publish the event `PayListDrawn`.
+
+    Call this before recording the payments, so that the command's consistency token refers to a case and not to the pay
+    list.
+    """
     sums = defaultdict[str, list[Decimal]](list)
     for case, entitlement, months in payments:
         sums[case.registered.procedure].append(entitlement.calculate_sum_for_months(months))
@@ -137,7 +149,7 @@ async def _load_entitlements_to_pay(
 ) -> list[tuple[Case, Entitlement]]:
     """Return up to `limit` due entitlements that the caller may pay. The others stay due for another executor.
 
-    Raises OfficialIsPartyToCase or DeciderMayNotPay if only such entitlements are due.
+    Raises OfficialIsPartyToCase or DeciderMayNotPay if the caller is barred from paying every due entitlement.
     """
     payable: list[tuple[Case, Entitlement]] = []
     bars: list[OfficialBarredFromCase] = []
@@ -158,10 +170,14 @@ async def _load_entitlements_to_pay(
     return payable
 
 
-async def tell_people_left_off(work: UnitOfWork, acting: ActorContext, provider: str) -> str:
-    """Tell the people who cannot be paid and do not know it yet, such as those granted by an earlier release."""
+async def notify_recipients_who_cannot_be_paid(work: UnitOfWork, acting: ActorContext, provider: str) -> str:
+    """Notify the recipients whose due money cannot be sent for lack of usable payment details, unless they already
+    know.
+
+    This covers, for example, benefits that an earlier release granted without such a notice.
+    """
     today = (await load_payer(work, provider)).today
-    keys = await projections.query_untold_held_keys(work.store, provider, today, MAX_PAY_LIST_LINES)
+    keys = await projections.query_unnotified_held_entitlements(work.store, provider, today, MAX_PAY_LIST_LINES)
     for case, entitlement in await load_entitlements_with_cases(work, keys):
         is_erased = get_payee(case, entitlement).is_personal_data_erased
         if not (is_erased or await is_caller_party(work, acting.identity, case)):
@@ -170,12 +186,14 @@ async def tell_people_left_off(work: UnitOfWork, acting: ActorContext, provider:
 
 
 async def find_cases_payable_to_returned_accounts(work: UnitOfWork, provider: str, today: date) -> tuple[str, ...]:
-    """Return the numbers of the cases that the next pay list would pay into an account that returned other money."""
-    returned, numbers = await query_returned_entitlements(work, provider), set()
-    for key, mark in (await projections.query_payable_keys_of_people(work.store, provider, today, returned)).items():
+    """Return the numbers of the cases that are due to be paid into an account from which another payment was returned."""
+    returned, numbers = await query_entitlements_with_returned_payment(work, provider), set()
+    for key, mark in (
+        await projections.query_payable_entitlements_of_people(work.store, provider, today, returned)
+    ).items():
         if returned[mark] != [key]:
             case, entitlement = await load_entitlement_with_case(work, key)
-            if await is_account_returned(work, get_payee(case, entitlement).account, {key, *returned[mark]}):
+            if await has_account_returned_payment(work, get_payee(case, entitlement).account, {key, *returned[mark]}):
                 numbers.add(case.registered.number)
     return tuple(sorted(numbers))
 

@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Any, Literal
 from uuid import UUID
 
-from services.commission.entitlement.returned_accounts import JOIN_REGISTRATION_SQL, PAYEE_MARK_SQL
+from services.commission.entitlement.returned_accounts import JOIN_REGISTRATION_SQL, PAYEE_PSEUDONYM_SQL
 from shared.case.complaints import is_debt_disputed
 from shared.case.payment_details import get_payment_details
 from shared.case.payment_status import (
@@ -48,9 +48,10 @@ HAS_RETURNED_PAYMENT_SQL = (
     " or type = 'entitlement.sent-back' and data::jsonb ->> 'details_changed' is distinct from 'true')"
     " order by version desc limit 1), false))"
 )
-"""SQL for `Entitlement.has_returned_payment`.
+"""The SQL equivalent of `Entitlement.has_returned_payment`.
 
-Both conditions ask the event store, because earlier releases published no event when an account was entered.
+Like `HAS_PAYMENT_DETAILS_SQL`, it reads the event store, because earlier releases published no integration event when a
+bank account was entered.
 """
 EntitlementCategory = Literal["due", "payable", "unbanked", "returned", "goods", "running", "stopped", "owing"]
 CATEGORY_FILTERS_SQL: Mapping[EntitlementCategory, str] = {
@@ -68,18 +69,18 @@ FROM_PROVIDER_ENTITLEMENTS_SQL = (
     " (select count(*) as months, sum(unpaid) as sum from unnest(due, sums) as month(day, unpaid) where day <= $2) by_today"
     " where provider = $1"
 )
-UNTOLD_HELD_KEYS_SQL = (
+UNNOTIFIED_HELD_ENTITLEMENTS_SQL = (
     f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and months > 0 and not goods"
     f" and (not {HAS_PAYMENT_DETAILS_SQL} or {HAS_RETURNED_PAYMENT_SQL})"
     " and (select type from events where stream = 'entitlement:' || entitlement"
     " and type in ('entitlement.held', 'entitlement.details-set', 'entitlement.paid') order by version desc limit 1)"
     " is distinct from 'entitlement.held' limit $3"
 )
-PAYABLE_KEYS_OF_PEOPLE_SQL = (
-    f"select entitlement, {PAYEE_MARK_SQL} as mark"
+PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL = (
+    f"select entitlement, {PAYEE_PSEUDONYM_SQL} as mark"
     f" from (select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {CATEGORY_FILTERS_SQL['payable']}) payable"
     " join events granted on granted.stream = 'entitlement:' || entitlement and granted.version = 1"
-    f" {JOIN_REGISTRATION_SQL} where {PAYEE_MARK_SQL} = any($3::text[])"
+    f" {JOIN_REGISTRATION_SQL} where {PAYEE_PSEUDONYM_SQL} = any($3::text[])"
 )
 CATEGORY_COUNTS_SQL = ", ".join(
     f"count(*) filter (where {where}) as {part}" for part, where in CATEGORY_FILTERS_SQL.items()
@@ -165,14 +166,16 @@ async def query_entitlement_keys(
     return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]
 
 
-async def query_untold_held_keys(store: EventStore, provider: str, today: date, limit: int) -> list[UUID]:
+async def query_unnotified_held_entitlements(store: EventStore, provider: str, today: date, limit: int) -> list[UUID]:
     """Return the keys of due entitlements that cannot be paid, and whose recipients have not been told so."""
-    return [row["entitlement"] for row in await store.pool.fetch(UNTOLD_HELD_KEYS_SQL, provider, today, limit)]
+    return [
+        row["entitlement"] for row in await store.pool.fetch(UNNOTIFIED_HELD_ENTITLEMENTS_SQL, provider, today, limit)
+    ]
 
 
-async def query_payable_keys_of_people(
+async def query_payable_entitlements_of_people(
     store: EventStore, provider: str, today: date, marks: Collection[str]
 ) -> dict[UUID, str]:
     """Return the keys of these people's payable entitlements, each with its recipient's pseudonym."""
-    rows = await store.pool.fetch(PAYABLE_KEYS_OF_PEOPLE_SQL, provider, today, list(marks)) if marks else []
+    rows = await store.pool.fetch(PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL, provider, today, list(marks)) if marks else []
     return {row["entitlement"]: row["mark"] for row in rows}

@@ -8,7 +8,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.commission.confirmation.handlers import load_confirmation_queue
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import find_hold_reason, get_payee
+from services.commission.entitlement.payee import find_entitlement_hold_reason, get_payee
 from services.commission.entitlement.payer import PayingProvider
 from services.commission.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from services.commission.payment import projections
@@ -41,7 +41,7 @@ class PayerTotalsResponse(BaseModel):
     due: str = Field(examples=["636300.00"])
     payable: str
     owed: str
-    disputed: str = Field("0.00", description="The part of `owed` that complaints halt")
+    disputed: str = Field("0.00", description="The part of `owed` that is not collected because of complaints")
     counts: dict[projections.EntitlementCategory, int]
     unconfirmed: int = Field(description="The number of commands that wait for a second official")
 
@@ -108,7 +108,7 @@ class EntitlementResponse(BaseModel):
     overpaid: str
     returned: str
     owed: str
-    disputed: bool = Field(False, description="A complaint halts the stop, so what is owed is not asked for")
+    disputed: bool = Field(False, description="A complaint suspends the stop, so `owed` is not collected")
 
 
 async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language: Language) -> PayerTotalsResponse:
@@ -165,7 +165,7 @@ def build_entitlement_response(
         account=payee.account if shows_account else "",
         account_withheld=bool(payee.account) and not shows_account,
         cash=payee.cash,
-        held=find_hold_reason(case, entitlement) if status.due else None,
+        held=find_entitlement_hold_reason(case, entitlement) if status.due else None,
         gives={name: texts[language] for name, texts in benefit_texts.items()},
         goods=is_granted_in_kind(case),
         due=f"{entitlement.calculate_sum_for_months(months):.2f}",

@@ -9,15 +9,15 @@ from uuid import UUID, uuid4
 
 from services.commission.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.confirmation.handlers import (
-    close_repeated_requests,
+    close_duplicate_confirmation_requests,
     get_confirming_official,
     is_confirmation_required,
-    queue_request,
-    rehearse_command,
+    queue_for_confirmation,
+    run_command_without_commit,
 )
 from services.commission.duties import require_may_pay
 from services.commission.entitlement.commands import RecordPaymentReturnedByBank
-from services.commission.entitlement.four_eyes import build_entitlement_request
+from services.commission.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payment_handlers import (
     authorize_caller_as_executor,
@@ -80,10 +80,10 @@ async def pay_list_or_queue(
     pay = partial(pay_approved_recipient_list, acting=acting, application=application, command=command)
     if not await is_confirmation_required(work, provider := case.registered.provider):
         return await pay(work)
-    await rehearse_command(work, pay)
+    await run_command_without_commit(work, pay)
     proposal = Proposal(provider=provider, kind="list-payment", target=f"list:{application}", application=application)
     body = Personal(person=case.person, text=command.model_dump_json())
-    await queue_request(work, ConfirmationRequest(uuid4(), proposal, body, None, acting.account, work.now))
+    await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, body, None, acting.account, work.now))
     return str(application)
 
 
@@ -162,10 +162,10 @@ async def record_list_payment_returned_by_bank(
         raise PersonNotPaidThroughRecipientList
     work.save_aggregate(share)
     returned = RecordPaymentReturnedByBank(month=share.paid_months[0], reason=command.reason, sent_on=command.sent_on)
-    request = build_entitlement_request(work, acting.account, case, share, returned)
+    request = build_entitlement_confirmation_request(work, acting.account, case, share, returned)
     if await is_confirmation_required(work, provider):
-        await queue_request(work, request)
+        await queue_for_confirmation(work, request)
     else:
         await record_payment_returned_by_bank(work, acting, share.key, returned)
-        await close_repeated_requests(work, request)
+        await close_duplicate_confirmation_requests(work, request)
     return str(share.key)

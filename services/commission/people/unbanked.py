@@ -7,7 +7,10 @@ entitlements are created one batch at a time, and each batch triggers the next.
 from uuid import UUID
 
 from services.commission.entitlement.payee import get_personal_text_or_empty
-from services.commission.entitlement.returned_accounts import is_account_returned, query_returned_entitlements
+from services.commission.entitlement.returned_accounts import (
+    has_account_returned_payment,
+    query_entitlements_with_returned_payment,
+)
 from services.commission.entitlement.updates import load_recipients, tell_recipient_if_payment_is_held
 from services.commission.people.shares import find_or_build_share, load_recipient_list_payment
 from shared.case.case import Case
@@ -50,14 +53,16 @@ async def find_unbanked_people(work: UnitOfWork, case: Case) -> dict[UUID, int]:
 
 async def find_people_with_returned_accounts(work: UnitOfWork, case: Case) -> list[tuple[int, ListedPerson]]:
     """Return the people whom the list would pay into an account that has returned money, with their batch numbers."""
-    returned = await query_returned_entitlements(work, case.registered.provider)
+    returned = await query_entitlements_with_returned_payment(work, case.registered.provider)
     recipients = await load_recipients(work, case.registered.provider, list(returned))
     memberships = (membership for recipient in recipients.values() for membership in recipient.lists)
     return [
         (part, person)
         for part in sorted({entry.part for entry in memberships if entry.application == case.application})
         for person in await load_payable_people(work, case, part)
-        if await is_account_returned(work, get_personal_text_or_empty(person.account), returned.get(person.mark, ()))
+        if await has_account_returned_payment(
+            work, get_personal_text_or_empty(person.account), returned.get(person.mark, ())
+        )
     ]
 
 

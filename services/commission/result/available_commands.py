@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.result import api
-from services.commission.result.documents import load_contract_requisites
+from services.commission.result.documents import load_contract_party_details
 from services.commission.result.domain import ResultDocuments, result_stream_id
 from shared.case.case import Case
 from shared.case.notice_channels import build_notice_channel_choices
@@ -47,8 +47,11 @@ async def offer_result_document_commands(
 async def _build_prepare_command(
     work: UnitOfWork, case: Case, language: Language, *, is_specimen: bool
 ) -> CandidateCommand:
-    """Return the command that prepares the documents. Its form asks for the requisites that a contract would lack."""
-    requisites = await load_contract_requisites(work, case, {}, is_specimen=is_specimen)
+    """Return the command that prepares a case's result documents.
+
+    If the documents include a contract, the form asks for the parties' missing details, such as a bank account.
+    """
+    requisites = await load_contract_party_details(work, case, {}, is_specimen=is_specimen)
     incomplete = requisites.list_incomplete_parties()
     signed_later = {"signature": None} if case.get_steps_of_kind("sign-result") else {}
     return CandidateCommand(

@@ -2,7 +2,7 @@
 
 from pydantic import Field
 
-from services.commission.contract.commands import TypedRequisites
+from services.commission.contract.commands import EnteredPartyDetails
 from services.commission.result.domain import DeliveryChannel
 from shared.contracts.schema_names import published_as
 from shared.web.commands import BackdatableCommand, Sha256HexDigest, Signature
@@ -12,10 +12,10 @@ from shared.web.commands import BackdatableCommand, Sha256HexDigest, Signature
 class PrepareResultDocuments(BackdatableCommand):
     """Prepares the result documents. `signature` is needed if the procedure has no separate signing step.
 
-    `requisites` fill the blanks of a contract that is among the documents.
+    If the documents include a contract, `requisites` supplies the parties' missing details, such as a bank account.
     """
 
-    requisites: TypedRequisites = Field({})
+    requisites: EnteredPartyDetails = Field({})
     signature: Signature | None = None
 
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from services.commission.contract.documents import build_contract_document
-from services.commission.contract.requisites import ContractRequisites, RequisitesByParty
+from services.commission.contract.requisites import ContractDetailsByParty, ContractPartyDetails
 from services.commission.result.domain import ResultDocuments
 from services.commission.result.signed_texts import (
     COVER_LETTER_DOCUMENT_CODE,
@@ -46,26 +46,29 @@ def list_result_document_codes(case: Case, outcome: str) -> tuple[str, ...]:
     return select_result_documents(procedure.given.papers if procedure.given else (procedure.result,), outcome)
 
 
-async def load_contract_requisites(
-    work: UnitOfWork, case: Case, entered: RequisitesByParty, *, is_specimen: bool
-) -> ContractRequisites:
-    """Return the requisites of the contract among the result documents. It has no parties if there is no contract."""
+async def load_contract_party_details(
+    work: UnitOfWork, case: Case, entered: ContractDetailsByParty, *, is_specimen: bool
+) -> ContractPartyDetails:
+    """Return the parties' details (such as bank accounts) for the contract among the case's result documents.
+
+    If the result documents include no contract, the returned object has no parties.
+    """
     vote, settings = case.standing_vote, await load_document_settings(work, case.edition.act.code)
     has_contract = vote and vote.step and "contract" in list_result_document_codes(case, vote.step.outcome)
-    return ContractRequisites(case, settings, CONTRACT_PARTIES if has_contract else (), entered, is_specimen)
+    return ContractPartyDetails(case, settings, CONTRACT_PARTIES if has_contract else (), entered, is_specimen)
 
 
 async def store_result_documents(
     work: UnitOfWork,
     issuer: DocumentIssuer,
-    requisites: ContractRequisites,
+    requisites: ContractPartyDetails,
     terms: ResultDocumentData,
     reasons: str | None,
     at: datetime,
     version_number: int,
 ) -> dict[str, StoredDocument]:
     """Render and store the result documents that are to be signed, and return them by kind."""
-    case, additions, stored = requisites.case, requisites.build_additions(), {}
+    case, additions, stored = requisites.case, requisites.build_extra_party_details(), {}
     for kind in terms.papers:
         document = _build_document(
             case, requisites.settings, kind, terms, reasons, at, issuer.specimens, additions=additions
@@ -78,12 +81,12 @@ async def store_result_documents(
 async def is_complaint_explained(
     work: UnitOfWork,
     issuer: DocumentIssuer,
-    requisites: ContractRequisites,
+    requisites: ContractPartyDetails,
     terms: ResultDocumentData,
     reasons: str | None,
     at: datetime,
 ) -> bool:
-    """Return whether a result document states the decision, and says how to complain of it."""
+    """Return whether the result document that states the decision also tells the applicant how to complain."""
     kind = next((kind for kind in terms.papers if kind in DECIDING_DOCUMENT_KINDS), None)
     return kind is not None and await issuer.explains_complaint(
         work, _build_document(requisites.case, requisites.settings, kind, terms, reasons, at, issuer.specimens)
@@ -125,7 +128,7 @@ def _build_document(
     number: str | None = None,
     signed_by: str | None = None,
     signed: Sequence[dict[str, Any]] = (),
-    additions: RequisitesByParty | None = None,
+    additions: ContractDetailsByParty | None = None,
 ) -> PdfDocument:
     if kind == "contract":
         parties = {SERVICE_PROVIDER_PARTY_CODE: signed_by, APPLICANT_PARTY_CODE: None}
@@ -143,7 +146,7 @@ def _build_document(
         "protocol": terms.protocol_number,
         "project": terms.title,
         "sum": format_amount_in_words(terms.amount) if terms.amount else None,
-        "standing": _describe_standing(case),
+        "standing": _describe_points_and_place(case),
         "requested": None if terms.amount == case.requested_amount else format_amount_in_words(case.requested_amount),
         "decision": terms.outcome,
         "reasons": reasons,
@@ -182,6 +185,6 @@ def _describe_signer(case: Case, document_settings: LegalActDocumentSettings, si
     }
 
 
-def _describe_standing(case: Case) -> dict[str, Any] | None:
+def _describe_points_and_place(case: Case) -> dict[str, Any] | None:
     vote = case.standing_vote
     return {"points": vote.points.replace(".", ","), "place": vote.place} if vote and vote.points else None

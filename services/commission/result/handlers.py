@@ -4,9 +4,9 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.contract.requisites import (
-    merge_requisites,
-    require_may_type_applicants_account,
-    require_no_blanks_under_policy,
+    merge_party_details,
+    require_complete_party_details,
+    require_may_enter_applicant_bank_account,
 )
 from services.commission.result import documents
 from services.commission.result.access import get_latest_case_event_or_raise, load_result_documents, require_secretary
@@ -43,10 +43,10 @@ async def prepare_result_documents(
     result = await work.find_aggregate(ResultDocuments, result_stream_id(application))
     decided, reasons = _get_decision_data_and_reasons(case)
     version_number = len(result.prepared_at) + 1 if result else 1
-    await require_may_type_applicants_account(work, case, acting.account, command.requisites)
-    entered = merge_requisites({}, command.requisites, documents.CONTRACT_PARTIES)
-    requisites = await documents.load_contract_requisites(work, case, entered, is_specimen=issuer.specimens)
-    await require_no_blanks_under_policy(work, case, requisites.list_incomplete_parties())
+    await require_may_enter_applicant_bank_account(work, case, acting.account, command.requisites)
+    entered = merge_party_details({}, command.requisites, documents.CONTRACT_PARTIES)
+    requisites = await documents.load_contract_party_details(work, case, entered, is_specimen=issuer.specimens)
+    await require_complete_party_details(work, case, requisites.list_incomplete_parties())
     stored = await documents.store_result_documents(work, issuer, requisites, decided, reasons.text, at, version_number)
     codes = {kind: document.code for kind, document in stored.items()}
     files = {kind: document.digest for kind, document in stored.items()}

@@ -66,7 +66,7 @@ async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Ca
 
 
 async def can_read_sitting(work: UnitOfWork, sitting: Sitting, caller: Caller) -> bool:
-    """Return whether `load_sitting_for_reader` would accept the caller."""
+    """Return whether the caller may read the sitting: by role, or as a member of its commission today or on its date."""
     days = sitting.to_local_date(work.now), sitting.to_local_date(sitting.starts_at)
     return can_see_deciding_body(caller, await load_deciding_body(work, sitting.body), *days)
 
@@ -122,7 +122,7 @@ async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, applicati
 
 
 async def require_proposal_for_grants(work: UnitOfWork, sitting: Sitting, applications: Iterable[UUID]) -> None:
-    """Raise NoBenefitProposed if one of these items is granted without a proposal. A refusal needs none."""
+    """Raise NoBenefitProposed if the commission granted one of these applications without a proposed benefit to vote on."""
     for application in applications:
         count = sitting.get_agenda_item(application).vote_count
         if count and count.outcome == "granted":
@@ -156,10 +156,10 @@ async def load_sitting_as_participant(
     return sitting
 
 
-async def require_seat_not_taken_away(work: UnitOfWork, sitting: Sitting, account: UUID) -> None:
-    """Raise CallerLacksRoleInCommissionOrCouncil unless the account has a voting seat today.
+async def require_still_voting_member(work: UnitOfWork, sitting: Sitting, account: UUID) -> None:
+    """Raise CallerLacksRoleInCommissionOrCouncil unless the account is still a voting member of the commission today.
 
-    The roll call fixes who was present, but a member may be removed from the body after it.
+    Being present at the roll call is not enough, because a member may be removed from the commission afterwards.
     """
     body = await load_deciding_body(work, sitting.body)
     if account not in body.get_membership_on_day(sitting.to_local_date(work.now)).members:

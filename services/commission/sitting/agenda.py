@@ -104,7 +104,8 @@ class SittingAgenda(Aggregate):
     def add_agenda_item(self, entry: AgendaEntry, terms: SittingRules, at: datetime) -> None:
         """Put another application on the agenda, before the sitting begins.
 
-        A call is ranked only as a whole, so a competition takes a missing application until its protocol is drafted.
+        A sitting that ranks a call by points accepts an application until its protocol is drafted, because the ranking
+        must include every application of the call.
         """
         if entry.application in self.items and not self.items[entry.application].removal_reason:
             return

@@ -73,20 +73,24 @@ async def offer_convene_command(
 
 
 async def _get_default_place(work: UnitOfWork, bodies: Iterable[str]) -> dict[str, str]:
-    """Return the schema keyword that prefills the place of these bodies' last sitting, if there was one."""
+    """Return a JSON schema `default` with the place of these commissions' latest sitting, or an empty dict if there is
+    none.
+    """
     rows = await query_sittings(work.store.pool, bodies=[UUID(body) for body in bodies], after=None, limit=1)
     sittings = await load_sittings(work, [UUID(row["subject"]) for row in rows])
     return {"default": sittings[0].place} if sittings else {}
 
 
 def describe_agenda_entry(summary: Mapping[str, Any], language: Language) -> str:
-    """Return the label of a case in a list. Assistance is known by its applicant, and a project by its title."""
+    """Return a case's label for a choice of agenda items: its title and number, after the applicant if it is about a
+    benefit.
+    """
     person = (summary["applicant"], (summary["settlement"] or {}).get(language)) if summary["gives"] else ()
     return ", ".join(filter(None, (*person, summary["about"], summary["number"])))
 
 
 def list_applications_named_in_forms(commands: Iterable[AvailableCommandResponse]) -> set[UUID]:
-    """Return the waiting applications that these commands offer for an agenda, for the access log."""
+    """Return the applications that these commands' forms offer as agenda items, so that the caller's access can be logged."""
     fields = [command.form["properties"] for command in commands if command.name in ("convene", "add-item")]
     choices = [field["agenda"]["items"] if "agenda" in field else field["application"] for field in fields]
     return {UUID(option["const"]) for choice in choices for option in choice["oneOf"]}

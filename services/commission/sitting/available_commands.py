@@ -107,7 +107,7 @@ def _offer_signature_records(
 
 
 def _offer_paper_signatures(sitting: Sitting, unanswered: Mapping[str, str], names: NamesById) -> CandidateCommand:
-    """Return the command that records the signatures on paper. By default they are those of the members present."""
+    """Return the command that records signatures on a printed protocol. The members who attended are preselected."""
     protocol = sitting.drafted_protocol
     present = [str(member) for member in sitting.roll_call.present if str(member) in unanswered]
     return CandidateCommand(
@@ -133,7 +133,10 @@ def offer_scan_addition(sitting: Sitting) -> CandidateCommand:
 
 
 def _offer_paper_approval(sitting: Sitting, approver_name: str, is_own_step: bool) -> CandidateCommand:
-    """Return the command that records the approval on paper. It is the secretary's step if the chair has no account."""
+    """Return the command with which the secretary records that the protocol was approved on paper.
+
+    If `is_own_step` is true, the approver has no account, so the command is shown as the secretary's task.
+    """
     return CandidateCommand(
         "record-paper-approval",
         protocol_api.record_paper_signatures,

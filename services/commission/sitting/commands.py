@@ -127,7 +127,7 @@ class AgendaItemResult(Command):
     @model_validator(mode="before")
     @classmethod
     def drop_empty_cells(cls, row: Any) -> Any:
-        """Treat null like a field that is left out, because a table sends every cell of a row."""
+        """Drop the fields that are null, because the secretary's table form sends a value for every cell of a row."""
         return {name: value for name, value in row.items() if value is not None} if isinstance(row, dict) else row
 
 
@@ -151,7 +151,7 @@ class DeferAgendaItem(Command):
 
 
 class AnswerObjections(Command):
-    """Records why the body keeps its refusal in spite of the applicant's objections."""
+    """Records why the commission still refuses an application in spite of the applicant's objections."""
 
     answers: dict[UUID, PrintedText] = Field(min_length=1, max_length=100, description="By the id of the objection")
 

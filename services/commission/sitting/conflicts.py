@@ -1,7 +1,8 @@
-"""Keeps members away from the agenda items that they may not decide, while the sitting can still finish.
+"""Recuses commission members who have a conflict of interest, and checks that the sitting can finish without them.
 
-A party to a case is recused from its item, and neither signs nor approves the protocol. Under the policy
-`separate-duties`, a member who registered or checked a case is recused too. That member signs but does not approve.
+A member who is a party to a case is recused from that case, and neither signs nor approves the sitting's protocol.
+Under the policy `separate-duties`, a member who registered or checked a case is recused too. That member signs but does
+not approve.
 """
 
 from collections.abc import Iterable
@@ -11,7 +12,7 @@ from uuid import UUID
 from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBodyMembership
 from services.commission.body.size import require_minimum_size
-from services.commission.duties import filter_barred_checkers
+from services.commission.duties import find_accounts_barred_from_deciding
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import NobodyMayPreside, SecretaryIsParty
 from services.commission.sitting.state import ProtocolExclusions
@@ -25,7 +26,9 @@ from shared.texts.texts import load_display_names
 
 @dataclass(frozen=True, slots=True)
 class CaseConflicts:
-    """The participants of a sitting who are parties to one case, and the members who are barred as its checkers."""
+    """The participants of a sitting who may not decide one case: its `parties`, and the `checkers` who registered or
+    checked it.
+    """
 
     case: Case
     parties: set[UUID]
@@ -35,19 +38,20 @@ class CaseConflicts:
 async def find_conflicts(
     work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], composition: DecidingBodyMembership | None = None
 ) -> list[CaseConflicts]:
-    """Return the conflicts of those cases that have any. `composition` defaults to that of the roll call.
+    """Return the sitting's conflicts of interest, with one entry for each case that has any.
 
-    A member without an account is recognised by their IIN, if one was given.
+    `composition` defaults to the commission's membership at the roll call. A member without an account is recognised by
+    their IIN, if one was given.
     """
     composition = composition or sitting.roll_call.composition
-    all_numbers = (await load_deciding_body(work, sitting.body)).get_numbers_of_members_without_account()
+    all_numbers = (await load_deciding_body(work, sitting.body)).get_iins_of_members_without_account()
     numbers = {member: number for member, number in all_numbers.items() if member in composition.members}
     participants = {*composition.members, *filter(None, [composition.secretary])}
     conflicts = [
         CaseConflicts(
             case,
             await filter_parties(work, case, participants) | _filter_parties_by_number(case, numbers),
-            await filter_barred_checkers(work, case, composition.members, numbers),
+            await find_accounts_barred_from_deciding(work, case, composition.members, numbers),
         )
         for case in cases
     ]
@@ -61,12 +65,14 @@ def _filter_parties_by_number(case: Case, numbers: dict[UUID, str]) -> set[UUID]
 
 
 def get_protocol_exclusions(conflicts: list[CaseConflicts]) -> ProtocolExclusions:
-    """Return who may not sign and who may not approve. One protocol covers all cases of a sitting."""
+    """Return who may not sign or approve the sitting's protocol. A conflict in one case is enough, as the protocol
+    covers all.
+    """
     parties = frozenset(account for conflict in conflicts for account in conflict.parties)
     return ProtocolExclusions(parties, parties.union(*(conflict.checkers for conflict in conflicts)))
 
 
-async def check_body_may_hear_cases(
+async def check_commission_may_decide_cases(
     work: UnitOfWork, sitting: Sitting, composition: DecidingBodyMembership, cases: list[Case]
 ) -> list[CaseConflicts]:
     """Check that these members can decide the cases at this sitting, and return their conflicts.
@@ -83,7 +89,10 @@ async def check_body_may_hear_cases(
 def _require_sitting_can_finish(
     sitting: Sitting, composition: DecidingBodyMembership, conflicts: list[CaseConflicts]
 ) -> None:
-    """Check that somebody may keep, sign and approve the protocol. Raises SecretaryIsParty or NobodyMayPreside."""
+    """Check that conflicts of interest leave the sitting with a secretary, a signer and an approver for its protocol.
+
+    Raises SecretaryIsParty or NobodyMayPreside.
+    """
     for conflict in conflicts:
         if composition.secretary in conflict.parties:
             raise SecretaryIsParty(number=conflict.case.registered.number)
@@ -97,7 +106,9 @@ def _require_sitting_can_finish(
 
 
 def recuse_barred_members(sitting: Sitting, conflicts: list[CaseConflicts], language: Language) -> None:
-    """Recuse each barred member from the item, with a reason in the language in which the secretary keeps the record."""
+    """Recuse each member from the agenda items in which they have a conflict of interest. The reason is written in
+    `language`.
+    """
     for conflict in conflicts:
         application = conflict.case.application
         for member in sitting.roll_call.composition.members:

@@ -23,9 +23,9 @@ from services.commission.sitting.commands import (
     MoveAgendaItem,
     PostponeSitting,
 )
-from services.commission.sitting.competition.contest import find_kept_score
+from services.commission.sitting.competition.contest import find_inherited_score
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
-from services.commission.sitting.conflicts import check_body_may_hear_cases, recuse_barred_members
+from services.commission.sitting.conflicts import check_commission_may_decide_cases, recuse_barred_members
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import CannotMoveToSameSitting
 from services.commission.sitting.state import AgendaEntry
@@ -54,7 +54,7 @@ async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: Conve
     validate_sitting_date(terms.to_local_time(command.starts_at), composition, at)
     entries = tuple([await _build_agenda_entry(work, case) for case in cases])
     sitting = Sitting(sitting_id, body.body, command.starts_at, command.place, terms, entries, composition, at)
-    await check_body_may_hear_cases(work, sitting, composition, cases)
+    await check_commission_may_decide_cases(work, sitting, composition, cases)
     await work.prepare_to_record_events(str(sitting_id))
     _save_sitting_and_deciding_body(work, sitting, body)
     return str(sitting_id)
@@ -86,7 +86,7 @@ async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UU
         case.require_open_step(case.get_current_step("convene").code, acting.caller, at, work.now)
     await require_may_schedule_cases(work, acting, [case], at)
     sitting.add_agenda_item(await _build_agenda_entry(work, case), get_sitting_rules(case), at)
-    await _check_body_may_hear_case(work, sitting, body, case, acting.caller.language)
+    await _check_commission_may_decide_case(work, sitting, body, case, acting.caller.language)
     work.save_aggregate(sitting)
     return str(sitting_id)
 
@@ -119,17 +119,17 @@ async def move_item_to_another_sitting(
     await require_may_schedule_cases(work, acting, [case], work.now)
     sitting.remove_agenda_item(application, "moved", work.now, moved_to=command.sitting)
     target.add_agenda_item(await _build_agenda_entry(work, case), get_sitting_rules(case), work.now)
-    await _check_body_may_hear_case(work, target, target_body, case, acting.caller.language)
+    await _check_commission_may_decide_case(work, target, target_body, case, acting.caller.language)
     work.save_aggregate(sitting)
     work.save_aggregate(target)
     return str(command.sitting)
 
 
-async def _check_body_may_hear_case(
+async def _check_commission_may_decide_case(
     work: UnitOfWork, sitting: Sitting, body: DecidingBody, case: Case, language: Language
 ) -> None:
     composition = body.get_membership_on_day(sitting.terms.to_local_date(sitting.starts_at))
-    conflicts = await check_body_may_hear_cases(work, sitting, composition, [case])
+    conflicts = await check_commission_may_decide_cases(work, sitting, composition, [case])
     if sitting.roll:  # the roll call, which recuses barred members, is over
         recuse_barred_members(sitting, conflicts, language)
 
@@ -168,7 +168,7 @@ async def _build_agenda_entry(work: UnitOfWork, case: Case) -> AgendaEntry:
         application=case.application,
         person=case.person,
         conclusion=get_latest_expert_conclusion_digest(case),
-        kept=await find_kept_score(work, case),
+        kept=await find_inherited_score(work, case),
     )
 
 

@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from services.commission.award.budget import free_money_if_grant_fell_away
+from services.commission.award.budget import release_money_if_no_longer_granted
 from services.commission.sitting.access import load_sitting_as_secretary, require_proposal_for_grants
 from services.commission.sitting.commands import (
     CorrectDecisionReasons,
@@ -95,5 +95,5 @@ async def reopen_vote(
     require_no_later_step_done(case, "decide")
     work.save_aggregate(sitting)
     await answer_withdrawal_requests(work, case, take_case_off_agenda)  # it may have waited for the protocol
-    await free_money_if_grant_fell_away(work, case)
+    await release_money_if_no_longer_granted(work, case)
     return str(sitting_id)

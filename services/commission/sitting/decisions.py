@@ -1,13 +1,15 @@
-"""What follows whenever a body's decision on an agenda item is recorded or corrected."""
+"""Runs after a commission's decision is recorded or corrected: checks refusal grounds, updates budgets and starts
+hearings.
+"""
 
 from collections.abc import Collection, Sequence
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.award.budget import account_for_grants
+from services.commission.award.budget import record_grants_in_budgets
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.grounds import is_ground_missing
+from services.commission.sitting.grounds import is_refusal_ground_missing
 from services.commission.sitting.hearing import announce_refusals
 from services.commission.sitting.refusals import RefusalGroundRequired
 from shared.case.case import Case
@@ -25,11 +27,14 @@ async def follow_up_decisions(
     *,
     takes_grounds: bool = True,
 ) -> None:
-    """Check these items' decisions, and announce the refusals that need a hearing. Repeating it changes nothing.
+    """Check the commission's decisions on these applications, update the budgets, and announce refusals that need a
+    hearing.
 
-    Every command that decides items calls this after it has saved the sitting, because a ground may depend on the
-    vote itself. `at` is the time of the command. A refusal that results from a command without `takes_grounds` waits
-    for its ground, and holds the protocol back.
+    Call this after saving the sitting, because a refusal ground may be valid only once the vote is recorded. Repeating
+    it changes nothing. `at` is the time of the command.
+
+    Pass `takes_grounds=False` if the command has no field for a refusal ground. A refusal without a ground is then
+    accepted, but the protocol cannot become final until a required ground is added.
     """
     cases = await load_cases(work, applications)
     await check_grounds_and_budget(work, sitting, cases, at, takes_grounds=takes_grounds)
@@ -39,11 +44,11 @@ async def follow_up_decisions(
 async def check_grounds_and_budget(
     work: UnitOfWork, sitting: Sitting, cases: Sequence[Case], at: datetime, *, takes_grounds: bool = True
 ) -> None:
-    """Check the grounds of the refusals, and bring the budget up to date with the grants. It issues no document."""
+    """Check the legal ground of each refused case, and record the granted sums in the budgets. No document is issued."""
     for case in cases:
         item = sitting.items[case.application]
         if item.ground:
             require_applicable_refusal_ground(case, item.ground, at)
-        elif takes_grounds and await is_ground_missing(work, item, case, at):
+        elif takes_grounds and await is_refusal_ground_missing(work, item, case, at):
             raise RefusalGroundRequired
-    await account_for_grants(work, cases)
+    await record_grants_in_budgets(work, cases)

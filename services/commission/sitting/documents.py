@@ -10,10 +10,10 @@ from services.commission.body.domain import DecidingBody, DecidingBodySeat
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.competition.documents import describe_ranking, describe_scoring
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.grounds import has_body_last_word
+from services.commission.sitting.grounds import does_commission_make_final_decision
 from services.commission.sitting.protocol_text import PROTOCOL_FILE_KEY
 from services.commission.sitting.state import AgendaItem, ProtocolSignatureOrRefusal, SittingProtocol
-from services.commission.sitting.tenge import convert_to_tenge, load_index_by_act
+from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
 from shared.case.benefit_texts import describe_benefit_proposal, get_benefit_definition, get_benefit_unit
 from shared.case.case import Case
 from shared.case.refusal_grounds import find_refusal_ground
@@ -43,7 +43,7 @@ async def store_protocol_documents(
     """
     cases, version = await load_cases(work, sitting.items.keys()), len(sitting.protocol_drafted_at) + 1
     acts = [case.edition.act.code for case in cases if case.procedure.gives]
-    index_by_act = await load_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
+    index_by_act = await load_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
     documents = {
         PROTOCOL_FILE_KEY: DocumentToStore(
             derive_provider_encryption_key_id(body.provider),
@@ -144,7 +144,7 @@ def build_protocol_part_document(sitting: Sitting, body: DecidingBody, case: Cas
         "protocol": protocol and protocol.number,
         "is_final": bool(protocol and protocol.is_final),
         "entered_by": [_get_member_name(body, secretary) for secretary in _list_recording_secretaries(protocol)],
-        "is_advice": not has_body_last_word(case),
+        "is_advice": not does_commission_make_final_decision(case),
         "title": to_bilingual_text(case.procedure.deciding_body.title),
         "place": sitting.place,
         "begun": format_case_datetime(case, roll.at),

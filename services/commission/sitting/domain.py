@@ -164,14 +164,20 @@ class Sitting(SittingScoring):
             self._record_vote_reopened(application, item.vote_count is not None, reason, at)
 
     def send_item_back(self, application: UUID, reason: Personal, at: datetime) -> None:
-        """Release a decided application for another sitting. The protocol, which other cases share, does not change."""
+        """Mark a decided application as sent back, so that another sitting can decide it again.
+
+        This sitting's final protocol does not change, because other cases rely on it.
+        """
         if not (self.protocol and self.protocol.is_final):
             raise ProtocolNotFinal
         if not self.get_agenda_item(application).is_sent_back:
             self._record_agenda_item_sent_back(application, reason, at)
 
     def answer_objection(self, application: UUID, objection: UUID, answer: Personal) -> None:
-        """Record or replace the answer to an objection. It is no part of the signed text, so the signatures stay."""
+        """Record or replace the commission's answer to an applicant's objection.
+
+        Answers are not part of the protocol's signed text, so existing signatures stay valid.
+        """
         self._require_sitting_correctable()
         if self.get_agenda_item(application).answers.get(objection) != answer:
             self._record_objection_answered(application, objection, answer)

@@ -1,4 +1,4 @@
-"""The legal grounds from which a body chooses when it refuses an application."""
+"""The legal grounds from which a commission or council chooses when it refuses an application."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -16,18 +16,21 @@ from shared.procedure.general_law import find_complaint_rule
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
-COMMANDS_WITH_GROUND = ("close-vote", "correct-vote", "correct-reasons")
+COMMANDS_WITH_REFUSAL_GROUND = ("close-vote", "correct-vote", "correct-reasons")
 
 
-def has_body_last_word(case: Case) -> bool:
-    """Return whether the body's vote decides the case. Otherwise it only advises the official who decides."""
+def does_commission_make_final_decision(case: Case) -> bool:
+    """Return whether the commission's vote is the final decision on the case, rather than advice to a deciding official."""
     vote = case.get_current_step("decide").code
     return not any(vote in case.procedure.preceding_steps[step.code] for step in case.get_steps_of_kind("determine"))
 
 
-def list_ground_choices(case: Case, language: Language, at: datetime) -> dict[str, str]:
-    """Return the titles of the grounds that the body can name. A body that only advises or ranks names none."""
-    if case.procedure.scores or not has_body_last_word(case):
+def list_refusal_ground_choices(case: Case, language: Language, at: datetime) -> dict[str, str]:
+    """Return the titles of the refusal grounds that the commission can choose for this case, by code.
+
+    The result is empty if the commission only advises an official, or ranks the applications by points.
+    """
+    if case.procedure.scores or not does_commission_make_final_decision(case):
         return {}
     vote = case.get_current_step("decide").code
     shown_by_vote = {
@@ -38,25 +41,28 @@ def list_ground_choices(case: Case, language: Language, at: datetime) -> dict[st
     return shown_by_vote | get_refusal_ground_titles(case, language, at)
 
 
-def is_ground_required(case: Case, day: date) -> bool:
-    """Return whether the general law requires a ground. Pages always follow it, and routes under the policy `hearing`."""
-    return has_body_last_word(case) and find_complaint_rule(day) is not None
+def is_refusal_ground_required(case: Case, day: date) -> bool:
+    """Return whether the law in force on `day` requires the commission to name a legal ground when it refuses the case.
+
+    The portal's forms always enforce this. The API enforces it only under the policy `hearing`.
+    """
+    return does_commission_make_final_decision(case) and find_complaint_rule(day) is not None
 
 
-async def is_ground_missing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
-    """Return whether the item is refused without the ground that the policy `hearing` demands at the time `at`."""
-    if item.ground or not item.is_refused or not is_ground_required(case, case.calendar.to_local_date(at)):
+async def is_refusal_ground_missing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
+    """Return whether the agenda item was refused without a legal ground, although the policy `hearing` requires one."""
+    if item.ground or not item.is_refused or not is_refusal_ground_required(case, case.calendar.to_local_date(at)):
         return False
     return (await load_policies(work)).is_on(Policy.HEARING, case.registered.provider)
 
 
-async def add_ground_fields(
+async def add_refusal_ground_fields(
     work: UnitOfWork, sitting: Sitting, offers: Iterable[CandidateCommand], language: Language
 ) -> list[CandidateCommand]:
-    """Let each command that can record a refusal ask for its ground."""
+    """Return `offers`, with a choice of legal grounds added to the form of each command that can record a refusal."""
     result = []
     for offer in offers:
-        if offer.name in COMMANDS_WITH_GROUND and offer.item:
+        if offer.name in COMMANDS_WITH_REFUSAL_GROUND and offer.item:
             case = await load_case(work, UUID(offer.item))
             result.append(_add_ground_field(offer, sitting, case, work.now, language))
         else:
@@ -67,11 +73,11 @@ async def add_ground_fields(
 def _add_ground_field(
     offer: CandidateCommand, sitting: Sitting, case: Case, now: datetime, language: Language
 ) -> CandidateCommand:
-    item, choices = sitting.items[case.application], list_ground_choices(case, language, now)
+    item, choices = sitting.items[case.application], list_refusal_ground_choices(case, language, now)
     is_correction = offer.name == "correct-vote"  # its outcome depends on what the secretary enters
     if not choices or not (item.vote_count if is_correction else _is_refused(sitting, item)):
         return replace(offer, omitted_fields=("ground",))
-    is_required = is_ground_required(case, sitting.to_local_date(now)) and not is_correction
+    is_required = is_refusal_ground_required(case, sitting.to_local_date(now)) and not is_correction
     return replace(
         offer,
         choices={**offer.choices, "ground": choices},

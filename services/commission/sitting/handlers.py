@@ -5,7 +5,7 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.access import SITTING_PARTICIPANT_ROLES
-from services.commission.award.budget import account_for_grants
+from services.commission.award.budget import record_grants_in_budgets
 from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBody
 from services.commission.body.members_without_account import build_texts_about_members
@@ -18,7 +18,7 @@ from services.commission.sitting.access import (
     load_sitting_as_secretary,
     require_benefit_proposal,
     require_proposal_for_grants,
-    require_seat_not_taken_away,
+    require_still_voting_member,
 )
 from services.commission.sitting.commands import (
     ApproveProtocol,
@@ -34,7 +34,7 @@ from services.commission.sitting.commands import (
 )
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.conflicts import (
-    check_body_may_hear_cases,
+    check_commission_may_decide_cases,
     find_conflicts,
     get_protocol_exclusions,
     recuse_barred_members,
@@ -72,7 +72,7 @@ async def take_roll_call(
     sitting.take_roll_call(present, composition, at)
     if sitting.pending_events:
         cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
-        conflicts = await check_body_may_hear_cases(work, sitting, composition, cases)
+        conflicts = await check_commission_may_decide_cases(work, sitting, composition, cases)
         recuse_barred_members(sitting, conflicts, acting.caller.language)
 
 
@@ -134,7 +134,7 @@ async def vote_on_agenda_item(
     await require_benefit_proposal(work, sitting, application)
     await require_may_decide(work, await load_case(work, application), acting.account)
     sitting.cast_vote(application, acting.account, command.choice)
-    await require_seat_not_taken_away(work, sitting, acting.account)
+    await require_still_voting_member(work, sitting, acting.account)
     work.save_aggregate(sitting)
     return str(sitting_id)
 
@@ -269,4 +269,4 @@ async def check_cases_and_save(
     work.save_aggregate(sitting)
     for case in cases if kind in PROTOCOL_STEP_KINDS else ():  # a withdrawal may have waited for the protocol
         await answer_withdrawal_requests(work, case)
-    await account_for_grants(work, cases)
+    await record_grants_in_budgets(work, cases)

@@ -1,6 +1,8 @@
-"""The hearing where a body has the last word: its vote against is the preliminary decision.
+"""Gives the applicant a hearing (a chance to object) before a commission's refusal becomes final.
 
-The refusal itself is made when the protocol becomes final, so that is what has to wait for the applicant.
+This applies where the commission decides, rather than advises an official. Its vote against is announced to the
+applicant as a preliminary decision. The refusal takes effect when the sitting's protocol becomes final, so the protocol
+waits for the hearing.
 """
 
 from collections.abc import Iterable, Sequence
@@ -9,7 +11,7 @@ from datetime import datetime
 from typing import Literal
 
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.grounds import has_body_last_word, is_ground_missing
+from services.commission.sitting.grounds import does_commission_make_final_decision, is_refusal_ground_missing
 from services.commission.sitting.refusals import (
     ItemsNotAnnounced,
     ItemsNotHeardYet,
@@ -31,14 +33,19 @@ from shared.documents.hearing import (
 from shared.documents.issuing import DocumentIssuer, DocumentToStore
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-MAX_NUMBERS_IN_ERROR = 10
+MAX_CASE_NUMBERS_IN_ERROR = 10
 HearingObstacle = Literal["ground", "announcement", "period", "answer"]
-"""What a refusal waits for: its ground, its announcement, the end of the applicant's time, or the answer to an objection."""
+"""What a commission's refusal still needs before it can become final: a legal ground, an announcement to the applicant,
+the end of the period for objections, or an answer to an objection.
+"""
 
 
 @dataclass(frozen=True, slots=True)
-class HeldRefusal:
-    """A refused item that keeps the protocol from becoming final. `until` is set if it waits for the `period`."""
+class BlockedRefusal:
+    """A refused application that keeps a sitting's protocol from becoming final, and the reason (`obstacle`).
+
+    `number` is the case number. `until` is the end of the period for objections, if that period is the obstacle.
+    """
 
     number: str
     obstacle: HearingObstacle
@@ -48,9 +55,10 @@ class HeldRefusal:
 async def announce_refusals(
     work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, cases: Iterable[Case], at: datetime
 ) -> None:
-    """Issue the preliminary decision for each vote against that needs a hearing at `at` and was not announced yet.
+    """Issue a preliminary decision to each applicant whom the commission voted to refuse, so that they can object.
 
-    The document is the body's, so no single official signs it. A vote is not announced until it names its ground.
+    A case is skipped if it needs no hearing at the time `at`, was already announced, or has no refusal ground yet. The
+    document comes from the whole commission, so no single official signs it.
     """
     announcements, documents = [], []
     for case in cases:
@@ -67,21 +75,24 @@ async def announce_refusals(
 
 
 async def does_item_need_hearing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
-    """Return whether the item is a refusal that is not final yet, and that needs a hearing to become final at `at`."""
-    if not (item.is_refused and has_body_last_word(case)):
+    """Return whether the agenda item is a refusal that may become final at `at` only after the applicant's hearing."""
+    if not (item.is_refused and does_commission_make_final_decision(case)):
         return False
     return not is_protocol_final(case) and await load_is_hearing_required(work, case, at)
 
 
 def is_final_once_drafted(case: Case) -> bool:
-    """Return whether nobody signs the case's protocol in the system, so that drafting it makes the refusal."""
+    """Return whether the case's procedure has no step for signing the protocol, so that a refusal is final once it is
+    drafted.
+    """
     return not case.get_steps_of_kind("sign-protocol")
 
 
 def find_hearing_of_vote(case: Case) -> Hearing | None:
-    """Return the open hearing, if it announced the vote that stands now.
+    """Return the case's open hearing, or None if there is none or the commission's decision has changed since it began.
 
-    Another ground, count or place in a ranking is another decision. Reworded reasons are not (assumed).
+    A different refusal ground, vote count, score or place in a ranking counts as a change. We assume that reworded
+    reasons do not.
     """
     hearing, vote = find_hearing(case), case.standing_vote
     if hearing is None or vote is None or not hearing.is_open or hearing.intent.sitting != vote.sitting:
@@ -94,28 +105,30 @@ def find_hearing_of_vote(case: Case) -> Hearing | None:
     return hearing if is_same else None
 
 
-async def find_held_refusal(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> HeldRefusal | None:
-    """Return why this item cannot become final at `at`, or None if nothing holds it."""
+async def find_blocked_refusal(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> BlockedRefusal | None:
+    """Return what keeps the refusal of this agenda item from becoming final at the time `at`, or None if nothing does."""
     number, hearing = case.registered.number, find_hearing_of_vote(case)
     # An earlier release announced refusals without a ground. Naming one would restart a hearing that has begun.
-    if hearing is None and await is_ground_missing(work, item, case, at) and not is_protocol_final(case):
-        return HeldRefusal(number, "ground")
+    if hearing is None and await is_refusal_ground_missing(work, item, case, at) and not is_protocol_final(case):
+        return BlockedRefusal(number, "ground")
     if not await does_item_need_hearing(work, item, case, at):
         return None
     if hearing is None:
-        return HeldRefusal(number, "announcement")
+        return BlockedRefusal(number, "announcement")
     if at < hearing.heard_at:
-        return HeldRefusal(number, "period", hearing.heard_at)
+        return BlockedRefusal(number, "period", hearing.heard_at)
     is_answered = all(objection.id in item.answers for objection in hearing.objections)
-    return None if is_answered else HeldRefusal(number, "answer")
+    return None if is_answered else BlockedRefusal(number, "answer")
 
 
 async def require_applicants_heard(work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], at: datetime) -> None:
-    """Check that the protocol may become final at `at`. Call it before the sitting is saved.
+    """Check that every refused applicant has had the required hearing, so that the protocol may become final at `at`.
+
+    Call this before saving the sitting.
 
     Raises ItemsWithoutGround, ItemsNotAnnounced, ItemsNotHeardYet or ItemsWithUnansweredObjections.
     """
-    found = [await find_held_refusal(work, sitting.items[case.application], case, at) for case in cases]
+    found = [await find_blocked_refusal(work, sitting.items[case.application], case, at) for case in cases]
     held = [refusal for refusal in found if refusal]
     if groundless := [refusal for refusal in held if refusal.obstacle == "ground"]:
         raise ItemsWithoutGround(numbers=_join_numbers(groundless))
@@ -128,13 +141,16 @@ async def require_applicants_heard(work: UnitOfWork, sitting: Sitting, cases: It
         raise ItemsWithUnansweredObjections(numbers=_join_numbers(held))
 
 
-def _join_numbers(refusals: Sequence[HeldRefusal]) -> str:
-    numbers = [refusal.number for refusal in refusals[:MAX_NUMBERS_IN_ERROR]]
-    return ", ".join([*numbers, "…"] if len(refusals) > MAX_NUMBERS_IN_ERROR else numbers)
+def _join_numbers(refusals: Sequence[BlockedRefusal]) -> str:
+    numbers = [refusal.number for refusal in refusals[:MAX_CASE_NUMBERS_IN_ERROR]]
+    return ", ".join([*numbers, "…"] if len(refusals) > MAX_CASE_NUMBERS_IN_ERROR else numbers)
 
 
 def list_objection_answers(sitting: Sitting, item: AgendaItem, case: Case) -> tuple[ObjectionAnswer, ...]:
-    """Return the objections that the item's refusal saw, with their answers, if the protocol is just becoming final."""
+    """Return the applicant's objections with the commission's answers, for the event that makes a refusal final.
+
+    The result is empty while the sitting's protocol is not final.
+    """
     hearing = find_hearing(case) if sitting.drafted_protocol.is_final or is_final_once_drafted(case) else None
     objections = hearing.objections if hearing and hearing.is_open else ()
     return tuple(ObjectionAnswer(objection=o.id, text=item.answers.get(o.id)) for o in objections)

@@ -1,4 +1,4 @@
-"""HTTP routes for the hearing of the applicants whom a body has voted to refuse."""
+"""HTTP routes for the hearings of applicants whom a commission or council has voted to refuse."""
 
 from uuid import UUID
 
@@ -32,7 +32,9 @@ async def list_refused_items(
 
 @router.post("/items/{application}/announcement", summary="Announce a vote against that was closed without a hearing")
 async def announce_vote(sitting: UUID, application: UUID, by: SecretaryCommandRequest) -> CommandAcceptedResponse:
-    """Closing a vote announces it by itself. This route is for one that was closed before the policy was switched on."""
+    """Use this only for a vote that was closed before the policy `hearing` was switched on. Later votes are announced
+    on closing.
+    """
     return await by.execute(hearing_handlers.announce_vote, sitting, application, by.document_issuer)
 
 
@@ -47,5 +49,5 @@ async def answer_objections(
 async def defer_item(
     sitting: UUID, application: UUID, by: SecretaryCommandRequest, command: commands.DeferAgendaItem
 ) -> CommandAcceptedResponse:
-    """A drafted protocol loses its signatures. The other items keep their decisions and their hearings."""
+    """Signatures on a drafted protocol become void. The other agenda items keep their decisions and their hearings."""
     return await by.execute(hearing_handlers.defer_item, sitting, application, command)

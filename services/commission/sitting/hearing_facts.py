@@ -8,8 +8,12 @@ from shared.case.reports import ReportHistory, collect_reports
 from shared.contracts.commission import ApplicationSentBack
 
 
-def build_hearing_facts(case: Case) -> dict[str, Any]:
-    """Return the facts in the form in which the docket stores them, with titles in all languages."""
+def build_case_facts_for_members(case: Case) -> dict[str, Any]:
+    """Return what commission members see about a case when they vote: the applicant, and the findings of checks and
+    experts.
+
+    The result is stored in the `docket` read model, so titles are given in all languages.
+    """
     settlement = case.edition.act.units.get(case.registered.unit or "")
     referral = case.get_latest_event(ApplicationSentBack)
     return {

@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from services.commission.award.budget import free_money_if_grant_fell_away
+from services.commission.award.budget import release_money_if_no_longer_granted
 from services.commission.sitting.access import load_sitting_as_secretary
 from services.commission.sitting.commands import AnswerObjections, DeferAgendaItem
 from services.commission.sitting.hearing import announce_refusals, does_item_need_hearing
@@ -20,7 +20,10 @@ from shared.web.commands import ActorContext
 async def announce_vote(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, issuer: DocumentIssuer
 ) -> str:
-    """Announce a vote against that was closed when no hearing was required yet. Signatures are not affected."""
+    """Start the applicant's hearing for a refusal that was voted on before hearings were required.
+
+    Signatures on the protocol stay valid.
+    """
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     item, case = sitting.get_agenda_item(application), await load_case(work, application)
     case.require_case_not_ended()
@@ -49,7 +52,9 @@ async def answer_objections(
 async def defer_item(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: DeferAgendaItem
 ) -> str:
-    """Undo an item's vote and leave it to another sitting, so that the other items need not wait for its hearing."""
+    """Undo the vote on an agenda item and take it off the agenda, so that the protocol need not wait for that item's
+    hearing.
+    """
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     if sitting.get_agenda_item_removal_reason(application) == "taken-off":
         return str(sitting_id)
@@ -60,5 +65,5 @@ async def defer_item(
     sitting.remove_agenda_item(application, "taken-off", work.now)
     work.save_aggregate(sitting)
     await answer_withdrawal_requests(work, case)  # it may have waited for the protocol
-    await free_money_if_grant_fell_away(work, case)
+    await release_money_if_no_longer_granted(work, case)
     return str(sitting_id)

@@ -1,10 +1,10 @@
-"""The response that describes a refused item and its hearing."""
+"""Response schemas for an application that a commission has voted to refuse, and for the applicant's hearing."""
 
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.sitting.hearing import HearingObstacle, find_held_refusal
+from services.commission.sitting.hearing import HearingObstacle, find_blocked_refusal
 from services.commission.sitting.state import AgendaItem
 from shared.case.case import Case
 from shared.case.hearing import Hearing, find_hearing
@@ -14,7 +14,10 @@ from shared.texts.languages import Language
 
 
 class ItemObjectionResponse(BaseModel):
-    """An objection to a vote against, and the body's answer. `text` is null if it is only in files, or was erased."""
+    """An applicant's objection to an announced refusal, with the commission's answer.
+
+    `text` is null if the objection consists only of files, or if the applicant's data was erased.
+    """
 
     id: UUID
     at: AwareDatetime
@@ -31,7 +34,9 @@ class ItemHearingResponse(BaseModel):
 
 
 class RefusedItemResponse(BaseModel):
-    """An item that the body has refused, with its ground and the state of its hearing."""
+    """An application that the commission has voted to refuse, with the legal ground and the state of the applicant's
+    hearing.
+    """
 
     application: UUID
     ground: str | None = Field(description="The title of the legal ground, if the body named one")
@@ -43,7 +48,7 @@ async def load_refused_item_response(
     work: UnitOfWork, sitting: UUID, item: AgendaItem, case: Case, language: Language
 ) -> RefusedItemResponse:
     ground, hearing = find_refusal_ground(case.procedure, item.ground), find_hearing(case)
-    held = await find_held_refusal(work, item, case, work.now)
+    held = await find_blocked_refusal(work, item, case, work.now)
     if hearing and (hearing.intent.sitting != sitting or hearing.state not in ("open", "refused")):
         hearing = None
     return RefusedItemResponse(

@@ -70,7 +70,7 @@ class SittingMeeting(SittingAgenda):
         gives: Annotated[Proposed, Sensitive(Proposed(what="", count=""))]
 
     class SumProposed(Aggregate.Event, SensitiveModel):
-        """A sum in tenge, at most the one requested, was proposed for the commission to vote on."""
+        """A sum in tenge was proposed for the commission to vote on. It is at most the sum that the applicant requested."""
 
         application: UUID
         sum: SensitiveText

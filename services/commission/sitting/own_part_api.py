@@ -1,6 +1,6 @@
-"""Routes to the part of a sitting's protocol, and to the annex, that concern one application.
+"""HTTP routes that return one application's part of a sitting's protocol, and that application's annex to the protocol.
 
-The applicant may read them (Code, article 75), so they say nothing about other applications.
+The applicant may read both (Administrative Procedural Code, article 75), so they say nothing about other applications.
 """
 
 from typing import Annotated
@@ -30,12 +30,14 @@ from shared.web.command_request import begin_unit_of_work_for_reading, log_data_
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf, serve_pdf
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/applications/{application}/sittings/{sitting}", tags=["papers"])
-OwnPartReader = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *READERS[CasePart.SITTINGS]))]
+ProtocolPartReaderCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *READERS[CasePart.SITTINGS]))]
 
 
 @router.get("/protocol/paper", summary="The part of the protocol about this application", **PDF_ROUTE_OPTIONS)
-async def download_protocol_part(application: UUID, sitting: UUID, request: Request, caller: OwnPartReader) -> Response:
-    """The part is available once the protocol is final or a refusal has been announced."""
+async def download_protocol_part(
+    application: UUID, sitting: UUID, request: Request, caller: ProtocolPartReaderCaller
+) -> Response:
+    """This document is available once the protocol is final, or once a refusal has been announced to the applicant."""
     work, case, loaded = await _load_for_reader(request, caller, application, sitting)
     body = await load_deciding_body(work, loaded.body)
     return await serve_pdf(
@@ -44,8 +46,10 @@ async def download_protocol_part(application: UUID, sitting: UUID, request: Requ
 
 
 @router.get("/annex/paper", summary="The protocol's annex about this application", **PDF_ROUTE_OPTIONS)
-async def download_own_annex(application: UUID, sitting: UUID, request: Request, caller: OwnPartReader) -> Response:
-    """The annex is available with the part of the protocol, once the protocol has been drawn up."""
+async def download_own_annex(
+    application: UUID, sitting: UUID, request: Request, caller: ProtocolPartReaderCaller
+) -> Response:
+    """The annex is available once the protocol has been drafted and the applicant may read their part of it."""
     work, _, loaded = await _load_for_reader(request, caller, application, sitting)
     body = await load_deciding_body(work, loaded.body)
     location = build_document_location("protocol", sitting, application, version=len(loaded.protocol_drafted_at))
@@ -53,8 +57,8 @@ async def download_own_annex(application: UUID, sitting: UUID, request: Request,
     return await issue_and_serve_pdf(request, document, location)
 
 
-async def list_own_part_documents(work: UnitOfWork, case: Case, caller: Caller) -> list[tuple[str, str]]:
-    """Return the kind and URL of each part and annex that the caller may read, from the first sitting to the last."""
+async def list_protocol_parts_about_case(work: UnitOfWork, case: Case, caller: Caller) -> list[tuple[str, str]]:
+    """Return the kind and URL of each protocol part and annex about this case that the caller may read, oldest first."""
     documents = []
     for sitting in await _load_disclosed_sittings(work, case, caller):
         url = router.prefix.format(application=case.application, sitting=sitting.sitting)
@@ -81,9 +85,10 @@ async def _load_for_reader(
 
 
 async def _load_disclosed_sittings(work: UnitOfWork, case: Case, caller: Caller) -> list[Sitting]:
-    """Return the sittings that decided the case, if their protocol is final or a refusal has been announced since.
+    """Return the sittings that voted on the case and whose record of it the caller may read.
 
-    An applicant's right to read them came with the Code, so the law of the day of reading applies.
+    A record is readable once the protocol is final, or once a refusal has been announced. Whether applicants have the
+    right to read it depends on the law in force today, not on the day of the sitting.
     """
     has_right = can_act_for_applicant(case, caller, work.now) and find_hearing_rule(
         case.calendar.to_local_date(work.now)

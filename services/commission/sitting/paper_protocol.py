@@ -42,7 +42,8 @@ async def record_paper_signatures(
 ) -> str:
     """Record the signatures and the approval on the printed protocol, all or none.
 
-    The scan is their proof. It names every application of the sitting, so it is stored with the provider's key.
+    The scan of the protocol is stored as proof. It names every application of the sitting, so it is encrypted with the
+    provider's key instead of one applicant's.
     """
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
@@ -67,7 +68,7 @@ async def record_paper_signatures(
 async def add_protocol_scan(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, digest: str, files: list[bytes]
 ) -> str:
-    """Add a forgotten page, or the right file after a wrong one. Raises ProtocolNotSignedOnPaper."""
+    """Add files, such as a forgotten page, to the scan of a protocol signed on paper. Raises ProtocolNotSignedOnPaper."""
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting)
     if not sitting.drafted_protocol.scans:
         raise ProtocolNotSignedOnPaper
@@ -90,7 +91,10 @@ async def _add_scan(
 
 
 async def _require_may_sign(work: UnitOfWork, sitting: Sitting, signers: list[UUID], is_approved: bool) -> None:
-    """Check the conflicts of interest again, because one can arise after the protocol is drafted."""
+    """Check that these members may sign the protocol on paper and, if `is_approved`, that the approver may approve it.
+
+    Conflicts of interest are checked again, because one can arise after the protocol is drafted.
+    """
     approver = sitting.drafted_protocol.approver
     if not (signers or is_approved):
         raise NoPaperSignatureNamed

@@ -52,10 +52,10 @@ async def record_results(
 async def apply_results(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordSittingResults, language: Language
 ) -> Sitting:
-    """Queue the events of these results in the unit of work, and return the sitting as it is with them.
+    """Apply the secretary's table of results to the sitting without committing, and return the changed sitting.
 
-    Every row is checked, so that the secretary learns of all mistakes at once. Each error points to its row. The
-    standard texts are written in `language`.
+    Every row is checked, so that the secretary learns of all mistakes at once. Each error points to its row. Default
+    notes and reasons are written in `language`.
     """
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting)
@@ -98,7 +98,7 @@ async def _apply_to_every_row(
 
 @contextmanager
 def _default_error_field(field: str) -> Iterator[None]:
-    """Point an error to this field of the request, unless it names one itself."""
+    """Attach any refusal raised inside the block to this field of the request, unless the refusal already names a field."""
     try:
         yield
     except Refused as refused:
@@ -108,7 +108,10 @@ def _default_error_field(field: str) -> Iterator[None]:
 
 @dataclass(frozen=True, slots=True)
 class _ResultRecorder:
-    """Applies rows to one sitting. `seated` are the members who still hold their seat on the day of the sitting."""
+    """Records the rows of the secretary's table of results, one per agenda item, in a sitting.
+
+    `seated` lists the members who still hold their seat on the day of the sitting.
+    """
 
     work: UnitOfWork
     language: Language
@@ -140,7 +143,10 @@ class _ResultRecorder:
             case.validate_step_completion_time(self.at, self.work.now, case.get_current_step(kind).code)
 
     async def check_row(self, row: AgendaItemResult) -> None:
-        """Check the row's ground, or earmark its sum. The rows above this one have already taken their share."""
+        """Check the legal ground of a refused agenda item, or earmark a granted item's sum in the budgets.
+
+        Rows are checked in order, so earlier rows get the money first.
+        """
         with _default_error_field("/sum"):
             await check_grounds_and_budget(
                 self.work, self.sitting, [await load_case(self.work, row.application)], self.at
@@ -158,14 +164,14 @@ class _ResultRecorder:
                 self.sitting.recuse_member(row.application, member, reason)
 
     async def _record_proposal(self, row: AgendaItemResult, case: Case) -> None:
-        """Set the row's proposal. What the row leaves out stays as it was proposed earlier."""
+        """Record the benefit or sum that a row of results proposes. If the row names none, the earlier proposal stays."""
         if (row.what, row.count, row.sum) != (None, None, None):
             earlier = self.sitting.get_agenda_item(row.application).proposed
             what = row.what or (earlier.what if earlier else None)
             await apply_proposal(self.work, self.sitting, case, what, row.count, row.sum)
 
     def _record_votes_and_close(self, row: AgendaItemResult, case: Case) -> None:
-        """Record the raised hands and count the vote. A member who has lost the seat counts as not voting."""
+        """Record the votes in a row of results, and close the vote. A member who has lost their seat counts as not voting."""
         item = self.sitting.get_agenda_item(row.application)
         waiting = [member for member in self.sitting.list_voters(item) if member not in item.votes]
         unseated = [member for member in waiting if member not in self.seated]
@@ -187,5 +193,5 @@ class _ResultRecorder:
             raise DecisionReasonsRequired
 
     def _get_standard_text(self, code: str) -> str:
-        """Return a text for the protocol, which is written in Kazakh and Russian whatever the secretary reads."""
+        """Return a default text for the protocol, in Russian or else Kazakh. A protocol is never written in English."""
         return get_display_name_for_code("sitting-record", code, "ru" if self.language == "ru" else "kk")

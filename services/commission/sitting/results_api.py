@@ -1,4 +1,4 @@
-"""HTTP routes with which the secretary records a sitting as one table."""
+"""HTTP routes with which the secretary previews and records the results of a whole sitting in one table."""
 
 from typing import Annotated
 from uuid import UUID

@@ -13,7 +13,7 @@ from services.commission.sitting.conclusions import list_expert_conclusion_versi
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_text
 from services.commission.sitting.state import AgendaItem
-from services.commission.sitting.tenge import convert_to_tenge, load_index_by_act
+from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
 from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult
 from shared.case.benefit_texts import describe_benefit_proposal, describe_proposed_sum
 from shared.case.case import Case
@@ -68,7 +68,11 @@ class AgendaItemFinding(BaseModel):
 
 
 class ProposedBenefitResponse(BaseModel):
-    """The benefit that is voted on. Tenge follow the index of the sitting's day; a grant uses that of its own day."""
+    """The benefit that a commission votes on.
+
+    `payment` uses the monthly calculation index (MCI) of the sitting's day. The sum that is granted later may differ,
+    because it uses the index of the day of the grant.
+    """
 
     what: str = Field(examples=["hardship"])
     count: str = Field(examples=["100"])
@@ -222,7 +226,7 @@ async def load_sitting_response(
 ) -> SittingResponse:
     cases = await query_commission_case_entries(work.store, sitting.items)
     acts = [case.summary["act"] for case in cases.values() if case.summary["gives"]]
-    index_by_act = await load_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
+    index_by_act = await load_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
     return build_sitting_response(sitting, body, cases, language, index_by_act)
 
 

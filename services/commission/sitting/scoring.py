@@ -1,7 +1,7 @@
-"""The fourth layer of the `Sitting` aggregate: in a competition, members give points instead of votes.
+"""The part of the `Sitting` aggregate for competitions, in which members give points instead of votes.
 
-The sitting records the points and each item's result. The ranking itself also depends on the call's money and on its
-other applications, so `services.commission.sitting.competition` works it out.
+The sitting records the points and each agenda item's result. The ranking also depends on the call's money and on its
+other applications, so it is calculated in `services.commission.sitting.competition`.
 """
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
@@ -35,7 +35,7 @@ class SittingScoring(ProtocolSigning):
     """The base class of `Sitting` for the points that members give to the applications of one call."""
 
     class PointsGiven(Aggregate.Event):
-        """A member gave points, which replace their earlier ones."""
+        """A member gave points to an application. They replace any points that the member gave to it before."""
 
         application: UUID
         member: UUID
@@ -55,14 +55,16 @@ class SittingScoring(ProtocolSigning):
         reason: FreeText
 
     class PointsAdded(Aggregate.Event):
-        """The secretary set the points that the rules prescribe for this applicant, on top of the members' mean."""
+        """The secretary set the bonus points that the competition's rules give to an applicant, on top of the members'
+        average.
+        """
 
         application: UUID
         points: int
         reason: Personal
 
     class AgendaItemRanked(Aggregate.Event):
-        """The item got its points and place. The event that decides it follows."""
+        """An agenda item got its points and its place in the ranking. An `AgendaItemDecided` event follows."""
 
         application: UUID
         standing: Standing
@@ -97,7 +99,7 @@ class SittingScoring(ProtocolSigning):
             self._record_points_corrected(application, member, dict(points), reason)
 
     def add_points(self, application: UUID, points: int, reason: Personal, at: datetime) -> None:
-        """Set an item's prescribed points; 0 removes them. If the ranking is closed, the caller must rank again."""
+        """Set an application's bonus points; 0 removes them. If the ranking is closed, the caller must recalculate it."""
         most = sum(self.competition.criteria.values())
         self._require_sitting_correctable()
         item = self.get_agenda_item(application)
@@ -105,7 +107,7 @@ class SittingScoring(ProtocolSigning):
         if points > most:
             raise PointsOutOfRange(most=most)
         if item.added != (AddedPoints(points, reason) if points else None):
-            self._reopen_protocol("vote", "", at)  # the reason is about one applicant, and every case is told this one
+            self._reopen_protocol("vote", "", at)  # no reason: it concerns one applicant, but would reach every case
             self._record_points_added(application, points, reason)
 
     def decide_by_ranking(
@@ -119,7 +121,8 @@ class SittingScoring(ProtocolSigning):
     ) -> bool:
         """Record an item's result: a win, or a refusal on `ground`. Return False if the item already has this result.
 
-        `new_sum` replaces the sum that a win grants. A changed result keeps the time of the first one, as a recounted vote does.
+        `new_sum` replaces the sum that a win grants. If the item was decided before, it keeps its original decision
+        time.
         """
         self._require_sitting_correctable()
         item = self.get_agenda_item(application)
@@ -148,32 +151,38 @@ class SittingScoring(ProtocolSigning):
     def is_ranking_closed(self) -> bool:
         return bool(self.active_agenda_items) and all(item.standing for item in self.active_agenda_items)
 
-    def get_counted_sheets(self, item: AgendaItem) -> dict[UUID, dict[str, int]]:
+    def get_counted_points_by_member(self, item: AgendaItem) -> dict[UUID, dict[str, int]]:
         """Return the points of the members who are present and not recused, by member."""
         members = self.list_voters(item) if self.roll else ()
         return {member: item.sheets[member] for member in members if member in item.sheets}
 
     def list_awaited_scorers(self, item: AgendaItem) -> list[UUID]:
-        """Return the members whose points are still missing. Kept points need none, unless a member scores anew."""
-        if self.roll is None or item.standing or self._has_only_kept_points(item):
+        """Return the members who still have to give points to this agenda item.
+
+        If the item inherits points from an earlier case, nobody has to, until one member gives it new points.
+        """
+        if self.roll is None or item.standing or self._has_only_inherited_points(item):
             return []
         return [member for member in self.list_voters(item) if member not in item.sheets]
 
     def has_item_quorum(self, item: AgendaItem, scorers: int) -> bool:
-        """Return whether the item has its quorum if this many members score it. Kept points had theirs."""
-        if self._has_only_kept_points(item):
+        """Return whether the agenda item has a quorum if this many members score it.
+
+        An item that has only points inherited from an earlier case needs no quorum.
+        """
+        if self._has_only_inherited_points(item):
             return True
         roll = self.roll_call
         recused = len(set(item.recused) & set(roll.present))
         return scorers > 0 and has_quorum(self.terms.rules, len(roll.composition.members), scorers + recused, recused)
 
     def calculate_score(self, item: AgendaItem) -> Score | None:
-        """Return the item's exact result from the points so far, or None if it has none.
+        """Return the agenda item's exact score from the points given so far, or None if it has no points.
 
-        A successor that is scored anew keeps its earlier mean and added points if they were higher, because a complaint
-        never leaves the complainant worse off.
+        If the item inherits a score from an earlier case, the higher average and the higher bonus points count, because
+        a complaint must never leave the complainant worse off.
         """
-        totals = {member: sum(points.values()) for member, points in self.get_counted_sheets(item).items()}
+        totals = {member: sum(points.values()) for member, points in self.get_counted_points_by_member(item).items()}
         scores = [item.kept.score] if item.kept else []
         if totals:
             chair = self.get_presiding_member()
@@ -186,8 +195,8 @@ class SittingScoring(ProtocolSigning):
 
     # -- helpers
 
-    def _has_only_kept_points(self, item: AgendaItem) -> bool:
-        return item.kept is not None and not self.get_counted_sheets(item)
+    def _has_only_inherited_points(self, item: AgendaItem) -> bool:
+        return item.kept is not None and not self.get_counted_points_by_member(item)
 
     def _require_points_may_change(self, item: AgendaItem) -> None:
         if item.kept and not item.kept.may_change:

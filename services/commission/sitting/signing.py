@@ -126,8 +126,8 @@ class ProtocolSigning(SittingMeeting):
     ) -> None:
         """Record a member's signature of the text with this digest, optionally with a dissenting opinion.
 
-        For a signature on paper, `scans` are the digests of the files that show it. The secretary records such a
-        signature, so it must not cost the member the right to add a dissenting opinion.
+        For a signature on paper, `scans` holds the digests of the files that show it. The secretary records such a
+        signature, so the member may still sign again to add a dissenting opinion.
         """
         protocol = self._get_protocol_for_signer(member)
         self._require_current_protocol_digest(digest)
@@ -206,8 +206,8 @@ class ProtocolSigning(SittingMeeting):
     def _get_approver(self, excluded: Container[UUID]) -> UUID | None:
         """Return the member who must approve the protocol, or None if no approval is needed.
 
-        It is the member who presided. If the chair and the deputy were both absent, it is the chair. A barred
-        member is passed over. If both became barred after the roll call, the first other member present approves.
+        The approver is the member who presided or, if nobody did, the chair. A member in `excluded` is skipped in
+        favour of the chair, then the deputy, then the first other member who was present.
         """
         if not self.terms.approved:
             return None

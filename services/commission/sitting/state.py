@@ -20,8 +20,8 @@ AgendaRemovalReason = Literal["cancelled", "postponed", "no-quorum", "taken-off"
 class Score(BaseModel):
     """An application's exact result in a competition.
 
-    `mean` is the mean of the members' totals, as a fraction such as `44/3`. `added` are the points that the rules
-    prescribe. `chair` is the presiding member's total, which can break a tie.
+    `mean` is the average of the members' total points, as a fraction such as `44/3`. `added` holds the bonus points
+    that the competition's rules give. `chair` is the presiding member's total, which can break a tie.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -42,7 +42,11 @@ class Score(BaseModel):
 
 
 class KeptScore(BaseModel):
-    """The result that a successor keeps from the case with this `number`. After a complaint it `may_change`."""
+    """The competition score that a case inherits from an earlier case on the same application, whose case number is
+    `number`.
+
+    `may_change` is true if a complaint led to the new case, so that the members may score the application again.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -97,14 +101,16 @@ class RollCall:
 class AgendaItem:
     """An application on the agenda and its progress at the sitting.
 
-    `proposed` is the benefit being voted on, if the procedure grants one. Otherwise `sum` is the proposed sum in tenge;
-    without it the vote is on the sum requested. `conclusion` is the digest of the expert conclusion when the item was
-    put on the agenda, updated when it is discussed. `revote_reason` says why its vote was last reopened. An item that
-    `is_sent_back` stays in the final protocol, but its case no longer depends on it. `answers` holds the body's answers
-    to the applicant's objections, by the id of the objection.
+    - `proposed`: the benefit being voted on, if the procedure grants benefits.
+    - `sum`: otherwise, the proposed sum in tenge. If it is None, the vote is on the sum requested.
+    - `conclusion`: the digest of the expert conclusion when the item was put on the agenda, updated when it is
+      discussed.
+    - `revote_reason`: why the vote was last reopened.
+    - `is_sent_back`: the item stays in the final protocol, but another sitting must decide the case again.
+    - `answers`: the commission's answers to the applicant's objections, by the id of the objection.
 
-    In a competition, `sheets` holds each member's points by criterion, and `vote_count` only the outcome. A ranking may
-    change `sum`, so `sum_before_ranking` keeps what the secretary proposed.
+    In a competition, `sheets` holds each member's points by criterion, and `vote_count` holds only the outcome. A
+    ranking may change `sum`, so `sum_before_ranking` keeps what the secretary proposed.
     """
 
     application: UUID
@@ -132,7 +138,9 @@ class AgendaItem:
 
     @property
     def is_refused(self) -> bool:
-        """Whether the body has decided against the application, and its case still depends on that."""
+        """Whether the commission decided against the application, and the item was neither taken off the agenda nor
+        sent back.
+        """
         is_against = self.vote_count is not None and self.vote_count.outcome == "refused"
         return is_against and not (self.removal_reason or self.is_sent_back)
 

@@ -14,7 +14,9 @@ from shared.web.available_commands.offer import CandidateCommand
 async def offer_sum_proposals(
     work: UnitOfWork, sitting: Sitting, items: Iterable[AgendaItem]
 ) -> list[CandidateCommand]:
-    """Return the command for each discussed item that is about a requested sum and on which nobody has voted yet."""
+    """Return a command to propose the sum to grant, for each discussed agenda item that requests a sum and has no votes
+    yet.
+    """
     discussed = [item for item in items if item.note or (sitting.terms.competition and sitting.roll)]
     open_items = [item for item in discussed if not (item.votes or item.vote_count or item.removal_reason)]
     offers = []

@@ -1,4 +1,6 @@
-"""Builds what the secretary's table adds to a sitting: benefits to choose from, totals, earlier help and the budget."""
+"""Builds the data for the secretary's table of a sitting: benefits to choose from, totals, earlier benefits and the
+budget.
+"""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -16,10 +18,10 @@ from services.commission.entitlement.recipient import BenefitRecipient
 from services.commission.entitlement.updates import load_recipients
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.grounds import is_ground_required, list_ground_choices
+from services.commission.sitting.grounds import is_refusal_ground_required, list_refusal_ground_choices
 from services.commission.sitting.schemas import SittingResponse, load_sitting_response
 from services.commission.sitting.state import AgendaItem
-from services.commission.sitting.tenge import convert_to_tenge, load_index_by_act
+from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
 from shared.case.benefit_texts import get_benefit_unit
 from shared.case.case import Case
 from shared.case.successors import get_chain_applications, get_claim_year
@@ -31,7 +33,7 @@ from shared.texts.languages import Language
 
 
 class BenefitOption(BaseModel):
-    """A benefit that can be proposed. If it is `up_to`, the body chooses a count of at most `count`."""
+    """A benefit that can be proposed for a vote. If `up_to` is true, the commission chooses a quantity of at most `count`."""
 
     what: str = Field(examples=["hardship"])
     title: str
@@ -59,7 +61,7 @@ class SittingTableRow(BaseModel):
 
 
 class SittingTableResponse(BaseModel):
-    """A sitting with what its secretary needs to record it as one table."""
+    """A sitting, with the choices and totals that its secretary needs to enter all results in one table."""
 
     sitting: SittingResponse
     rows: dict[UUID, SittingTableRow] = Field(description="By application, for the items on the agenda")
@@ -72,8 +74,10 @@ async def load_sitting_table(work: UnitOfWork, sitting: Sitting, language: Langu
     body, day = await load_deciding_body(work, sitting.body), sitting.to_local_date(sitting.starts_at)
     cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
     acts = {case.edition.act.code for case in cases if case.procedure.gives}
-    index_by_act = await load_index_by_act(work, acts, day)
-    recipients = await load_recipients(work, body.provider, [mark for case in cases for mark in _list_marks(case)])
+    index_by_act = await load_calculation_index_by_act(work, acts, day)
+    recipients = await load_recipients(
+        work, body.provider, [mark for case in cases for mark in _list_household_pseudonyms(case)]
+    )
     rows = {}
     for case in cases:
         act, benefits = case.edition.act.code, case.procedure.gives.what if case.procedure.gives else ()
@@ -81,8 +85,8 @@ async def load_sitting_table(work: UnitOfWork, sitting: Sitting, language: Langu
             options=[_build_option(benefit, index_by_act.get(act), language) for benefit in benefits],
             earlier_help=await _list_help_given_in_year(work, case, recipients, day.year, language),
             total=await _calculate_total(work, case, sitting.items[case.application], day),
-            grounds=list_ground_choices(case, language, work.now),
-            needs_ground=is_ground_required(case, sitting.to_local_date(work.now)),
+            grounds=list_refusal_ground_choices(case, language, work.now),
+            needs_ground=is_refusal_ground_required(case, sitting.to_local_date(work.now)),
         )
     totals = {application: Decimal(row.total or 0) for application, row in rows.items()}
     budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(body.provider, day.year))
@@ -96,14 +100,16 @@ async def load_sitting_table(work: UnitOfWork, sitting: Sitting, language: Langu
     )
 
 
-def _list_marks(case: Case) -> list[str]:
+def _list_household_pseudonyms(case: Case) -> list[str]:
     """Return the pseudonymous ids of the applicant and the household, if the procedure grants benefits."""
     marks = (case.registered.applicant.mark, *(relative.mark for relative in case.registered.household))
     return list(filter(None, marks)) if case.procedure.gives else []
 
 
 def _awaits_money_from_budget(case: Case) -> bool:
-    """Return whether the case's benefit will be reserved later, by an official's decision."""
+    """Return whether the case's benefit is paid from a budget but not reserved yet, because an official has still to
+    decide.
+    """
     gives = case.procedure.gives
     return bool(gives and gives.budget) and not (case.progress.ended or case.get_latest_event(ApplicationDetermined))
 
@@ -126,7 +132,11 @@ async def _list_help_given_in_year(
 ) -> list[HelpGivenThisYear]:
     """Return the applicant's own benefits, and the household's benefits that are meant for the whole family."""
     applicant = recipients.get(case.registered.applicant.mark or "")
-    keys = {key for mark in _list_marks(case) for key in recipients[mark].applications | recipients[mark].households}
+    keys = {
+        key
+        for mark in _list_household_pseudonyms(case)
+        for key in recipients[mark].applications | recipients[mark].households
+    }
     found = []
     for key in keys - get_chain_applications(case):
         earlier, entitlement = await load_entitlement_with_case(work, key)

@@ -32,7 +32,7 @@ def iter_pending_tasks(
 ) -> Iterator[SittingTask]:
     """Yield the tasks that this account has at the sitting now.
 
-    The secretary has the task of recording the signatures of the members `without_account`.
+    `without_account` lists the members who have no account. Recording their signatures is the secretary's task.
     """
     applications, own_part = tuple(item.application for item in sitting.active_agenda_items), str(account)
     if not applications:

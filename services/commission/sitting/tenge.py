@@ -1,4 +1,4 @@
-"""States a proposed benefit in tenge, because members do not vote on a number of indices alone."""
+"""Converts a proposed benefit from monthly calculation indices (MCI) to tenge, so that members see the sum they vote on."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -10,7 +10,7 @@ from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.figures import find_reference_amount, round_to_tiyn
 
 
-async def load_index_by_act(work: UnitOfWork, acts: Iterable[str], day: date) -> dict[str, Decimal]:
+async def load_calculation_index_by_act(work: UnitOfWork, acts: Iterable[str], day: date) -> dict[str, Decimal]:
     """Return the monthly calculation index (MCI) of this day for each legal act for which it is known."""
     indices = {
         act: find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, await load_entered_reference_amounts(work, act))
@@ -20,6 +20,9 @@ async def load_index_by_act(work: UnitOfWork, acts: Iterable[str], day: date) ->
 
 
 def convert_to_tenge(count: str | Decimal, unit: str, index: Decimal | None) -> str | None:
-    """Return one payment in tenge. It is None for a benefit that is not money, and while the index is unknown."""
+    """Convert a benefit's quantity to tenge. `index` is the value of one monthly calculation index (MCI) in tenge.
+
+    Return None if the benefit is not money, or if it is stated in MCI and `index` is unknown.
+    """
     factor = {"tenge": Decimal(1), "mci": index}.get(unit)
     return f"{round_to_tiyn(Decimal(count) * factor):.2f}" if factor else None

@@ -1,4 +1,4 @@
-"""HTTP routes to score the applications of a call, to read and close its ranking, and to read its money."""
+"""HTTP routes for competitions: give points to applications, read and close the ranking, and read a call's budget."""
 
 from typing import Annotated
 from uuid import UUID
@@ -56,7 +56,7 @@ async def give_points(
 async def record_paper_points(
     sitting: UUID, by: SecretaryCommandRequest, command: commands.RecordPaperPoints
 ) -> CommandAcceptedResponse:
-    """Each wrong sheet is listed in `errors`, with a pointer such as `/rows/3/points/plan`."""
+    """Each invalid entry of `rows` is listed in `errors`, with a pointer such as `/rows/3/points/plan`."""
     return await by.execute(handlers.record_paper_points, sitting, command)
 
 
@@ -91,7 +91,7 @@ async def get_ranking(
 async def close_ranking(
     sitting: UUID, by: SecretaryCommandRequest, language: RequestLanguage, command: commands.CloseRanking
 ) -> CommandAcceptedResponse:
-    """A refusal names the first reason why it cannot be closed. `GET /ranking` lists them all, as `obstacles`."""
+    """An error names only the first reason why the ranking cannot be closed. `GET /ranking` lists all as `obstacles`."""
     return await by.execute(handlers.close_ranking, sitting, command, language, by.document_issuer)
 
 
@@ -106,7 +106,7 @@ async def list_calls(request: Request, caller: CallReader, language: RequestLang
     ]
     await work.prefetch_events((), [CallBudget.create_id(*current.key) for current in calls])
     return [
-        queries.build_call_money(current, await load_call_budget(work, current), language)
+        queries.build_call_money_response(current, await load_call_budget(work, current), language)
         for current in sorted(calls, key=lambda current: current.opens, reverse=True)
     ]
 
@@ -118,6 +118,6 @@ async def get_call_line(
     work = await begin_unit_of_work_for_reading(request, caller)
     current = await load_current_call(work, CallKey(f"{act}/{procedure}", call))
     require_reader(caller, CasePart.PAYMENTS, CaseScope(current.edition.procedure.provider.code))
-    response = await queries.load_call_line(work, current, language)
+    response = await queries.load_call_waiting_list(work, current, language)
     await log_data_access(request, caller, [entry.application for entry in response.line])
     return response

@@ -13,10 +13,10 @@ from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
 
-async def offer_scoring(
+async def offer_scoring_commands(
     work: UnitOfWork, sitting: Sitting, items: Iterable[AgendaItem], account: UUID, language: Language
 ) -> list[CandidateCommand]:
-    """Return the command that scores each of these items, if the sitting is a competition and the member takes part."""
+    """Return a command to give points to each agenda item that this member may score. A sitting that votes has none."""
     if not (sitting.terms.competition and sitting.roll):
         return []
     return [
@@ -28,7 +28,7 @@ async def offer_scoring(
             item=str(item.application),
             schema=await _build_points_schema(work, item, language),
             present_values={"points": item.sheets[account]} if account in item.sheets else {},
-            example={"points": _build_unused_points(sitting, item.sheets.get(account))},
+            example={"points": _build_dry_run_points(sitting, item.sheets.get(account))},
         )
         for item in items
         if not item.standing and account in sitting.list_voters(item)
@@ -78,7 +78,7 @@ def _offer_item_commands(
             choices={"member": {str(member): names[member] for member in members}},
             item=item_id,
             schema=schema,
-            example={"member": str(members[0]), "points": _build_unused_points(sitting, item.sheets.get(members[0]))},
+            example={"member": str(members[0]), "points": _build_dry_run_points(sitting, item.sheets.get(members[0]))},
         )
 
 
@@ -96,6 +96,8 @@ async def _build_points_schema(work: UnitOfWork, item: AgendaItem, language: Lan
     return {"points": {"type": "object", "properties": fields, "required": list(fields)}}
 
 
-def _build_unused_points(sitting: Sitting, recorded: Mapping[str, int] | None) -> dict[str, int]:
-    """Return points for a dry run. They differ from the recorded ones, or the command would seem to have no effect."""
+def _build_dry_run_points(sitting: Sitting, recorded: Mapping[str, int] | None) -> dict[str, int]:
+    """Return example points for a dry run. They differ from `recorded`, because a command that changes nothing is not
+    offered.
+    """
     return dict.fromkeys(sitting.competition.criteria, 0 if recorded and any(recorded.values()) else 1)

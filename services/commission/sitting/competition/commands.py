@@ -11,7 +11,7 @@ from shared.procedure.scores import MAX_SCORING_CRITERIA
 from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText
 from shared.web.printed_text import PrintedText
 
-MAX_SHEETS_PER_COMMAND = MAX_AGENDA_ITEMS
+MAX_SCORE_SHEETS_PER_COMMAND = MAX_AGENDA_ITEMS
 Points = Annotated[int, Field(ge=0, le=100 * MAX_SCORING_CRITERIA)]
 PointsByCriterion = Annotated[
     dict[Code, Points],
@@ -36,7 +36,7 @@ class PaperSheet(Command):
 class RecordPaperPoints(Command):
     """Records points from the members' paper sheets, all or none."""
 
-    rows: tuple[PaperSheet, ...] = Field(min_length=1, max_length=MAX_SHEETS_PER_COMMAND)
+    rows: tuple[PaperSheet, ...] = Field(min_length=1, max_length=MAX_SCORE_SHEETS_PER_COMMAND)
 
 
 class CorrectPoints(Command):
@@ -48,13 +48,13 @@ class CorrectPoints(Command):
 
 
 class AddPrescribedPoints(Command):
-    """Sets the points that the rules prescribe for an applicant. If the ranking is closed, the call is ranked again."""
+    """Sets the bonus points that a competition's rules give to an applicant. A closed ranking is then recalculated."""
 
     points: Points = Field(description="Added to the members' mean. They replace earlier ones, and 0 removes them")
     reason: PrintedText = Field(description="The rule that prescribes them, and the fact that it rests on")
 
 
 class CloseRanking(BackdatableCommand):
-    """Ranks the whole call and decides every application on the agenda."""
+    """Ranks all applications of the call by points, and grants or refuses each application on the sitting's agenda."""
 
     silent: MemberIds = Field((), description="Members who abstain from the items that they have not scored")

@@ -1,7 +1,7 @@
-"""Brings together all applications of a call, so that one sitting's items are ranked against the whole call.
+"""Collects all applications of a call, so that one sitting's agenda items are ranked against all of them.
 
-A later sitting, such as one for successors, must respect the earlier ones. Their winners keep their money, and their
-losers stay in line: nobody further down is granted while a better application still waits.
+A call can have several sittings, for example when a cancelled decision is made again. Winners of earlier sittings keep
+their money. Earlier losers keep their position, so no application is granted while a better one still waits for money.
 """
 
 from collections.abc import Iterable, Mapping
@@ -13,7 +13,7 @@ from services.commission.award.call_budget import CallBudget
 from services.commission.award.calls import (
     CallKey,
     CurrentCall,
-    calculate_free_money,
+    calculate_call_money_left,
     load_call_budget,
     load_cases_of_call,
     load_current_call,
@@ -32,14 +32,18 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One application in its call: its latest case, and the agenda item that last ranked it or a predecessor."""
+    """One application in a competition.
+
+    An application has several cases if a decision on it was cancelled and made again. `case` is the latest of them.
+    `ranked` is the agenda item at which any of them was last ranked.
+    """
 
     case: Case
     ranked: AgendaItem | None
 
     @property
     def is_undecided(self) -> bool:
-        """Whether the latest case may still come before the body."""
+        """Whether the application's latest case is still open, and has been neither refused nor decided by the commission."""
         progress = self.case.progress
         is_refused = any(done.outcome == "refused" and done.step.kind != "sign-protocol" for done in progress.done)
         vote = progress.get_step_completion_or_skip(self.case.get_current_step("decide").code)
@@ -65,14 +69,18 @@ class Entry:
 
     @property
     def assured_sum(self) -> Decimal:
-        """What a complainant's successor takes from the call's money in any event: a grant that no contract covers."""
+        """The sum that a complainant is sure to keep from their earlier grant, less the part that a signed contract
+        covers.
+        """
         held = self.case.registered.held
         return Decimal(calculate_added_sum(self.case, held.sum) if held and held.sum else 0)
 
     def get_sum(self, item: AgendaItem | None = None) -> str:
-        """Return the sum in tenge that a win grants. It is empty if the procedure grants no money.
+        """Return the sum in tenge that the application gets if it wins, or an empty string if the procedure grants no
+        money.
 
-        A successor keeps a lowered sum, unless it follows a complaint.
+        If a sitting lowered the sum in an earlier case on the application, the lower sum applies, unless a complaint
+        led to this case.
         """
         if not self.case.procedure.awards_sum:
             return ""
@@ -81,17 +89,26 @@ class Entry:
         return (item and item.sum) or earlier or self.case.requested_amount
 
     def get_wanted_sum(self, item: AgendaItem | None) -> str:
-        """Return the sum that the application competes for. A complainant's is not what an earlier ranking cut it to."""
+        """Return the sum in tenge that the application competes for.
+
+        A complainant who holds an earlier grant competes for the proposed or requested sum, even if a ranking has since
+        lowered it.
+        """
         if item and self.case.registered.held and self.case.procedure.awards_sum:
             return item.sum_before_ranking or self.case.requested_amount
         return self.get_sum(item)
 
     def get_ground(self, placing: Placing) -> str | None:
-        """Return the ground of this application's refusal. A complainant who holds a grant is never refused."""
+        """Return the code of the reason for refusing the application, or None. A complainant with an earlier grant is
+        never refused.
+        """
         return placing.ground.value if placing.ground and not self.case.registered.held else None
 
     def find_new_sum(self, item: AgendaItem, placing: Placing) -> str | None:
-        """Return the sum that this placing grants, if it is not the item's. A complainant keeps at least their own."""
+        """Return the sum that the ranking grants to the application, or None if the agenda item already has that sum.
+
+        A complainant gets at least the sum of their earlier grant.
+        """
         amount, held = self.get_wanted_sum(item), self.case.registered.held
         if amount and held and held.sum:
             amount = held.sum if placing.ground else max(amount, held.sum, key=Decimal)
@@ -107,16 +124,19 @@ class Entry:
 
 @dataclass(frozen=True, slots=True)
 class Contest:
-    """A call with its budget and its applications, by the ids of their latest cases."""
+    """A call for applications that is ranked by points, with its budget and its applications, keyed by their latest
+    case's id.
+    """
 
     current: CurrentCall
     budget: CallBudget
     entries: Mapping[UUID, Entry]
 
     def list_missing(self, sitting: Sitting) -> list[Entry]:
-        """Return the undecided applications that are not on this sitting's agenda, in the order of their numbers.
+        """Return the call's undecided applications that are not on this sitting's agenda, sorted by case number.
 
-        One whose edition has other rules for the body cannot share the agenda, and is ranked at another sitting.
+        Applications with different sitting rules are left out. They cannot share the agenda, and are ranked at another
+        sitting.
         """
         agenda = {item.application for item in sitting.active_agenda_items}
         missing = (
@@ -127,17 +147,19 @@ class Contest:
         return sorted(missing, key=lambda entry: entry.case.registered.number)
 
     def calculate_money_for(self, items: Iterable[AgendaItem]) -> Decimal | None:
-        """Return the money that these items can share, or None if money sets no limit.
+        """Return the call's money that is available to these agenda items, or None if the call has no money limit.
 
-        It includes what their predecessors keep for them.
+        It includes the sums that these items, or earlier cases on the same applications, already hold.
         """
         applications = [item.application for item in items]
         entries = (self.entries[application] for application in applications if application in self.entries)
         keeping = [earlier for entry in entries if entry.assured_sum and (earlier := entry.case.registered.anew_of)]
-        return calculate_free_money(self.current, self.budget, [*applications, *keeping])
+        return calculate_call_money_left(self.current, self.budget, [*applications, *keeping])
 
     def rank_items(self, sitting: Sitting, items: list[AgendaItem]) -> dict[UUID, Placing]:
-        """Return the placing of each of these items that has points, from the best down."""
+        """Rank these agenda items against the whole call, and return their results, best first. Items without points
+        are skipped.
+        """
         scored = {item.application: (item, score) for item in items if (score := sitting.calculate_score(item))}
         own = [
             self.entries[a].build_competitor(score, "held" if self.entries[a].case.registered.held else "open", item)
@@ -149,9 +171,9 @@ class Contest:
         placings = rank_competitors(sitting.competition, [*own, *others], free)
         return {p.competitor.application: p for p in placings if p.competitor.application in scored}
 
-    def rank_line(self, rules: CompetitionRules) -> list[Placing]:
-        """Return the applications that have lost but could still win, with what a ranking would decide now."""
-        free = calculate_free_money(self.current, self.budget)
+    def rank_waiting_list(self, rules: CompetitionRules) -> list[Placing]:
+        """Return the waiting list: the applications that lost but could still win, each with the result it would get now."""
+        free = calculate_call_money_left(self.current, self.budget)
         placings = rank_competitors(rules, self._list_ranked_competitors(without=set()), free)
         return [placing for placing in placings if placing.competitor.claim == "open"]
 
@@ -174,13 +196,13 @@ async def load_contest(work: UnitOfWork, current: CurrentCall) -> Contest:
 
 
 async def load_contest_of_sitting(work: UnitOfWork, sitting: Sitting) -> Contest:
-    """Raises NotACompetition."""
+    """Load the call that this sitting ranks, with its budget and all its applications. Raises NotACompetition."""
     rules = sitting.competition
     return await load_contest(work, await load_current_call(work, CallKey(rules.procedure, rules.call)))
 
 
-async def find_kept_score(work: UnitOfWork, case: Case) -> KeptScore | None:
-    """Return the points that a successor keeps. One whose predecessors were never ranked is scored like any other."""
+async def find_inherited_score(work: UnitOfWork, case: Case) -> KeptScore | None:
+    """Return the points that the case inherits from an earlier case on the same application, or None if none was ranked."""
     if not (case.procedure.scores and case.registered.predecessors):
         return None
     earlier = await load_cases(work, [predecessor.application for predecessor in case.registered.predecessors])
@@ -191,7 +213,7 @@ async def find_kept_score(work: UnitOfWork, case: Case) -> KeptScore | None:
 
 
 async def _find_last_ranked(work: UnitOfWork, chain: list[Case]) -> tuple[str, AgendaItem | None]:
-    """Return the number and the agenda item of the latest case of the chain whose ranking stands."""
+    """Return the case number and the agenda item of the last of these cases that has a commission's decision in force."""
     for case in reversed(chain):
         if vote := case.standing_vote:
             (sitting,) = await load_sittings(work, [vote.sitting])

@@ -33,7 +33,7 @@ def describe_scoring(sitting: Sitting, case: Case, get_name: Callable[[UUID], st
     item, scores = sitting.items[case.application], case.procedure.scores
     if item.standing is None or scores is None:
         return None
-    sheets, score = sitting.get_counted_sheets(item), item.standing.score
+    sheets, score = sitting.get_counted_points_by_member(item), item.standing.score
     return {
         **_describe_row(case, item),
         "criteria": [{"title": to_bilingual_text(c.title), "most": c.most} for c in scores.criteria],

@@ -9,7 +9,7 @@ from services.commission.duties import require_may_decide
 from services.commission.sitting.access import (
     load_sitting_as_participant,
     load_sitting_as_secretary,
-    require_seat_not_taken_away,
+    require_still_voting_member,
 )
 from services.commission.sitting.competition import refusals
 from services.commission.sitting.competition.commands import (
@@ -50,7 +50,7 @@ async def give_points(
     )
     sitting.give_points(application, acting.account, command.points)
     await require_may_decide(work, await load_case(work, application), acting.account)
-    await require_seat_not_taken_away(work, sitting, acting.account)
+    await require_still_voting_member(work, sitting, acting.account)
     work.save_aggregate(sitting)
     return str(sitting_id)
 
@@ -58,7 +58,10 @@ async def give_points(
 async def record_paper_points(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordPaperPoints
 ) -> str:
-    """Check every sheet, so that the secretary learns of all mistakes at once. Each error points to its sheet."""
+    """Record the points from the members' paper score sheets.
+
+    Every sheet is checked before any error is raised, so that the secretary learns of all mistakes at once.
+    """
     applications = {sheet.application for sheet in command.rows}
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, applications)
     errors = []
@@ -108,7 +111,10 @@ async def close_ranking(
     language: Language,
     issuer: DocumentIssuer,
 ) -> str:
-    """Rank the call and decide every item. Until the protocol is final it can be repeated, as after a change of money."""
+    """Rank the call's applications by points, and grant or refuse each item on the sitting's agenda.
+
+    The command can be repeated until the protocol is final, for example after the call's money limit has changed.
+    """
     at = command.resolve_action_time(work)
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     contest, items = await load_contest_of_sitting(work, sitting), sitting.active_agenda_items
@@ -120,7 +126,7 @@ async def close_ranking(
         raise NoAgendaItemDecided
     cases = [contest.entries[item.application].case for item in items if not item.standing]
     recuse_barred_members(sitting, await find_conflicts(work, sitting, cases), language)
-    raise_combined_request_errors(find_obstacles_to_closing(contest, sitting, at, command.silent))
+    raise_combined_request_errors(find_obstacles_to_closing_ranking(contest, sitting, at, command.silent))
     note = get_display_name_for_code("sitting-record", "note", "ru" if language == "ru" else "kk")
     for case in cases:
         case.require_case_not_ended()
@@ -143,7 +149,7 @@ async def rank_again_and_save(work: UnitOfWork, issuer: DocumentIssuer, sitting:
     await _decide_items_and_save(work, issuer, contest, sitting, ranked, work.now)
 
 
-def find_obstacles_to_closing(
+def find_obstacles_to_closing_ranking(
     contest: Contest, sitting: Sitting, at: datetime, silent: Collection[UUID]
 ) -> Iterator[Refused]:
     """Yield every reason why the ranking cannot be closed at this time. The roll must have been called."""
@@ -166,7 +172,7 @@ def _find_scoring_gaps(
     for item in items:
         number = contest.entries[item.application].case.registered.number
         awaited = [member for member in sitting.list_awaited_scorers(item) if member not in silent]
-        if not sitting.has_item_quorum(item, len(sitting.get_counted_sheets(item)) + len(awaited)):
+        if not sitting.has_item_quorum(item, len(sitting.get_counted_points_by_member(item)) + len(awaited)):
             without_quorum.append(number)
         elif awaited:
             unscored.append(number)
@@ -179,7 +185,9 @@ def _find_scoring_gaps(
 async def _decide_items_and_save(
     work: UnitOfWork, issuer: DocumentIssuer, contest: Contest, sitting: Sitting, items: list[AgendaItem], at: datetime
 ) -> None:
-    """Record each result that is new, and let it take the same course as a closed vote."""
+    """Rank these agenda items and record the results that changed. Then update budgets and announce refusals, as after
+    a vote.
+    """
     placings = contest.rank_items(sitting, items)
     changed = [a for a, placing in placings.items() if _decide_item(sitting, contest.entries[a], placing, at)]
     for application in changed:
@@ -189,7 +197,7 @@ async def _decide_items_and_save(
 
 
 def _decide_item(sitting: Sitting, entry: Entry, placing: Placing, at: datetime) -> bool:
-    """Record one item's result, with reasons in the applicant's language. Return False if it had this result already."""
+    """Record one agenda item's ranking result, with reasons in the applicant's language. Return False if nothing changed."""
     case, item = entry.case, sitting.items[entry.case.application]
     ground, new_sum = entry.get_ground(placing), entry.find_new_sum(item, placing)
     standing, language = placing.standing, case.registered.applicant.language

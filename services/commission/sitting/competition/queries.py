@@ -1,4 +1,4 @@
-"""Builds the responses about a competition from its sitting and its call."""
+"""Builds the API responses for a competition: a member's own points, the ranking, the call's budget and its waiting list."""
 
 from collections.abc import Mapping
 from decimal import Decimal
@@ -6,14 +6,14 @@ from typing import Any
 from uuid import UUID
 
 from services.commission.award.call_budget import CallBudget
-from services.commission.award.calls import CurrentCall, calculate_free_money
+from services.commission.award.calls import CurrentCall, calculate_call_money_left
 from services.commission.body.domain import DecidingBody
 from services.commission.body.rules import get_competition_rules
 from services.commission.entitlement.budget import NO_GRANT
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.competition import schemas
 from services.commission.sitting.competition.contest import Contest, Entry, load_contest, load_contest_of_sitting
-from services.commission.sitting.competition.handlers import find_obstacles_to_closing
+from services.commission.sitting.competition.handlers import find_obstacles_to_closing_ranking
 from services.commission.sitting.competition.ranking import Placing
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem, Standing
@@ -28,9 +28,9 @@ from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import render_problem_text
 
-GROUNDS_THAT_KEEP_IN_LINE = (None, RankingGround.MONEY_RAN_OUT, RankingGround.LOT_WON_BY_ANOTHER)
+WAITING_LIST_REFUSAL_GROUNDS = (None, RankingGround.MONEY_RAN_OUT, RankingGround.LOT_WON_BY_ANOTHER)
 Result = tuple[Standing, str | None, str | None]
-"""An item's points and place, the ground if it loses, and the sum if closing would change it."""
+"""An agenda item's ranking result: its points and place, its refusal ground if it loses, and its new sum if that changes."""
 
 
 async def load_own_points(
@@ -73,7 +73,7 @@ async def load_ranking(
     )
     order = {application: (-standing.score.points, standing.place) for application, (standing, *_) in results.items()}
     available, is_pending = contest.calculate_money_for(items), bool(items and sitting.roll and not is_closed)
-    obstacles = find_obstacles_to_closing(contest, sitting, work.now, ()) if is_pending else ()
+    obstacles = find_obstacles_to_closing_ranking(contest, sitting, work.now, ()) if is_pending else ()
     return schemas.RankingResponse(
         **await _describe_competition(work, sitting, language),
         closes=contest.current.closes,
@@ -96,7 +96,9 @@ async def load_ranking(
     )
 
 
-def build_call_money(current: CurrentCall, budget: CallBudget, language: Language) -> schemas.CallMoneyResponse:
+def build_call_money_response(
+    current: CurrentCall, budget: CallBudget, language: Language
+) -> schemas.CallMoneyResponse:
     return schemas.CallMoneyResponse(
         procedure=current.key.procedure,
         title=getattr(get_display_names(current.edition).short, language),
@@ -107,24 +109,28 @@ def build_call_money(current: CurrentCall, budget: CallBudget, language: Languag
         money=_format_tenge(current.call.tenge),
         reserved=f"{budget.sum_shares(is_final=True):.2f}",
         earmarked=f"{budget.sum_shares(is_final=False):.2f}",
-        free=_format_tenge(calculate_free_money(current, budget)),
+        free=_format_tenge(calculate_call_money_left(current, budget)),
     )
 
 
-async def load_call_line(work: UnitOfWork, current: CurrentCall, language: Language) -> schemas.CallLineResponse:
+async def load_call_waiting_list(
+    work: UnitOfWork, current: CurrentCall, language: Language
+) -> schemas.CallLineResponse:
     contest = await load_contest(work, current)
     ranked = [entry.case for entry in contest.entries.values() if entry.ranked]
     rules = get_competition_rules(ranked[0]) if ranked else None
     line = [
         _describe_next_in_line(contest.entries[placing.competitor.application], placing)
-        for placing in (contest.rank_line(rules) if rules else ())
-        if placing.ground in GROUNDS_THAT_KEEP_IN_LINE
+        for placing in (contest.rank_waiting_list(rules) if rules else ())
+        if placing.ground in WAITING_LIST_REFUSAL_GROUNDS
     ]
-    return schemas.CallLineResponse(**dict(build_call_money(current, contest.budget, language)), line=line)
+    return schemas.CallLineResponse(**dict(build_call_money_response(current, contest.budget, language)), line=line)
 
 
 def _is_sum_kept(contest: Contest, case: Case) -> bool:
-    """Return whether the case's sum stays reserved for its successor."""
+    """Return whether the call's budget still holds a sum for this case, as it does while a cancelled decision is made
+    again.
+    """
     return bool(contest.budget.shares.get(case.application, NO_GRANT).sum)
 
 
@@ -180,7 +186,7 @@ def _build_row(
     is_winner = item.vote_count.outcome == "granted" if item.vote_count and sitting.is_ranking_closed else not ground
     return schemas.RankingRowResponse(
         **_describe_item(case, item, new_sum or entry.get_sum(item)),
-        sheets=sitting.get_counted_sheets(item),
+        sheets=sitting.get_counted_points_by_member(item),
         awaited=sitting.list_awaited_scorers(item),
         recused=list(item.recused),
         added=standing.score.added if standing else item.added.points if item.added else 0,

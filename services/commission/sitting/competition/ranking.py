@@ -17,12 +17,13 @@ Claim = Literal["open", "held", "won", "given-up"]
 
 @dataclass(frozen=True, slots=True)
 class Competitor:
-    """An application of the call that has points.
+    """An application that has points and takes part in the ranking of its call.
 
-    - `needs`: what it takes from the call's money if it wins.
-    - `lot`: what it competes for, if there is one winner for each lot.
-    - `claim`: `open` if it can still win, `won` if it did at another sitting, and `given-up` if it only keeps its place.
-      It is `held` for a complainant who keeps an earlier win, and competes only for what it `needs` beyond that.
+    - `needs`: the sum that it takes from the call's money if it wins.
+    - `lot`: the lot that it competes for, if each lot has one winner.
+    - `claim`: one of four states. `open` can still win. `won` has won at another sitting. `given-up` keeps its place
+      but cannot win. `held` is a complainant who keeps an earlier grant and competes only for the additional sum in
+      `needs`.
     """
 
     application: UUID
@@ -36,7 +37,10 @@ class Competitor:
 
 @dataclass(frozen=True, slots=True)
 class Placing:
-    """A competitor's place, within its lot if there are lots. An open claim without a `ground` wins."""
+    """A competitor's place in the ranking, counted within its lot if there are lots.
+
+    `ground` is the reason why the competitor loses. A competitor whose claim is `open` wins if `ground` is None.
+    """
 
     competitor: Competitor
     place: int
@@ -48,10 +52,11 @@ class Placing:
 
 
 def rank_competitors(rules: CompetitionRules, competitors: Iterable[Competitor], free: Decimal | None) -> list[Placing]:
-    """Place the competitors from the best down, and decide each open claim. `free` is None if money sets no limit.
+    """Order the competitors from best to worst, and decide for each undecided one whether it wins.
 
-    The money is given out from the top, and stops at the first sum that does not fit: a cheaper application further
-    down does not overtake a better one. No text says so; it is assumed.
+    `free` is the money left in the call, or None if there is no limit. Money is given out from the top, and stops at
+    the first sum that does not fit, so a cheaper application never overtakes a better one. No legal text states this
+    rule; we assume it.
     """
     ordered = _order_competitors(rules, competitors)
     lots: dict[str, list[Competitor]] = {}
@@ -97,6 +102,8 @@ def _order_competitors(rules: CompetitionRules, competitors: Iterable[Competitor
 
 
 def _order_by_chair(tied: Sequence[Competitor]) -> list[Competitor]:
-    """Order equal results by the presiding member's points. One that this member did not score keeps its position."""
+    """Order tied competitors by the presiding member's points. A competitor whom that member did not score keeps its
+    position.
+    """
     scored = iter(sorted((c for c in tied if c.score.chair is not None), key=lambda c: -(c.score.chair or 0)))
     return [c if c.score.chair is None else next(scored) for c in tied]

@@ -8,15 +8,15 @@ class NotACompetition(Refused, code="not-a-competition"):
 
 
 class DecidedByPoints(Refused):
-    """This sitting ranks a call by points, so nobody votes and the ranking gives the grounds."""
+    """This sitting ranks applications by points, so members cannot vote and the secretary cannot choose a refusal ground."""
 
 
 class CallsDiffer(Refused):
-    """A sitting ranks one call, and these applications belong to different ones."""
+    """These applications belong to different calls, but one sitting can rank the applications of only one call."""
 
 
 class PointsDoNotMatchCriteria(Refused):
-    """The points are not given for exactly the competition's criteria."""
+    """The points leave out one of the competition's criteria, or name an unknown criterion."""
 
     status = 422
     field = "/points"
@@ -32,39 +32,42 @@ class PointsOutOfRange(Refused):
 
 
 class PointsAlreadyGiven(Refused):
-    """The member has other points on record. Only a correction, which needs a reason, replaces them."""
+    """Different points are already recorded for this member. To replace them, send a correction with a reason."""
 
     field = "/points"
 
 
 class PointsAreKept(Refused):
-    """The application is a successor that keeps the points of the case with this number."""
+    """The application's points cannot be changed, because they are inherited from the earlier case with this `number`."""
 
     param_names = ("number",)
 
 
 class CallStillOpen(Refused):
-    """The call still takes applications."""
+    """The ranking cannot be closed, because the call still accepts applications."""
 
     is_temporary = True
     param_names = ("closes",)
 
 
 class ApplicationsMissing(Refused):
-    """Applications of the call are not on this agenda: `admitted` ones, and `coming` ones that are still checked."""
+    """The ranking cannot be closed, because some applications of the call are not on the sitting's agenda.
+
+    `admitted` lists those that are ready for a sitting, and `coming` lists those that are still being checked.
+    """
 
     is_temporary = True
     param_names = ("admitted", "coming")
 
 
 class PointsMissing(Refused):
-    """A member who takes part in these items has not scored them."""
+    """The ranking cannot be closed, because a member has not yet scored the applications with these `numbers`."""
 
     is_temporary = True
     param_names = ("numbers",)
 
 
 class ItemsWithoutQuorum(Refused):
-    """Too few members take part in scoring these items."""
+    """Too few members take part in scoring the applications with these `numbers` to form a quorum."""
 
     param_names = ("numbers",)

@@ -13,7 +13,7 @@ class CriterionResponse(BaseModel):
 
 
 class CompetitionResponse(BaseModel):
-    """The call that a sitting ranks, and the rules by which it does."""
+    """The call for applications that a sitting ranks by points, and the rules of that ranking."""
 
     sitting: UUID
     procedure: str = Field(description="As `act/procedure`")
@@ -48,13 +48,15 @@ class OwnPointsItemResponse(CompetitionItemResponse):
 
 
 class OwnPointsResponse(CompetitionResponse):
-    """The agenda with the caller's own points, and nobody else's."""
+    """The agenda of a competition's sitting, with the points that the caller gave. Other members' points are not shown."""
 
     items: list[OwnPointsItemResponse]
 
 
 class RankingRowResponse(CompetitionItemResponse):
-    """An application's result. Before the ranking is closed, it is what the points so far would give."""
+    """An application's result in a competition. Until the ranking is closed, it is a preview based on the points given
+    so far.
+    """
 
     sheets: dict[UUID, dict[str, int]] = Field(description="The points that count, by member and criterion")
     awaited: list[UUID] = Field(description="The members whose points are missing")
@@ -103,7 +105,7 @@ class RankingResponse(CompetitionResponse):
 
 
 class CallMoneyResponse(BaseModel):
-    """A call that is ranked by points or states money, with what has been granted from it."""
+    """The money limit of a call for applications, and how much of it has been granted."""
 
     procedure: str = Field(description="As `act/procedure`")
     title: str
@@ -118,11 +120,11 @@ class CallMoneyResponse(BaseModel):
 
 
 class NextInLineResponse(BaseModel):
-    """An application that reached the threshold but lost, and has not given up.
+    """An application on a call's waiting list: it has enough points to win, but lost, and has not been withdrawn.
 
     The values of `state` are:
 
-    - `pending`: its refusal is not final or not told yet.
+    - `pending`: the refusal is not final yet, or the applicant has not been notified.
     - `refused`: its case has ended. The head can cancel the refusal.
     - `cancelled`: the refusal is cancelled, and `application` is the successor, which waits for a sitting.
     """
@@ -140,4 +142,6 @@ class NextInLineResponse(BaseModel):
 
 
 class CallLineResponse(CallMoneyResponse):
+    """The budget of a call for applications, with the waiting list of applications that lost but could still win."""
+
     line: list[NextInLineResponse] = Field(description="Who is next, from the best down")
