@@ -5,9 +5,10 @@ import json
 import time
 from asyncio.subprocess import DEVNULL
 from collections import Counter
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
+from datetime import timedelta
 from io import BytesIO
 from itertools import cycle, product
 from pathlib import Path
@@ -155,7 +156,7 @@ async def _time_registrations_during_list(table: bytes, count: int) -> list[floa
     """Process the list again while other applications are registered, and return the seconds of each registration."""
     durations = list[float]()
     async with _start_list_case(CHECKOUT) as case, asyncio.TaskGroup() as tasks:
-        registering = tasks.create_task(_register_continuously(case, durations))
+        registering = tasks.create_task(_register_continuously(await _prepare_registrations(case), durations))
         await case.import_table(table)
         await case.grant()
         await case.pay(count)
@@ -187,15 +188,20 @@ async def _start_list_case(release: Path) -> AsyncIterator[ListCase]:
                 yield case
 
 
-async def _register_continuously(case: ListCase, durations: list[float]) -> None:
-    """Register applications on the list's date and record each duration, until cancelled."""
+async def _prepare_registrations(case: ListCase) -> Callable[[], Awaitable[str]]:
+    """Return a function that registers a new application, an hour after the list's, as the clock must not go back."""
     published, example_case = load_example_case(BACKGROUND_PROCEDURE, "granted")
     registration = case.driver.example_case.acts[0]
     stage = DemoEnvironment(case.stage.http, case.stage.operator, published)
-    await stage.prepare_demo_data(parse_local_time(registration.at, stage.time_zone))
+    await stage.prepare_demo_data(parse_local_time(registration.at, stage.time_zone) + timedelta(hours=1))
+    return lambda: ExampleCaseDriver(stage, example_case).intake.register(registration)
+
+
+async def _register_continuously(register: Callable[[], Awaitable[str]], durations: list[float]) -> None:
+    """Register applications and record each duration, until cancelled."""
     while True:
         started_at = time.perf_counter()
-        await ExampleCaseDriver(stage, example_case).intake.register(registration)
+        await register()
         durations.append(time.perf_counter() - started_at)
         await asyncio.sleep(0.1)
 
