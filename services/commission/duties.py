@@ -1,5 +1,4 @@
-"""Enforces the policy `separate-duties`: an official who checked a case may not decide it, and one who decided it may
-not pay it.
+"""Enforces the policy `separate-duties`: a case's checker may not decide the case, and its decider may not pay it.
 
 Each function first looks for a conflict in the events that are already loaded. It reads the policy only if it finds
 one, so an ordinary case costs no query.

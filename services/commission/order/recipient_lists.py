@@ -13,7 +13,7 @@ from services.commission.entitlement.payee import Payee, get_personal_text_or_em
 from services.commission.entitlement.values import RecipientListPersonEntry, make_entitlement_key
 from services.commission.order.lines import BenefitPaymentReference, OrderLine, PaymentOrder
 from services.commission.people.domain import RecipientListPayment
-from services.commission.people.shares import find_or_build_share
+from services.commission.people.shares import find_or_build_listed_person_entitlement
 from services.commission.people.unbanked import find_unbanked_people, load_payable_people
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -57,7 +57,7 @@ class RecipientListLines:
         benefits = {}
         for line in lines:
             entry = self.entries[line.line]
-            share = await find_or_build_share(self.work, self.case, entry.part, entry.of)
+            share = await find_or_build_listed_person_entitlement(self.work, self.case, entry.part, entry.of)
             benefits[line.line] = BenefitPaymentReference(share, 0)
         return benefits
 

@@ -69,7 +69,7 @@ async def _describe_list_payment(
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         return {}
     command = parse_queued_command(request)
-    rule = due.resolve_rule(command.unbanked)
+    rule = due.resolve_rule_for_unbanked_people(command.unbanked)
     people = due.people - len(due.returned) - (len(due.unbanked) if rule == "stay-due" else 0)
     values: SummaryValues = {"recipients": people, "total": due.calculate_total(people)}
     if due.unbanked:

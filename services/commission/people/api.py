@@ -36,7 +36,7 @@ async def pay_recipient_list(
     by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)],
     command: PayListedRecipients,
 ) -> CommandAcceptedResponse:
-    return await by.execute(handlers.pay_list_or_queue, application, command)
+    return await by.execute(handlers.pay_list_or_queue_for_confirmation, application, command)
 
 
 @router.post(

@@ -1,7 +1,7 @@
-"""Builds the XLSX table of payees and sums for the bank.
+"""Builds the XLSX spreadsheet of payees and sums that a provider sends to its bank.
 
-The first sheet holds nothing but payments, because programs take each of its rows for one. The count, the totals and
-the code of the purpose are on the second sheet.
+The first sheet holds only payments, because programs that import it treat every row as a payment. The totals and the
+payment codes are on the second sheet.
 """
 
 import asyncio
@@ -34,11 +34,11 @@ COLUMN_WIDTHS = {
     "kbe": 7,
 }
 SUMMARY_COLUMN_WIDTHS = (70, 16, 22)
-GROUPS_WITHOUT_BANK = ("unknown-bank", "cash", "no-account", "erased")
+SUMMARY_GROUPS_WITHOUT_BANK = ("unknown-bank", "cash", "no-account", "erased")
 
 
 class BankTableLine(NamedTuple):
-    """One payment. Data that is unknown or erased is empty."""
+    """One payment in the spreadsheet for the bank. A field is empty if its value is unknown or was erased."""
 
     number: str
     name: str
@@ -56,7 +56,7 @@ def get_cash_label(language: Language) -> str:
 def build_bank_table_response(
     batches: AsyncIterable[Iterable[BankTableLine]], language: Language, file_name: str
 ) -> StreamingResponse:
-    """Send the table while it is being made, so that no proxy on the way gives up on a long one."""
+    """Return a response that streams the spreadsheet for the bank while it is built, so that proxies do not time out."""
     headers = {"Content-Disposition": f"attachment; filename={file_name}"}
     return StreamingResponse(stream_bank_table(batches, language), media_type=XLSX_MEDIA_TYPE, headers=headers)
 
@@ -64,8 +64,8 @@ def build_bank_table_response(
 async def stream_bank_table(
     batches: AsyncIterable[Iterable[BankTableLine]], language: Language
 ) -> AsyncIterator[bytes]:
-    """Yield the bytes of the workbook. Other requests are served between its batches."""
-    table = _BankTable(language)
+    """Yield the bytes of the XLSX spreadsheet for the bank. The event loop can serve other requests between batches."""
+    table = _BankWorkbookBuilder(language)
     with closing(WorkbookStream(table.book)) as stream:
         async for lines in batches:
             yield stream.append_rows(map(table.add_payment, lines))
@@ -74,8 +74,8 @@ async def stream_bank_table(
         yield stream.finish()
 
 
-class _BankTable:
-    """Turns payments into rows, and adds them up by bank for the second sheet."""
+class _BankWorkbookBuilder:
+    """Builds the workbook for the bank: one row per payment on the first sheet, and totals per bank on the second."""
 
     def __init__(self, language: Language) -> None:
         self._language, self._directory, self._last_position = language, load_bank_directory(), 0
@@ -98,7 +98,7 @@ class _BankTable:
         set_column_widths(self._summary, *SUMMARY_COLUMN_WIDTHS)
 
     def add_payment(self, line: BankTableLine) -> tuple[StreamedCell, ...]:
-        """Count a payment and return its row."""
+        """Add a payment to the totals per bank, and return the cells of its row in the spreadsheet."""
         account, bic, kbe = line.account, "", ""
         if not line.number:
             group = "erased"
@@ -137,7 +137,7 @@ class _BankTable:
     def _list_totals(self) -> Iterator[tuple[str, int, Decimal]]:
         for bic, bank in sorted(self._banks_by_bic.items()):
             yield f"{bic}, {bank.name}", self._counts[bic], self._sums[bic]
-        for group in GROUPS_WITHOUT_BANK:
+        for group in SUMMARY_GROUPS_WITHOUT_BANK:
             if self._counts[group]:
                 yield self._translate(group), self._counts[group], self._sums[group]
         yield self._translate("total"), self._last_position, sum(self._sums.values(), Decimal(0))

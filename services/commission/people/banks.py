@@ -1,4 +1,4 @@
-"""The banks' identification codes (BIC) and the payment codes that a table for the bank needs."""
+"""Loads the directory of banks' identification codes (BIC) and the payment codes that the spreadsheet for the bank needs."""
 
 import os
 from functools import cache
@@ -15,7 +15,7 @@ BANK_CODE_IN_IBAN = slice(4, 7)
 
 
 def _restore_three_digits(value: object) -> object:
-    """Turn a code without quotes, which YAML reads as a number, back into text with its leading zeros."""
+    """Convert a number back to a three-digit code with leading zeros, because YAML reads an unquoted code as a number."""
     return f"{value:03d}" if isinstance(value, int) and not isinstance(value, bool) else value
 
 
@@ -28,21 +28,27 @@ class Bank(RegulationModel):
 
 
 class BeneficiaryCode(RegulationModel):
-    """The КБе of a private person. `assumed` means that no legal text or accountant has confirmed it."""
+    """The beneficiary code (КБе) that marks the payee of a bank transfer as a private person.
+
+    `assumed` means that no legal text or accountant has confirmed the code.
+    """
 
     code: str = Field(pattern="^[12][0-9]$", coerce_numbers_to_str=True)
     assumed: bool = False
 
 
 class PaymentPurposeCode(RegulationModel):
-    """The КНП of all payments. `assumed` means that no legal text or accountant has confirmed it."""
+    """The payment purpose code (КНП) that is stated for all bank transfers of benefits.
+
+    `assumed` means that no legal text or accountant has confirmed the code.
+    """
 
     code: ThreeDigitCode
     assumed: bool = False
 
 
 class BankDirectory(RegulationModel):
-    """The content of banks.yaml."""
+    """The payment codes, and the known banks keyed by the three-digit bank code in an IBAN. It is read from banks.yaml."""
 
     kbe: BeneficiaryCode
     knp: PaymentPurposeCode
@@ -53,7 +59,7 @@ class BankDirectory(RegulationModel):
 
 
 class BankDirectoryAdditions(RegulationModel):
-    """The content of the operator's file, in which everything is optional."""
+    """The banks and payment codes from the operator's file (REGLAMENT_BANKS), which extend or replace the built-in ones."""
 
     kbe: BeneficiaryCode | None = None
     knp: PaymentPurposeCode | None = None
@@ -61,7 +67,10 @@ class BankDirectoryAdditions(RegulationModel):
 
 
 def load_bank_directory() -> BankDirectory:
-    """Return the built-in directory with the additions of the file in REGLAMENT_BANKS. Raise InvalidRegulation."""
+    """Return the built-in banks and payment codes, merged with the operator's file named by REGLAMENT_BANKS.
+
+    Raises InvalidRegulation if that file is invalid.
+    """
     return _load_merged_bank_directory(os.environ.get("REGLAMENT_BANKS", ""))
 
 

@@ -14,8 +14,8 @@ class PayListedRecipients(BackdatableCommand):
 
     unbanked: UnbankedPeopleRule | None = Field(
         None,
-        description="What happens to people without a bank account. If it is absent, they stay due, unless nobody on"
-        " the list has an account: such a list is paid whole, by its addresses",
+        description="What happens to people without a bank account. By default, their money stays due. If nobody on"
+        " the list has an account, the default is to pay everybody at their listed address",
     )
 
 

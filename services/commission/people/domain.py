@@ -67,10 +67,11 @@ class RecipientListPayment(Aggregate):
         person: UUID
 
     class RecipientListPaid(Aggregate.Event):
-        """The list was sent for payment. The `held` people stay due.
+        """The list of recipients was sent for payment. `held` is the number of people who were left out and are still
+        owed.
 
-        `held_parts` are the batches of those without an account. The others are in `returned`, because their account
-        had sent another payment back.
+        People are left out for two reasons. Some have no bank account; `held_parts` holds the numbers of their batches.
+        For the people in `returned`, the bank had returned another payment from the same account.
         """
 
         people: int
@@ -95,7 +96,7 @@ class RecipientListPayment(Aggregate):
         self.held_parts: tuple[int, ...] = ()
 
     def is_held(self, person: ListedPerson) -> bool:
-        """Return whether the list was paid without this person, who has no bank account and stays due."""
+        """Return whether this person was left out of the list's payment because they have no bank account."""
         return self.unbanked == "stay-due" and person.account is None
 
     @event(PersonExcludedFromPayment)

@@ -32,7 +32,7 @@ async def grant_benefit_to_recipient_list(
 ) -> Giving:
     """Calculate the benefit for a whole list of recipients and reserve the total in the budget.
 
-    Nothing is reserved for the people whom a cancelled list has granted already.
+    Nothing is reserved for people who already got the benefit in an earlier, cancelled case on the same application.
 
     Raises NobodyLeftOnRecipientList, NoBudgetForYear or InsufficientBudget.
     """
@@ -49,7 +49,10 @@ async def grant_benefit_to_recipient_list(
 
 
 async def _count_people_on_cancelled_lists(work: UnitOfWork, case: Case, benefit: Giving) -> int:
-    """Return how many people on a successor's list have the sum from a predecessor. Raises EventDependencyMissing."""
+    """Count the listed people who already got the benefit in an earlier, cancelled case on the same application.
+
+    Raises EventDependencyMissing if part of the list has not reached this service yet.
+    """
     count = 0
     for part in range(1, _count_recipient_batches(case, benefit) + 1) if case.registered.predecessors else ():
         people = await _load_people_in_batch(work, case, part)
@@ -143,7 +146,10 @@ def _find_people_already_on_recipient_list(
 def _find_people_on_cancelled_lists(
     people: list[ListedPerson], recipients_by_mark: dict[str, BenefitRecipient], case: Case
 ) -> dict[UUID, str]:
-    """Return the people to whom a predecessor's list granted the sum, each with that list's number. Those grants stay."""
+    """Return the people who already got the benefit in an earlier, cancelled case, each with that case's number.
+
+    Their grants stay valid, so they must not get the benefit again.
+    """
     predecessors = {predecessor.application for predecessor in case.registered.predecessors}
     return {
         listed.person: membership.number

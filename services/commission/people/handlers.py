@@ -31,7 +31,7 @@ from services.commission.people.commands import PayListedRecipients, RecordRecip
 from services.commission.people.domain import GrantedRecipientBatch
 from services.commission.people.refusals import PersonNotPaidThroughRecipientList, RecipientListStillBeingProcessed
 from services.commission.people.shares import (
-    find_or_build_share,
+    find_or_build_listed_person_entitlement,
     load_listed_person_entitlement,
     load_recipient_list_payment,
 )
@@ -49,11 +49,11 @@ from shared.web.commands import ActorContext
 PAYMENT_STEP_KIND = "pay"
 
 
-class ListPaymentDue(NamedTuple):
-    """How many `people` are owed `each` sum.
+class RecipientListAmountsDue(NamedTuple):
+    """What is due to a list of recipients: the number of `people`, and the sum for `each` of them.
 
-    `unbanked` holds the batch number of each one without an account, and `returned` those whose account has sent
-    another payment back.
+    `unbanked` maps each person without a bank account to their batch number. `returned` lists, with their batch
+    numbers, the people from whose account the bank has returned another payment.
     """
 
     people: int
@@ -64,18 +64,20 @@ class ListPaymentDue(NamedTuple):
     def calculate_total(self, people: int) -> str:
         return f"{self.each * people:.2f}"
 
-    def resolve_rule(self, chosen: UnbankedPeopleRule | None) -> UnbankedPeopleRule | None:
-        """Return what happens to the people without an account.
+    def resolve_rule_for_unbanked_people(self, chosen: UnbankedPeopleRule | None) -> UnbankedPeopleRule | None:
+        """Return the rule for people without a bank account: the `chosen` one, or by default that their money stays
+        due.
 
-        A list without any account is not meant for transfers, so by default it is paid whole.
+        If nobody on the list has an account, the list is not meant for bank transfers. The default is then None:
+        everybody is paid.
         """
         return chosen or ("stay-due" if 0 < len(self.unbanked) < self.people else None)
 
 
-async def pay_list_or_queue(
+async def pay_list_or_queue_for_confirmation(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: PayListedRecipients
 ) -> str:
-    """Pay an approved list or, under the policy `four-eyes`, queue its payment for a second official."""
+    """Pay an approved list of recipients. Under the policy `four-eyes`, queue the payment for a second official instead."""
     case = await load_case(work, application)
     pay = partial(pay_approved_recipient_list, acting=acting, application=application, command=command)
     if not await is_confirmation_required(work, provider := case.registered.provider):
@@ -104,10 +106,13 @@ async def pay_approved_recipient_list(
     await require_may_pay(work, case, acting.account)
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         raise RecipientListStillBeingProcessed
-    rule, payment = due.resolve_rule(command.unbanked), await load_recipient_list_payment(work, case)
+    rule, payment = (
+        due.resolve_rule_for_unbanked_people(command.unbanked),
+        await load_recipient_list_payment(work, case),
+    )
     held = due.unbanked if rule == "stay-due" else {}
     for part, person in due.returned:  # Before the list counts as paid, so that these shares are created unpaid.
-        share = await find_or_build_share(work, case, part, person)
+        share = await find_or_build_listed_person_entitlement(work, case, part, person)
         share.hold_for_returned_account(work.now)
         await tell_recipient_if_payment_is_held(work, case, share)
     held_count, held_parts = len(held) + len(due.returned), tuple(sorted(set(held.values())))
@@ -119,7 +124,7 @@ async def pay_approved_recipient_list(
     return str(application)
 
 
-async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> ListPaymentDue | None:
+async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> RecipientListAmountsDue | None:
     """Return what is due to the people on a list of benefit recipients.
 
     Return None until every batch of the list has been granted.
@@ -136,9 +141,9 @@ async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> List
         return None
     people = last_part.so_far - len((await load_recipient_list_payment(work, case)).withheld)
     if is_granted_in_kind(case):
-        return ListPaymentDue(people, Decimal(determined.gives.sum), {}, [])
+        return RecipientListAmountsDue(people, Decimal(determined.gives.sum), {}, [])
     unbanked, returned = await find_unbanked_people(work, case), await find_people_with_returned_accounts(work, case)
-    return ListPaymentDue(people, Decimal(determined.gives.sum), unbanked, returned)
+    return RecipientListAmountsDue(people, Decimal(determined.gives.sum), unbanked, returned)
 
 
 async def record_list_payment_returned_by_bank(

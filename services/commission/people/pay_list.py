@@ -1,4 +1,4 @@
-"""Reads the payments of a paid list of benefit recipients, for its table for the bank."""
+"""Loads the payments of a paid list of benefit recipients, as rows of the spreadsheet for the bank."""
 
 from collections.abc import AsyncIterator
 
@@ -19,12 +19,15 @@ BATCH_EVENTS_SQL = (
     " and type in ('PeopleListed', 'PeopleGranted')"
 )
 BATCHES_PER_QUERY = 5
-"""More would save few queries, and keep other requests waiting while the rows are written."""
+"""How many batches of listed people are loaded at once. A larger number would block other requests for longer."""
 ENCRYPTED_FIELDS = ("number", "name", "account", "address")
 
 
 async def load_paid_list_batches(work: UnitOfWork, case: Case) -> AsyncIterator[list[BankTableLine]]:
-    """Return the payments a few batches at a time, in list order. Raises RecipientListNotPaidYet before the first batch."""
+    """Return an iterator over the payments of a paid list of recipients, in chunks and in list order.
+
+    Raises RecipientListNotPaidYet at once, not during the iteration.
+    """
     listed, payment = case.get_latest_event(PeopleProposed), await load_recipient_list_payment(work, case)
     determined = case.get_latest_event(ApplicationDetermined)
     if listed is None or payment.paid_at is None or determined is None or determined.gives is None:
@@ -39,9 +42,11 @@ async def load_paid_list_batches(work: UnitOfWork, case: Case) -> AsyncIterator[
 async def _load_paid_batches(
     work: UnitOfWork, subjects: list[str], payment: RecipientListPayment, each: str
 ) -> list[BankTableLine]:
-    """Decrypt the batches straight from their JSON.
+    """Return the rows for the bank's spreadsheet from these batches of listed people, decrypting the events' JSON
+    directly.
 
-    The unit of work would validate every field and keep every key and event, which is too slow for 200,000 people.
+    Loading the events through the unit of work would validate every field and cache every key and event, which is too
+    slow for 200,000 people.
     """
     rows = await work.store.pool.fetch(BATCH_EVENTS_SQL, subjects)
     data = {(row["subject"], row["type"]): from_json(row["data"]) for row in rows}

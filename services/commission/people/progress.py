@@ -1,4 +1,4 @@
-"""How far the granting of a benefit to an approved list of people has got. It is read from the batches' events."""
+"""Reports the progress of granting a benefit to an approved list of people, which happens one batch at a time."""
 
 from pydantic import BaseModel, Field
 
@@ -14,7 +14,7 @@ SELECT_LAST_GRANTED_BATCH_SQL = """select data from events where subject = (
 
 
 class GrantingProgressResponse(BaseModel):
-    """How far the granting of a benefit to a list of people has got. Before the approval, both numbers are 0."""
+    """The progress of granting a benefit to a list of people. Both numbers are 0 until the list is approved."""
 
     is_under_way: bool
     people: int = Field(description="The people on the approved list")

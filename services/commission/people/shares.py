@@ -32,10 +32,12 @@ async def load_listed_person_entitlement(
     )
     listed = work.parse_event(PeopleListed, next(row for row in rows if row.type == PeopleListed.name()))
     person = next(listed_person for listed_person in listed.people if listed_person.mark == mark)
-    return case, await find_or_build_share(work, case, membership.part, person)
+    return case, await find_or_build_listed_person_entitlement(work, case, membership.part, person)
 
 
-async def find_or_build_share(work: UnitOfWork, case: Case, part: int, person: ListedPerson) -> Entitlement:
+async def find_or_build_listed_person_entitlement(
+    work: UnitOfWork, case: Case, part: int, person: ListedPerson
+) -> Entitlement:
     payment, determined = await load_recipient_list_payment(work, case), case.get_latest_event(ApplicationDetermined)
     assert determined
     assert determined.gives

@@ -1,7 +1,7 @@
-"""The people on a list of benefit recipients who have no bank account, or one that has returned a payment.
+"""Finds the people on a list of benefit recipients who have no bank account, or whose account has returned a payment.
 
-If the list is paid without them, each gets a separate `Entitlement` and stays due. There may be thousands, so the
-entitlements are created one batch at a time, and each batch triggers the next.
+If the list is paid without them, each gets a separate `Entitlement` that records the money still due. There may be
+thousands of such people, so the entitlements are created one batch at a time, and each batch triggers the next.
 """
 
 from uuid import UUID
@@ -12,7 +12,7 @@ from services.commission.entitlement.returned_accounts import (
     query_entitlements_with_returned_payment,
 )
 from services.commission.entitlement.updates import load_recipients, tell_recipient_if_payment_is_held
-from services.commission.people.shares import find_or_build_share, load_recipient_list_payment
+from services.commission.people.shares import find_or_build_listed_person_entitlement, load_recipient_list_payment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.people import (
@@ -52,7 +52,7 @@ async def find_unbanked_people(work: UnitOfWork, case: Case) -> dict[UUID, int]:
 
 
 async def find_people_with_returned_accounts(work: UnitOfWork, case: Case) -> list[tuple[int, ListedPerson]]:
-    """Return the people whom the list would pay into an account that has returned money, with their batch numbers."""
+    """Return the listed people from whose account the bank has returned another payment, each with their batch number."""
     returned = await query_entitlements_with_returned_payment(work, case.registered.provider)
     recipients = await load_recipients(work, case.registered.provider, list(returned))
     memberships = (membership for recipient in recipients.values() for membership in recipient.lists)
@@ -67,7 +67,7 @@ async def find_people_with_returned_accounts(work: UnitOfWork, case: Case) -> li
 
 
 async def load_payable_people(work: UnitOfWork, case: Case, part: int) -> list[ListedPerson]:
-    """Return the people of one granted batch whose payment was not stopped before the list was paid."""
+    """Return the people in one batch of a list who were granted the benefit and were not excluded from the list's payment."""
     rows = {row.type: row for row in await work.load_events(part_of(case.application, part))}
     granted = set(work.parse_event(PeopleGranted, rows[PeopleGranted.name()]).granted)
     granted -= (await load_recipient_list_payment(work, case)).withheld
@@ -77,12 +77,12 @@ async def load_payable_people(work: UnitOfWork, case: Case, part: int) -> list[L
 async def when_list_is_paid_then_hold_next_batch(work: UnitOfWork, row: EventRow) -> None:
     if row.type == PeopleHeld.name():
         done = PeopleHeld.model_validate_json(row.data)
-        await _hold_next_batch(work, await load_case(work, done.application), done.part)
+        await _hold_payments_of_next_batch(work, await load_case(work, done.application), done.part)
     elif ListPaid.model_validate_json(row.data).held:
-        await _hold_next_batch(work, await load_case(work, row.subject or ""), 0)
+        await _hold_payments_of_next_batch(work, await load_case(work, row.subject or ""), 0)
 
 
-async def _hold_next_batch(work: UnitOfWork, case: Case, previous_part: int) -> None:
+async def _hold_payments_of_next_batch(work: UnitOfWork, case: Case, previous_part: int) -> None:
     payment = await load_recipient_list_payment(work, case)
     if (part := next((part for part in payment.held_parts if part > previous_part), None)) is None:
         return
@@ -91,5 +91,7 @@ async def _hold_next_batch(work: UnitOfWork, case: Case, previous_part: int) -> 
         return
     for person in await load_payable_people(work, case, part):
         if payment.is_held(person) and person.number.text:
-            await tell_recipient_if_payment_is_held(work, case, await find_or_build_share(work, case, part, person))
+            await tell_recipient_if_payment_is_held(
+                work, case, await find_or_build_listed_person_entitlement(work, case, part, person)
+            )
     work.record_integration_event(subject, PeopleHeld(happened_at=work.now, application=case.application, part=part))

@@ -104,7 +104,7 @@ def build_annex_document(
 ) -> PdfDocument:
     """Build the protocol's annex with the discussion, votes and decision on one application.
 
-    With the monthly calculation `index`, a benefit that the act states in indices is also given in tenge.
+    `index` is the monthly calculation index (MCI). If it is given, a benefit stated in MCI is also printed in tenge.
     """
     item, project = sitting.get_agenda_item(case.application), case.registered.project
     ground = find_refusal_ground(case.procedure, item.ground)
@@ -131,9 +131,10 @@ def build_annex_document(
 
 
 def build_protocol_part_document(sitting: Sitting, body: DecidingBody, case: Case, specimen: bool) -> PdfDocument:
-    """Build the part of the protocol that concerns one application, even before the protocol is drawn up.
+    """Build the part of a sitting's protocol that concerns one application. This works even before the protocol is
+    drafted.
 
-    It has neither the agenda nor the dissenting opinions, because they may be about other applicants.
+    The agenda and the dissenting opinions are left out, because they may concern other applicants.
     """
     roll, item, protocol = sitting.roll_call, sitting.get_agenda_item(case.application), sitting.protocol
     ground = find_refusal_ground(case.procedure, item.ground)

@@ -82,9 +82,7 @@ async def does_item_need_hearing(work: UnitOfWork, item: AgendaItem, case: Case,
 
 
 def is_final_once_drafted(case: Case) -> bool:
-    """Return whether the case's procedure has no step for signing the protocol, so that a refusal is final once it is
-    drafted.
-    """
+    """Return whether the case's protocol is final as soon as it is drafted, because the procedure has no step to sign it."""
     return not case.get_steps_of_kind("sign-protocol")
 
 

@@ -1,6 +1,7 @@
 """HTTP routes that return one application's part of a sitting's protocol, and that application's annex to the protocol.
 
-The applicant may read both (Administrative Procedural Code, article 75), so they say nothing about other applications.
+The applicant may read both (article 75 of the Administrative Procedural and Process-Related Code), so they say nothing
+about other applications.
 """
 
 from typing import Annotated

@@ -65,7 +65,10 @@ def _serialize_decision(meeting: SittingMeeting, item: AgendaItem) -> dict[str, 
 
 
 def _serialize_points(meeting: SittingMeeting, item: AgendaItem) -> dict[str, Any]:
-    """Return a competition's points and place. A vote has no such keys, so the texts of votes stay as they were signed."""
+    """Return an agenda item's points and place in a competition, for the protocol's signed text.
+
+    The result is empty for a vote, so that the texts of protocols that were signed earlier do not change.
+    """
     if item.standing is None:
         return {}
     score, scorers = item.standing.score, meeting.list_voters(item)

@@ -42,8 +42,7 @@ class Score(BaseModel):
 
 
 class KeptScore(BaseModel):
-    """The competition score that a case inherits from an earlier case on the same application, whose case number is
-    `number`.
+    """The competition score that a case inherits from an earlier case (`number`) on the same application.
 
     `may_change` is true if a complaint led to the new case, so that the members may score the application again.
     """
@@ -138,9 +137,7 @@ class AgendaItem:
 
     @property
     def is_refused(self) -> bool:
-        """Whether the commission decided against the application, and the item was neither taken off the agenda nor
-        sent back.
-        """
+        """Whether the commission refused the application, and the item was neither taken off the agenda nor sent back."""
         is_against = self.vote_count is not None and self.vote_count.outcome == "refused"
         return is_against and not (self.removal_reason or self.is_sent_back)
 

@@ -1,4 +1,4 @@
-"""The values with which a protocol and its annexes print a competition's points and places."""
+"""Builds the template values with which a sitting's protocol and its annexes print a competition's points and places."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -14,7 +14,9 @@ from shared.texts.amounts import format_money
 
 
 def describe_ranking(sitting: Sitting, cases: Sequence[Case]) -> dict[str, Any] | None:
-    """Return the protocol's table, from the best down and by lot if there are lots. It is None if the body voted."""
+    """Return the ranking table for the sitting's protocol, sorted by lot and place, or None if the sitting decided by
+    vote.
+    """
     if sitting.terms.competition is None:
         return None
     case_by_id = {case.application: case for case in cases}
@@ -29,7 +31,7 @@ def describe_ranking(sitting: Sitting, cases: Sequence[Case]) -> dict[str, Any] 
 
 
 def describe_scoring(sitting: Sitting, case: Case, get_name: Callable[[UUID], str]) -> dict[str, Any] | None:
-    """Return the annex's table of each member's points for one application. It is None if the body voted."""
+    """Return the table of each member's points for one application's annex, or None if the sitting decided by vote."""
     item, scores = sitting.items[case.application], case.procedure.scores
     if item.standing is None or scores is None:
         return None
@@ -51,7 +53,10 @@ def describe_scoring(sitting: Sitting, case: Case, get_name: Callable[[UUID], st
 
 
 def _describe_row(case: Case, item: AgendaItem) -> dict[str, Any]:
-    """A citizen's sum is left to their annex, because the protocol itself outlives an erasure."""
+    """Return one application's row in the protocol's ranking table.
+
+    A private person's sum is left out, because the protocol is kept after that person's data is erased.
+    """
     assert item.standing  # a protocol is drafted only after the ranking is closed
     ground = find_refusal_ground(case.procedure, item.ground) if item.ground else None
     amount = item.sum or case.requested_amount
