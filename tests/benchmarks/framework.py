@@ -1,7 +1,4 @@
-"""Benchmark framework: measure the product against a baseline in alternating rounds, and report medians and ranges.
-
-RESULTS.md calls the baseline the "floor" and the product the "subject".
-"""
+"""Benchmark framework: measure the product against a baseline in alternating rounds, and report medians and ranges."""
 
 import os
 from collections.abc import Awaitable, Callable, Mapping
@@ -11,7 +8,6 @@ from statistics import median
 
 RoundRunner = Callable[[], Awaitable[Mapping[str, float]]]
 """Function that runs one round of the baseline or the product and returns a value for each metric name."""
-FIRST_RELEASE_COMMIT = "d7efafa"
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,12 +29,6 @@ class RunOptions:
 
     def pick_int(self, full: int, quick: int) -> int:
         return quick if self.quick else full
-
-    def goal_if_first_release(self, goal: "Goal") -> "Goal":
-        """Return the goal only when comparing with the first release, because release goals were set against that
-        one.
-        """
-        return goal if self.beside == FIRST_RELEASE_COMMIT else Goal()
 
 
 @dataclass(frozen=True, slots=True)

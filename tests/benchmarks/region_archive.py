@@ -30,8 +30,8 @@ COPY_EVENTS_SQL = f"""insert into events({EVENT_COLUMNS})
 TABLE_BYTES_SQL = "select relname = 'documents', sum(pg_total_relation_size(relid)) from pg_stat_user_tables group by 1"
 
 
-async def store_copies(postgres: EmbeddedPostgres, case_count: int) -> int:
-    """Add at least this many copies of the ended cases, and return their number."""
+async def store_copies(postgres: EmbeddedPostgres, case_count: int) -> None:
+    """Add at least this many copies of the ended cases."""
     intake = await connect_to_service(postgres, "intake")
     try:
         originals = await intake.fetchval(LIST_ENDED_CASES_SQL)
@@ -39,7 +39,6 @@ async def store_copies(postgres: EmbeddedPostgres, case_count: int) -> int:
         await intake.close()
     copies = -(-case_count // len(originals))
     await asyncio.gather(*(_copy_cases(postgres, service, originals, copies) for service in CASE_SERVICES))
-    return copies * len(originals)
 
 
 async def _copy_cases(postgres: EmbeddedPostgres, service: str, originals: list[str], copies: int) -> None:
