@@ -95,7 +95,7 @@ class WorkingDay:
         """Open the cabinets and the officials' live pages. Yield a function that counts the lost connections."""
         cabinets, streams = await self._prepare_cabinets(), list[asyncio.Task[None]]()
         try:
-            await cabinets.open()
+            await asyncio.wait_for(cabinets.open(), CABINET_CREATION_TIMEOUT_SECONDS)
             for official in self.officials:
                 path = "/live" if official.role == Role.CHANCELLERY else f"/cases/{self._pick_case().id}/live"
                 streams.append(asyncio.create_task(official.watch_page(path, opened := asyncio.Event())))
