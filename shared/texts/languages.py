@@ -22,6 +22,11 @@ def choose_locale(accept_language: str | None) -> Language:
     return max(best, key=lambda language: (best[language], -order.index(language)), default=DEFAULT_LANGUAGE)
 
 
+def choose_official_language(language: Language) -> Language:
+    """Return the language for a text that enters an official record. That is Russian or Kazakh, and never English."""
+    return "ru" if language == "ru" else "kk"
+
+
 def _parse_language_preference(item: str) -> tuple[str, float]:
     """Parse a header item such as `ru-KZ;q=0.8` into ("ru", 0.8). An invalid quality counts as 0."""
     tag, *parameters = (part.strip().lower() for part in item.split(";"))

@@ -265,7 +265,8 @@ class TestAtASitting:
         sitting = await convene_sitting(installation, own, other, body=body)
         await (await sitting.call_roll(("own-chair", "deputy", "member-1", "member-2"))).discuss()
 
-        assert [list(item["recused"]) for item in (await sitting.get_details())["items"]] == [[chair.account], []]
+        recused = [item["recused"] for item in (await sitting.get_details())["items"]]
+        assert recused == [{chair.account: "іс өзіне қатысты"}, {}]  # In Kazakh, although the secretary reads English.
         await installation.send_refused(chair.client, f"{own.item_path}/votes", {"choice": "for"}, **OWN_CASE)
         await sitting.vote({"own-chair": "for"}, other)
         await sitting.vote({"deputy": "for", "member-1": "for", "member-2": "against"})

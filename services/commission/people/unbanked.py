@@ -12,6 +12,7 @@ from services.commission.entitlement.returned_accounts import (
     query_entitlements_with_returned_payment,
 )
 from services.commission.entitlement.updates import load_recipients, tell_recipient_if_payment_is_held
+from services.commission.people.granting import get_people_removed_from_list
 from services.commission.people.shares import find_or_build_listed_person_entitlement, load_recipient_list_payment
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -22,7 +23,6 @@ from shared.contracts.people import (
     PeopleHeld,
     PeopleListed,
     PeopleProposed,
-    PersonStruck,
     part_of,
 )
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -45,8 +45,7 @@ async def find_unbanked_people(work: UnitOfWork, case: Case) -> dict[UUID, int]:
     """
     listed = case.get_latest_event(PeopleProposed)
     subjects = [part_of(case.application, part) for part in range(1, listed.parts + 1)] if listed else []
-    struck = {event.body.person for event in case.events.values() if isinstance(event.body, PersonStruck)}
-    excluded = struck | (await load_recipient_list_payment(work, case)).withheld
+    excluded = get_people_removed_from_list(case) | (await load_recipient_list_payment(work, case)).withheld
     rows = await work.store.pool.fetch(UNBANKED_PEOPLE_SQL, subjects)
     return {person: row["part"] for row in rows for person in row["people"] if person not in excluded}
 

@@ -20,7 +20,7 @@ from shared.case.case import Case
 from shared.case.parties import filter_parties, get_party_numbers
 from shared.case.representation import list_representatives
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.texts.languages import Language
+from shared.texts.languages import Language, choose_official_language
 from shared.texts.texts import load_display_names
 
 
@@ -106,9 +106,8 @@ def _require_sitting_can_finish(
 
 
 def recuse_barred_members(sitting: Sitting, conflicts: list[CaseConflicts], language: Language) -> None:
-    """Recuse each member from the agenda items in which they have a conflict of interest. The reason is written in
-    `language`.
-    """
+    """Recuse each member from the agenda items in which they have a conflict of interest."""
+    language = choose_official_language(language)  # The reason is printed in the protocol.
     for conflict in conflicts:
         application = conflict.case.application
         for member in sitting.roll_call.composition.members:

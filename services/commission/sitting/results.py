@@ -30,7 +30,7 @@ from shared.case.loading import load_case
 from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused, raise_combined_request_errors
-from shared.texts.languages import Language
+from shared.texts.languages import Language, choose_official_language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.commands import ActorContext
 
@@ -194,4 +194,4 @@ class _ResultRecorder:
 
     def _get_standard_text(self, code: str) -> str:
         """Return a default text for the protocol, in Russian or else Kazakh. A protocol is never written in English."""
-        return get_display_name_for_code("sitting-record", code, "ru" if self.language == "ru" else "kk")
+        return get_display_name_for_code("sitting-record", code, choose_official_language(self.language))

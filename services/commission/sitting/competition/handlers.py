@@ -37,7 +37,7 @@ from shared.case.loading import load_case
 from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused, raise_combined_request_errors
-from shared.texts.languages import Language
+from shared.texts.languages import Language, choose_official_language
 from shared.texts.texts import get_display_name_for_code, load_display_names
 from shared.web.commands import ActorContext
 
@@ -127,7 +127,7 @@ async def close_ranking(
     cases = [contest.entries[item.application].case for item in items if not item.standing]
     recuse_barred_members(sitting, await find_conflicts(work, sitting, cases), language)
     raise_combined_request_errors(find_obstacles_to_closing_ranking(contest, sitting, at, command.silent))
-    note = get_display_name_for_code("sitting-record", "note", "ru" if language == "ru" else "kk")
+    note = get_display_name_for_code("sitting-record", "note", choose_official_language(language))
     for case in cases:
         case.require_case_not_ended()
         conclusion = get_latest_expert_conclusion_digest(case)
