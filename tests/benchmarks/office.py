@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from functools import partial
+from math import ceil
 from pathlib import Path
 from statistics import median
 
@@ -30,8 +31,9 @@ DEMONSTRATION_API = "/api/demonstration/v1"
 FILLINGS_API = f"{DEMONSTRATION_API}/fillings"
 REAL_CASE_COUNT, QUICK_REAL_CASE_COUNT = 300, 100
 GROWTH_FACTOR, QUICK_GROWTH_FACTOR = 100, 5
-REQUESTS_PER_ROUND = 4
-WARM_UP_ROUNDS = 2
+REQUESTS_PER_ROUND = 5
+PAGE_ROUND_MILLISECONDS = 500
+"""A page is opened again and again for this long, because the kernel counts CPU time in steps of 10 ms."""
 PAGE_GROWTH_GOAL = Goal(1.5, 1.1, lower_is_better=True)
 PLAIN_AGGREGATE_SQL = """select outcome, count(*), count(*) filter (where late_after < $4), count(*) filter (where due < $4),
   sum(sum), sum(proposed) from views.register where provider = $1 and received_on between $2 and $3 group by outcome"""
@@ -53,11 +55,14 @@ class RunningOffice:
     def head(self) -> httpx.AsyncClient:
         return self.browsers["office-head"]
 
+    async def open_page(self, page: OfficePage) -> None:
+        await request(self.browsers[page.visitor], page.address, {"sought": page.sought} if page.sought else None)
+
     async def measure_page(self, page: OfficePage) -> float:
         """Return the CPU milliseconds that all the installation's processes spend on one visit."""
-        form = {"sought": page.sought} if page.sought else None
-        visit = partial(request, self.browsers[page.visitor], page.address, form)
-        return await self.meter.measure_calls([visit] * REQUESTS_PER_ROUND)
+        visit = partial(self.open_page, page)
+        visit_count = ceil(PAGE_ROUND_MILLISECONDS / await time_milliseconds(visit))
+        return await self.meter.measure_calls([visit] * visit_count)
 
     def reset_peak_memory(self) -> None:
         Path(f"/proc/{self.pid}/clear_refs").write_text("5")
@@ -129,12 +134,12 @@ async def open_office(stack: AsyncExitStack, folder: Path) -> RunningOffice:
 
 
 async def measure_growth(small: RunningOffice, large: RunningOffice, rounds: int, beside: str) -> list[Metric]:
-    """Open each page in both offices by turns, after rounds that warm up caches and query plans."""
+    """Open each page in both offices by turns, after a round that warms up caches and query plans."""
     lines = []
     for page in await list_office_pages(small.intake, load_demo_office().provider):
         line = Metric(page.title, "ms", Goal() if page.is_report else PAGE_GROWTH_GOAL, beside=beside)
         sides = [(small, line.baseline_values), (large, line.product_values)]
-        for number in range(-WARM_UP_ROUNDS, rounds):
+        for number in range(-1, rounds):
             for office, values in sides[:: 1 if number % 2 else -1]:
                 milliseconds = await office.measure_page(page)
                 values += [milliseconds] if number >= 0 else []
