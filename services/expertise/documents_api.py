@@ -1,4 +1,4 @@
-"""HTTP routes that list and print the reports and the letters to other bodies on an application."""
+"""HTTP routes that list and print a case's reports, and the letters that ask other state bodies for information."""
 
 from typing import Annotated
 from uuid import UUID
@@ -135,7 +135,10 @@ async def _find_report_by_verification_code(
 
 
 async def _build_printable_letter(request: Request, work: UnitOfWork, case: Case, position: int) -> PdfDocument:
-    """Build the letter at this position, or raise NotFound. The caller must have checked read access."""
+    """Build the case's inquiry letter number `position`, counted from 1, or raise NotFound.
+
+    The caller must have checked read access.
+    """
     case.require_not_erased()
     letters = await load_inquiry_letters(work, case)
     if not 1 <= position <= len(letters):

@@ -105,8 +105,9 @@ async def correct_conclusion(
 async def load_examination(work: UnitOfWork, case: Case) -> ExpertExamination:
     """Load the expert examination that belongs to the case's current `examine` step.
 
-    A reaction normally creates it. If the step opened without a new event, as when an upgrade frees a case that was
-    stuck, the first command creates it. Raises NoSuchStep or ApplicationNotUnderExamination.
+    An event handler normally creates the examination when the step opens. A step can also open without a new event, for
+    example when an upgrade unblocks a case. The first command then creates the examination. Raises NoSuchStep or
+    ApplicationNotUnderExamination.
     """
     step = case.get_current_step(EXAMINATION_STEP_KIND).code
     examination = await work.find_aggregate(ExpertExamination, ExpertExamination.create_id(case.application, step))

@@ -1,4 +1,4 @@
-"""Builds the expert examination for a step that has opened."""
+"""Builds a new expert examination when a case reaches an `examine` step."""
 
 from datetime import datetime
 

@@ -83,7 +83,7 @@ async def query_expert_examinations(
 def build_examination_read_model_row(
     subject: str, rows: list[EventRow], editions: dict[str, PublishedEdition]
 ) -> ReadModelRows:
-    if _lacks_examination(rows, editions):
+    if _procedure_has_no_examination_step(rows, editions):
         return []
     case = build_case("expertise", subject, rows, None, editions)
     codes = [s.code for s in case.get_steps_of_kind(EXAMINATION_STEP_KIND)]
@@ -108,8 +108,11 @@ def build_examination_read_model_row(
     ]
 
 
-def _lacks_examination(rows: list[EventRow], editions: dict[str, PublishedEdition]) -> bool:
-    """Return True if the case's procedure is known and has no examination. Most have none, and need no folding."""
+def _procedure_has_no_examination_step(rows: list[EventRow], editions: dict[str, PublishedEdition]) -> bool:
+    """Return True if the case's procedure is known and has no examination step.
+
+    Most procedures have no such step, so this check saves building most cases from their events.
+    """
     published = find_case_edition(rows, editions)
     return published is not None and all(
         step.kind != EXAMINATION_STEP_KIND for _, step in published.edition.procedure.steps.values()

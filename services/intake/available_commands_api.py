@@ -9,7 +9,7 @@ from services.intake.act.available_commands import build_copy_example_command
 from services.intake.act.available_commands import list_available_commands as list_act_commands
 from services.intake.application.available_commands import build_register_application_command
 from services.intake.application.fee import show_fee_in_forms
-from services.intake.application.sum_ceiling import show_ceiling_in_forms
+from services.intake.application.sum_ceiling import show_sum_ceiling_in_forms
 from services.intake.draft.available_commands import list_start_application_commands
 from services.intake.edition.editions import load_edition_in_force, load_regulation_editions
 from services.intake.edition.refusals import LegalActNotInForce
@@ -55,7 +55,7 @@ async def list_procedure_commands(
             work, edition, [build_register_application_command(edition, caller, now, language)]
         )
         available += [
-            *await show_ceiling_in_forms(work, edition, work.now, register, language),
+            *await show_sum_ceiling_in_forms(work, edition, work.now, register, language),
             *list_start_application_commands(edition),
             *list_turn_away_commands(edition, language),
         ]

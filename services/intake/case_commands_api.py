@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Request
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
 from services.intake.account.counter_api import list_counter_request_commands
 from services.intake.application.available_commands import list_available_commands
-from services.intake.application.sum_ceiling import show_ceiling_in_forms
+from services.intake.application.sum_ceiling import show_sum_ceiling_in_forms
 from services.intake.complaint.available_commands import list_complaint_commands
 from services.intake.conversation.available_commands import list_conversation_commands
 from services.intake.hearing.available_commands import build_announcing_commands, list_hearing_reply_commands
@@ -23,8 +23,8 @@ from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-COMMANDS_THAT_SHOW_THE_APPLICANT = ("correct-registration", "register-again")
-"""Their forms hold the applicant's name and contacts, so listing them counts as reading the application."""
+COMMAND_NAMES_WITH_APPLICANT_DATA = ("correct-registration", "register-again")
+"""Commands whose forms are prefilled with the applicant's name and contacts. Listing one is written to the access log."""
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
@@ -49,9 +49,9 @@ async def list_application_commands(
         *await list_mistake_commands(work, case, caller, language),
         *list_successor_commands(case, caller),
     ]
-    offers = await show_ceiling_in_forms(work, case.edition, case.applied_at, offers, language)
+    offers = await show_sum_ceiling_in_forms(work, case.edition, case.applied_at, offers, language)
     offers = await add_hearing_to_commands(work, case, caller, offers, build_announcing_commands(case), language)
     commands = await filter_available_commands(request, offers, case)
-    if any(command.name in COMMANDS_THAT_SHOW_THE_APPLICANT for command in commands) or shows_hearing_texts(commands):
+    if any(command.name in COMMAND_NAMES_WITH_APPLICANT_DATA for command in commands) or shows_hearing_texts(commands):
         await log_data_access(request, caller, [application])
     return commands

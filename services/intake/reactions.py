@@ -6,7 +6,7 @@ from services.intake.disclosure.reactions import (
     when_an_order_is_read_then_log_the_reading,
     when_names_are_disclosed_then_tell_of_earlier_erasures,
 )
-from services.intake.mistake.annulment import disown_case_if_annulled
+from services.intake.mistake.annulment import remove_case_from_account_if_annulled
 from services.intake.mistake.removal import when_scan_is_removed_then_delete_unused_file
 from services.intake.successor.handlers import finish_awaited_cancellation
 from shared.case.loading import load_case
@@ -23,17 +23,18 @@ from shared.kernel.subscriptions.reactions import Reaction
 async def when_a_case_comes_back_then_answer_withdrawal(work: UnitOfWork, row: EventRow) -> None:
     """Answer any pending request to withdraw the application, now that the case has returned to the intake service.
 
-    The request was made while another service was responsible for the case. If the case was annulled, here or there,
-    also take it out of the wrong person's account. If it has ended after a complaint succeeded, register its successor.
+    The request was made while another service was responsible for the case. Two more tasks are done here. An annulled
+    case is removed from the wrong person's account. If the case has ended after a successful complaint, a new case is
+    registered to decide the application again.
     """
     case = await load_case(work, row.subject or "")
     await answer_withdrawal_requests(work, case)
-    await disown_case_if_annulled(work, case)
+    await remove_case_from_account_if_annulled(work, case)
     await finish_awaited_cancellation(work, case)
 
 
 async def when_a_complaint_is_decided_then_finish_cancellation(work: UnitOfWork, row: EventRow) -> None:
-    """Register the successor if the case's end arrived while the complaint was being decided."""
+    """Register the new case that a successful complaint requires, if the old case ended while the complaint was being decided."""
     await finish_awaited_cancellation(work, await load_case(work, row.subject or ""))
 
 

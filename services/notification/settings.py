@@ -40,7 +40,7 @@ class MailSettings(BaseModel):
     @field_validator("host")
     @classmethod
     def _validate_host(cls, host: str) -> str:
-        if not _is_host(host):
+        if not _is_host_name_or_ip_address(host):
             raise PydanticCustomError("host", "write only a host name or an IP address; the port goes into SMTP_PORT")
         return host
 
@@ -72,7 +72,10 @@ class MailSettings(BaseModel):
 
     @model_validator(mode="after")
     def _require_consistent_settings(self) -> "MailSettings":
-        """Raise ConfigurationError, which pydantic passes on, because the fault is not in a single variable."""
+        """Raise ConfigurationError if the SMTP settings contradict each other.
+
+        Pydantic does not wrap this exception in a field error, which suits a fault that spans several variables.
+        """
         is_encrypted = self.tls or self.starttls
         if self.tls and self.starttls:
             raise ConfigurationError("set only one of SMTP_TLS (usually port 465) and SMTP_STARTTLS (usually port 587)")
@@ -101,7 +104,7 @@ class MailSettings(BaseModel):
 def check_mail_settings(environment: Mapping[str, str] = os.environ) -> None:
     """Raise ConfigurationError if e-mail is enabled but could never be sent.
 
-    Call it only for a process that sends e-mail. The others are not given the password.
+    Call this only in a process that sends e-mail, because other processes are not given the SMTP password.
     """
     settings = MailSettings.from_environment(environment)
     if settings and settings.user and not settings.password:
@@ -119,7 +122,7 @@ def _read_password_file(file: Path) -> str:
         raise ConfigurationError(f"{file}: {error.strerror}") from None
 
 
-def _is_host(host: str) -> bool:
+def _is_host_name_or_ip_address(host: str) -> bool:
     try:
         return bool(HOST_NAME_PATTERN.fullmatch(host.encode("idna")) or ip_address(host))
     except ValueError:
@@ -127,11 +130,15 @@ def _is_host(host: str) -> bool:
 
 
 def _is_one_address(text: str) -> bool:
-    """Return True if the text is a single address, which is parsed just as the From header will be."""
+    """Return True if the text is exactly one e-mail address without a name. It is parsed in the same way as a From header."""
     try:
         [address] = HeaderRegistry()("from", text).addresses  # type: ignore[attr-defined]
         text.encode()
     except (ValueError, IndexError, AttributeError, MessageError):
         return False
     is_bare = text.strip("<>") == address.addr_spec
-    return is_bare and bool(address.username) and _is_host(address.domain.strip("[]").removeprefix("IPv6:"))
+    return (
+        is_bare
+        and bool(address.username)
+        and _is_host_name_or_ip_address(address.domain.strip("[]").removeprefix("IPv6:"))
+    )

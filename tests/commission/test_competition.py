@@ -8,7 +8,7 @@ from uuid import UUID
 import pytest
 
 from services.commission.sitting.refusals import ProtocolAlreadyApproved
-from services.notification.cabinet.standing import StandingResponse, describe_standing
+from services.notification.cabinet.standing import StandingResponse, describe_competition_result
 from shared.contracts.successors import HeldGrant
 from tests.commission.competitions import CALL_CLOSES, JURY, Competition, open_competition, split_total
 from tests.commission.office import ASEL, BOLAT, CHINGIZ, EXECUTOR, FARIDA, HEAD, CommissionDriver
@@ -53,9 +53,9 @@ async def test_ranking_stops_at_the_first_sum_that_does_not_fit_and_a_declined_g
     assert (await competition.get_ranking(sitting, BOLAT))["left"] == "702500.00"
     call = await competition.get_call()
     assert (call["earmarked"], call["reserved"]) == ("2297500.00", "0.00")
-    assert describe_standing(await office.load_case(c)) is None
+    assert describe_competition_result(await office.load_case(c)) is None
     await competition.finish(sitting)
-    standing = StandingResponse.model_validate(describe_standing(await office.load_case(c)))
+    standing = StandingResponse.model_validate(describe_competition_result(await office.load_case(c)))
     assert (standing.points, standing.place, standing.is_preliminary) == ("14.67", 3, False)
     call = await competition.get_call()
     assert (call["earmarked"], call["reserved"], call["free"]) == ("0.00", "2297500.00", "702500.00")

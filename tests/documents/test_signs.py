@@ -10,7 +10,7 @@ from services.commission.sitting import commands as sitting
 from services.expertise.report.commands import SubmitOfficialReport
 from services.intake.application.commands import RefuseApplicationAtIntake
 from services.intake.draft.commands import SetDraftFormAnswers
-from services.intake.lint.signs import find_unprintable_signs
+from services.intake.lint.signs import find_unprintable_characters_in_act
 from shared.documents.fonts import find_unprintable_characters
 from shared.documents.rendering import render_sample_pdf
 from shared.documents.samples import build_sample_document
@@ -60,5 +60,5 @@ def test_applicant_may_write_any_sign():
 
 def test_lint_names_the_line_of_an_unprintable_sign_unless_it_is_in_a_comment(tmp_path):
     (tmp_path / "act.yaml").write_text("code: act  # 📌\ntitle: {ru: Грант ≥ 🚀}\n")
-    [warning] = find_unprintable_signs(tmp_path)
+    [warning] = find_unprintable_characters_in_act(tmp_path)
     assert (warning.line, warning.message) == (2, "a document can't print 🚀 (U+1F680); use words or other signs")

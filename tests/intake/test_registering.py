@@ -9,7 +9,7 @@ import pytest
 
 from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.application.submission import check_number_fits_kind
+from services.intake.application.submission import check_iin_or_bin_fits_applicant_kind
 from services.intake.numbers import normalize_application_number
 from shared.identity.roles import Role
 from shared.procedure.editions import load_all_editions
@@ -123,7 +123,7 @@ class TestRegistration:
     @pytest.mark.parametrize(("number", "is_refused"), [(IIN, False), (BIN, False), (JOINT_BUSINESS_BIN, True)])
     def test_list_of_recipients_may_carry_the_iin_of_whoever_hands_it_in(self, number: str, is_refused: bool) -> None:
         procedure = load_all_editions()["sozak-2015/memorial-days"].edition.procedure
-        assert any(check_number_fits_kind(number, "legal-entity", procedure)) == is_refused
+        assert any(check_iin_or_bin_fits_applicant_kind(number, "legal-entity", procedure)) == is_refused
 
     async def test_draft_refuses_a_kind_that_the_account_cannot_be(self, visitor: OnlineApplicant) -> None:
         await visitor.start_draft()

@@ -22,7 +22,7 @@ from services.intake.lint.finding import ProcedureLintInput
 from services.intake.lint.hearing import find_time_limits_without_room_for_hearing
 from services.intake.lint.notes import find_yaml_lines_marked_as_copied
 from services.intake.lint.report import LintReport, lint_procedure, load_procedures_for_lint
-from services.intake.lint.signs import find_unprintable_signs
+from services.intake.lint.signs import find_unprintable_characters_in_act
 from shared.procedure.checks import RegulationFault
 from shared.procedure.editions import (
     InvalidRegulation,
@@ -57,7 +57,7 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
     late = _describe_warnings(procedure_texts, find_application_periods_closing_late)
     no_room = _describe_warnings(procedure_texts, find_time_limits_without_room_for_hearing)
     unreviewed_notes = [note for act in acts for note in find_yaml_lines_marked_as_copied(act)]
-    unprintable = [str(fault) for act in acts for fault in find_unprintable_signs(act)]
+    unprintable = [str(fault) for act in acts for fault in find_unprintable_characters_in_act(act)]
     if as_json:
         found = {
             "procedures": [r.to_dict() for r in procedure_reports],

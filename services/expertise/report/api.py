@@ -58,7 +58,7 @@ async def write_inquiry_letter(
     by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)],
     command: WriteInquiryLetter,
 ) -> CommandAcceptedResponse:
-    """The first letter also records the inquiry. The response's `id` is the letter's position in the case."""
+    """The case's first letter also completes the inquiry step. The response's `id` numbers the case's letters from 1."""
     return await by.execute(inquiry_letters.write_inquiry_letter, application, command, by.document_issuer)
 
 

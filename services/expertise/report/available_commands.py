@@ -21,7 +21,7 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
 
-MEMBERS_SCHEMA = {"type": "string", "maxLength": 8000, "send_blank": True}
+REPORT_MEMBERS_FIELD_SCHEMA = {"type": "string", "maxLength": 8000, "send_blank": True}
 
 
 def list_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
@@ -75,7 +75,7 @@ def _list_report_corrections(case: Case, caller: Caller, language: Language) -> 
             "correct-report",
             api.correct_report,
             path_params,
-            present_values=_describe_report(case, filed),
+            present_values=_build_report_form_values(case, filed),
             **_build_report_form(case, filed, language),
         )
     if computed := _filter_steps_allowed_for_caller(
@@ -85,13 +85,16 @@ def _list_report_corrections(case: Case, caller: Caller, language: Language) -> 
             "correct-income",
             api.correct_household_income,
             path_params,
-            present_values=_describe_report(case, computed),
+            present_values=_build_report_form_values(case, computed),
             **_build_incomes_form(case),
         )
 
 
-def _describe_report(case: Case, steps: Collection[str]) -> dict[str, Any]:
-    """Return what the report says now, unless the form lets the user choose among several reports."""
+def _build_report_form_values(case: Case, steps: Collection[str]) -> dict[str, Any]:
+    """Return the filed report's current values, to prefill the correction form.
+
+    Return no values if `steps` has several steps, because the user then chooses which report to correct.
+    """
     report = collect_reports(case).get(next(iter(steps))) if len(steps) == 1 else None
     if report is None:
         return {}
@@ -102,14 +105,19 @@ def _describe_report(case: Case, steps: Collection[str]) -> dict[str, Any]:
 
 
 def _build_report_form(case: Case, step_titles: dict[str, str], language: Language) -> dict[str, Any]:
-    """Return the arguments for a report's form. It asks for the members where the act's `words.yaml` names them."""
+    """Return the `CandidateCommand` arguments for the form that files or corrects a report.
+
+    The form asks who took part only if the regulation's `words.yaml` has a `members` label for the step.
+    """
     step_preset, choices = _build_step_choice(step_titles)
     presets: dict[str, Any] = {**step_preset}
     schema, example = {"attachments": _build_attachments_field(case, language)}, dict[str, Any](attachments=[])
     labels = [label for step in step_titles if (label := get_custom_display_names(case.edition).members.get(step))]
     if labels:
         texts = {"title": labels[0].title, "description": labels[0].hint}
-        schema["members"] = {key: getattr(text, language) for key, text in texts.items() if text} | MEMBERS_SCHEMA
+        schema["members"] = {
+            key: getattr(text, language) for key, text in texts.items() if text
+        } | REPORT_MEMBERS_FIELD_SCHEMA
         schema["members"] |= {} if len(labels) == len(step_titles) else {"required": []}
         example["members"] = "A"
     else:
@@ -118,7 +126,7 @@ def _build_report_form(case: Case, step_titles: dict[str, str], language: Langua
 
 
 def _build_attachments_field(case: Case, language: Language) -> dict[str, Any]:
-    """Return the field for the signed act and photographs. Intake stores the files."""
+    """Return the form field for uploading a report's signed original and photographs. The intake service stores them."""
     options = [
         {"const": code, "title": get_display_name_for_code("attachments", name, language), "needed": False}
         for code, name in (("act", "act"), ("photo", "photos"))

@@ -21,7 +21,7 @@ ScanDigest = Annotated[Digest, Field(examples=["9f86d081884c7d659a2feaa0c55ad015
 
 
 class ReportAttachmentInput(Command):
-    """Files of one kind: the signed act, photographs, or anything else."""
+    """Files of one kind that are attached to a report: the signed report (`act`), photographs, or anything else."""
 
     code: Literal["act", "photo", "other"] = "other"
     digest: ScanDigest
@@ -41,7 +41,7 @@ LIST_MARKER_PATTERN = re.compile(r"^\s*(?:\d{1,2}[.)]|[-–—•*])\s*")
 
 
 def _split_member_lines(value: object) -> object:
-    """Split a text into one name per line. The act numbers the names itself, so typed numbers and bullets go."""
+    """Split a text into one name per line. Remove typed numbers and bullets, because the printed report numbers the names."""
     if not isinstance(value, str):
         return value
     lines = (LIST_MARKER_PATTERN.sub("", line) for line in value.splitlines())
@@ -78,8 +78,8 @@ class SubmitOfficialReport(BackdatableCommand):
     )
     signature: Signature | None = None
 
-    def add_attachments_to(self, earlier: Iterable[ReportAttachment] = ()) -> tuple[ReportAttachment, ...]:
-        """Return the earlier files and those of this request, each once. Raise TooManyFiles."""
+    def merge_attachments(self, earlier: Iterable[ReportAttachment] = ()) -> tuple[ReportAttachment, ...]:
+        """Return the report's `earlier` attachments followed by this request's, without duplicates. Raise TooManyFiles."""
         files = {file.digest: file for file in earlier}
         for given in self.attachments:
             for digest in (given.digest, *given.more_digests):
@@ -113,7 +113,7 @@ class WriteInquiryLetter(BackdatableCommand):
     to: Annotated[PrintedText, Field(max_length=1200)] = Field(
         description="The body that is asked, perhaps with its address", examples=["Төтенше жағдайлар бөлімі"]
     )
-    asked: PrintedText = Field(description="What it is asked for", examples=["Өрт туралы акті"])
+    asked: PrintedText = Field(description="The information that is requested", examples=["Өрт туралы акті"])
 
 
 Money = Annotated[Decimal, Field(ge=0, max_digits=14, decimal_places=2, examples=["57000.00"]), PARSE_TENGE]

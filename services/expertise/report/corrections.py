@@ -97,7 +97,7 @@ async def _file_correction(
         raise ReportOutcomeAlreadyAffectedLaterSteps
     official = await load_official_name(work, acting.account)
     kept_files = [file for file, _ in list_report_attachments(case, history)]
-    files = command.add_attachments_to(kept_files) if isinstance(command, CorrectOfficialReport) else ()
+    files = command.merge_attachments(kept_files) if isinstance(command, CorrectOfficialReport) else ()
     names = command.members if isinstance(command, CorrectOfficialReport) else ()
     members = tuple(Personal(person=case.person, text=name) for name in names) or history.latest.members
     document = build_report_document(

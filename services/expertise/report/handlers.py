@@ -142,7 +142,7 @@ async def _store_report(
     income: Income | None = None,
 ) -> str:
     official, findings = await load_official_name(work, acting.account), command.findings
-    files = command.add_attachments_to() if isinstance(command, SubmitOfficialReport) else ()
+    files = command.merge_attachments() if isinstance(command, SubmitOfficialReport) else ()
     names = command.members if isinstance(command, SubmitOfficialReport) else ()
     members = tuple(_as_personal_data(case, name) for name in names)
     document = build_report_document(

@@ -31,10 +31,10 @@ MAX_LETTERS_PER_CASE = 20
 async def write_inquiry_letter(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: WriteInquiryLetter, issuer: DocumentIssuer
 ) -> str:
-    """Store a letter and return its position in the case. If the inquiry step is open, complete it as `asked`.
+    """Store a letter that asks another state body for information, and return its position among the case's letters.
 
-    The same letter on the same day is stored once.
-    Raises InquiryClosed or TooManyInquiryLetters, or as any step does.
+    If the inquiry step is open, complete it with the outcome `asked`. A repeat of a letter on the same day is not
+    stored again. Raises InquiryClosed, TooManyInquiryLetters, or the errors of completing a step.
     """
     case, at = await load_case(work, application), command.resolve_action_time(work)
     step = case.get_current_step(REQUEST_MISSING_DOCUMENT_STEP_KIND)
@@ -45,7 +45,7 @@ async def write_inquiry_letter(
         inquiry = OfficialReport(application, step.code, "asked", summary, acting.account, at)
     else:
         acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
-        if earlier_position := _find_same_letter(case, inquiry, command, at):
+        if earlier_position := _find_position_of_same_letter(case, inquiry, command, at):
             return str(earlier_position)
         _require_further_letter_allowed(case, inquiry)
         case.validate_step_completion_time(at, work.now, step.code)
@@ -59,7 +59,9 @@ async def write_inquiry_letter(
     return str(position)
 
 
-def _find_same_letter(case: Case, inquiry: OfficialReport, command: WriteInquiryLetter, at: datetime) -> int | None:
+def _find_position_of_same_letter(
+    case: Case, inquiry: OfficialReport, command: WriteInquiryLetter, at: datetime
+) -> int | None:
     written = [
         (letter.to.text, letter.asked.text, case.calendar.to_local_date(letter.at)) for letter in inquiry.letters
     ]
@@ -77,7 +79,7 @@ def _require_further_letter_allowed(case: Case, inquiry: OfficialReport) -> None
 
 
 async def load_inquiry_letters(work: UnitOfWork, case: Case) -> list[InquiryLetter]:
-    """Return the case's letters in order. A case in which nothing was asked costs no query."""
+    """Return the case's inquiry letters, oldest first. Skip the database query if no inquiry was made."""
     if not case.get_steps_of_kind(REQUEST_MISSING_DOCUMENT_STEP_KIND):
         return []
     step = case.get_current_step(REQUEST_MISSING_DOCUMENT_STEP_KIND)
@@ -94,7 +96,10 @@ def build_inquiry_letter_location(case: Case, position: int) -> str:
 async def build_inquiry_letter(
     work: UnitOfWork, case: Case, letter: InquiryLetter, position: int, specimen: bool
 ) -> PdfDocument:
-    """Build the letter, to be signed by hand. It identifies the applicant, but does not say why they applied."""
+    """Build the printable inquiry letter, which an official signs by hand.
+
+    The letter identifies the applicant, but does not say why they applied.
+    """
     step, act = case.get_current_step(REQUEST_MISSING_DOCUMENT_STEP_KIND), case.edition.act
     paragraph = step.paragraph or case.get_step_action(step.code).paragraph
     role = to_bilingual_text(get_participant_title(case.edition, case.get_step_performer(step)))

@@ -30,10 +30,10 @@ class ReportOutcomeAlreadyAffectedLaterSteps(Refused, code="outcome-set-the-way"
 
 
 class InquiryClosed(Refused):
-    """No further body can be asked: the documents were recorded as complete, or the application is decided."""
+    """No more inquiry letters can be written, because the documents were recorded as complete or the case is decided."""
 
 
 class TooManyInquiryLetters(Refused):
-    """The case has as many letters to other bodies as it can have."""
+    """The case already has the maximum number of letters that ask other state bodies for information."""
 
     param_names = ("most",)

@@ -1,4 +1,4 @@
-"""The parts of an application's response that tell its fee, and what other agencies answered about the applicant."""
+"""Response schemas for an application's fee, and for what other agencies answered about the applicant."""
 
 from datetime import date
 from uuid import UUID
@@ -14,7 +14,7 @@ from shared.texts.texts import get_display_name_for_code
 
 
 class AgencyAnswerResponse(BaseModel):
-    """One agency's answer to a question."""
+    """An outside agency's answer to a question about the applicant, such as whether they have tax arrears."""
 
     id: UUID
     answer: AnswerCode
@@ -40,7 +40,10 @@ class CaseQuestionResponse(BaseModel):
 class CaseFeeResponse(BaseModel):
     """The fee for the service, and what the payment gateway has reported."""
 
-    amount: str | None = Field(description="Tenge; null if the year's MCI was not entered", examples=["2525.00"])
+    amount: str | None = Field(
+        description="The fee in tenge; null if the year's monthly calculation index was not entered",
+        examples=["2525.00"],
+    )
     paragraph: str | None
     state: FeeState
 
@@ -53,7 +56,7 @@ def build_fee_response(case: Case) -> CaseFeeResponse | None:
 
 
 def build_question_responses(case: Case, language: Language) -> list[CaseQuestionResponse]:
-    """Return the case's questions, oldest first. Those about an erased applicant are left out."""
+    """Return the questions put to other agencies, oldest first. Return an empty list if the applicant's data was erased."""
     return [
         CaseQuestionResponse(
             id=question.id,

@@ -7,7 +7,7 @@ from typing import Any
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
 from services.intake.application import api
-from services.intake.application.checklist import ask_checklist
+from services.intake.application.checklist import add_checklist_to_form
 from services.intake.application.consent import build_consent_schema
 from services.intake.application.counter import (
     has_settlement_offices,
@@ -54,7 +54,7 @@ def list_available_commands(
     path_params = {"application": case.application}
     package = corrections.get_current_application_documents(case)
     titles = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
-    yield from _iter_check_commands(case, language, now)
+    yield from _iter_admit_and_refuse_commands(case, language, now)
     if case.procedure.corrections:
         submitted = {d.code: titles[d.code] for d in package}
         yield CandidateCommand(
@@ -83,14 +83,17 @@ def list_available_commands(
     yield from list_time_limit_commands(case, language)
 
 
-def _iter_check_commands(case: Case, language: Language, now: datetime) -> Iterator[CandidateCommand]:
-    """Yield the admission and the refusal. A refusal may leave questions open, because the check can stop early."""
+def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetime) -> Iterator[CandidateCommand]:
+    """Yield the commands that end the document check: admit the application, or refuse it.
+
+    Only the admission form requires an answer to every checklist question, because a refusal can stop the check early.
+    """
     path_params, fee = {"application": case.application}, describe_unconfirmed_fee(case, language)
     choices = {"ground": get_refusal_ground_titles(case, language, now)}
     admit = CandidateCommand("admit", api.admit_application, path_params, step_kind="check", summary_values=fee)
     refuse = CandidateCommand("refuse", api.refuse_application, path_params, choices=choices, step_kind="check")
-    yield ask_checklist(admit, case, language, is_required=True)
-    yield ask_checklist(refuse, case, language, is_required=False)
+    yield add_checklist_to_form(admit, case, language, is_required=True)
+    yield add_checklist_to_form(refuse, case, language, is_required=False)
 
 
 def _build_missing_scans_schema(case: Case, language: Language) -> dict[str, Any]:
@@ -125,9 +128,9 @@ def _iter_registration_commands(case: Case, language: Language) -> Iterator[Cand
 
 
 def _build_registration_correction_command(case: Case, language: Language) -> CandidateCommand:
-    """Return the form that holds the present value of everything that can still be corrected.
+    """Return the command that corrects a registration, with each correctable field prefilled with its current value.
 
-    The bank account is the exception: a clerk may not read it, and entering it again would count as a change.
+    The bank account is not prefilled: a clerk may not read it, and submitting it again would count as a change.
     """
     fields, representative = get_corrected_registration_fields(case), case.registered.representative
     project = build_application_form_schema(case.edition, language)
@@ -200,7 +203,7 @@ def build_register_application_command(
     codes, required = [d.code for d in procedure.documents], [d.code for d in procedure.documents if d.required]
     unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
     household, pays = needs_household_data(procedure), pays_money_to_applicant(procedure)
-    optional_choices = {"unit": unit, "counter": counter, "what": _get_list_benefit_titles(edition, language)}
+    optional_choices = {"unit": unit, "counter": counter, "what": _get_recipient_list_benefit_titles(edition, language)}
     asked_choices = {name: choices for name, choices in optional_choices.items() if choices and name != "counter"}
     return CandidateCommand(
         "register",
@@ -232,7 +235,10 @@ def build_register_application_command(
 
 
 def select_applicant_field_texts(procedure: Procedure) -> dict[str, str]:
-    """Return the labels that fit the procedure's applicants, so that a pensioner is not asked for a company's BIN."""
+    """Return the form labels that fit the procedure's kinds of applicant.
+
+    For example, a form that only citizens use asks for a person's IIN and does not mention a company's BIN.
+    """
     texts = {"kind": "only_kind"} if len(procedure.applicants) == 1 else {}
     return texts | ({"number": "iin", "name": "full_name"} if procedure.applicants == ("citizen",) else {})
 
@@ -249,7 +255,7 @@ def _build_registration_presets(edition: RegulationEdition, choices: dict[str, d
     }
 
 
-def _get_list_benefit_titles(edition: RegulationEdition, language: Language) -> dict[str, str]:
+def _get_recipient_list_benefit_titles(edition: RegulationEdition, language: Language) -> dict[str, str]:
     """Return the titles of the benefits that a list of people can receive, by code."""
     procedure = edition.procedure
     benefits = procedure.gives.what if procedure.people and procedure.gives else ()

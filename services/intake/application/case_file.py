@@ -1,4 +1,4 @@
-"""What intake adds to a case's file besides its printable documents: the scans, and what the two sides wrote."""
+"""Adds the uploaded scans, and the correspondence between applicant and office, to the list of a case's documents."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
@@ -28,12 +28,13 @@ from shared.web.documents import PrintableDocumentListItem, build_document_link
 CORRESPONDENCE_EVENT_TYPES = (MessagePosted, ApplicantObjected, HearingWaived)
 
 
-def complete_case_file(
+def add_correspondence_and_scan_links(
     case: Case, printable: Sequence[PrintableDocumentListItem], caller: Caller, now: datetime, language: Language
 ) -> list[PrintableDocumentListItem]:
-    """Return the printable documents with the correspondence and the scans. A file that was attached twice is listed once.
+    """Return the links to a case's printable documents, followed by links to its correspondence and its scans.
 
-    The receipt is linked without its one-time code, because the file is passed to others.
+    A scan that was attached twice is listed once. The receipt's link omits the one-time code for setting a password,
+    because the complete case file is passed to other people.
     """
     url = f"{INTAKE_API_PREFIX}/applications/{case.application}"
     links = [
@@ -61,20 +62,25 @@ def complete_case_file(
 
 
 def build_correspondence_document(case: Case, specimen: bool) -> PdfDocument:
-    """Build the list of messages, objections and waivers, without officials' notes. Raise NotFound if there are none."""
+    """Build the printable list of a case's messages, objections and hearing waivers. Raise NotFound if there are none.
+
+    Officials' private notes are left out.
+    """
     case.require_not_erased()
     events = sorted(case.events.values(), key=get_event_time_sort_key)
     bodies = [event.body for event in events if isinstance(event.body, CORRESPONDENCE_EVENT_TYPES)]
     if not bodies:
         raise NotFound
-    entries = [{"at": format_case_datetime(case, body.happened_at), **_describe_entry(body)} for body in bodies]
+    entries = [
+        {"at": format_case_datetime(case, body.happened_at), **_describe_correspondence_entry(body)} for body in bodies
+    ]
     day = case.calendar.to_local_date(bodies[-1].happened_at)
     return PdfDocument(
         "correspondence", case.edition, day, {"number": case.registered.number, "entries": entries}, specimen
     )
 
 
-def _describe_entry(body: MessagePosted | ApplicantObjected | HearingWaived) -> dict[str, Any]:
+def _describe_correspondence_entry(body: MessagePosted | ApplicantObjected | HearingWaived) -> dict[str, Any]:
     match body:
         case MessagePosted():
             return {"kind": body.sender, "text": body.text.text, "files": 0}

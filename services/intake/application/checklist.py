@@ -1,4 +1,4 @@
-"""Asks and records the answers to the procedure's checklist, with an admission or a refusal."""
+"""Adds the procedure's checklist to the forms that admit or refuse an application, and records the official's answers."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -17,7 +17,7 @@ from shared.web.available_commands.offer import CandidateCommand
 
 
 def record_checklist_answers(work: UnitOfWork, case: Case, command: AnswersChecklist, at: datetime) -> None:
-    """Publish the command's answers, if it has any. Raise UnknownChecklistQuestion."""
+    """Publish the command's answers to the checklist, if it has any. Raise UnknownChecklistQuestion."""
     if not (command.checklist or command.checklist_note):
         return
     known = [question.code for question in list_checklist_questions(case.edition)]
@@ -27,8 +27,13 @@ def record_checklist_answers(work: UnitOfWork, case: Case, command: AnswersCheck
     work.record_integration_event(case.subject, ChecklistAnswered(happened_at=at, answers=command.checklist, note=note))
 
 
-def ask_checklist(offer: CandidateCommand, case: Case, language: Language, *, is_required: bool) -> CandidateCommand:
-    """Return the command with the procedure's questions in its form. Only the form requires them, not the route."""
+def add_checklist_to_form(
+    offer: CandidateCommand, case: Case, language: Language, *, is_required: bool
+) -> CandidateCommand:
+    """Return the command with the procedure's checklist questions added to its form.
+
+    `is_required` makes the answers mandatory in the form only. The API route accepts a request without them.
+    """
     questions = list_checklist_questions(case.edition)
     if not questions:
         return replace(offer, preset_fields={**offer.preset_fields, "checklist": {}, "checklist_note": None})

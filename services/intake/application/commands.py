@@ -45,8 +45,11 @@ Phone = Annotated[
 ScanDigest = Annotated[Digest, Field(examples=["9f86d081884c7d659a2feaa0c55ad015" * 2])]
 
 
-def _require_room_for_first_file(more_digests: object) -> object:
-    """Raise TooManyFiles, which states the limit of the whole document. This list's own limit is one less."""
+def _require_allowed_total_file_count(more_digests: object) -> object:
+    """Raise TooManyFiles if the first file and `more_digests` together exceed the number of files allowed per document.
+
+    This runs before Pydantic's own length check, whose message would state a limit that is one too low.
+    """
     if isinstance(more_digests, list):
         require_allowed_file_count(1 + len(more_digests))
     return more_digests
@@ -55,7 +58,7 @@ def _require_room_for_first_file(more_digests: object) -> object:
 MoreScanDigests = Annotated[
     tuple[ScanDigest, ...],
     Field(max_length=MAX_FILES_PER_DOCUMENT - 1, description="The document's further files after `digest`, in order"),
-    BeforeValidator(_require_room_for_first_file),
+    BeforeValidator(_require_allowed_total_file_count),
 ]
 AllScanDigests = Annotated[tuple[ScanDigest, ...], Field(min_length=1, max_length=MAX_FILES_PER_DOCUMENT)]
 ProcedureDefinedCode = Annotated[str, Field(max_length=64, pattern=r"^[a-z0-9-]+$")]
@@ -278,7 +281,7 @@ class RecordMissedDocumentDeadline(Command):
 
 
 class AnswersChecklist(Command):
-    """The base of the commands that end a check. Any of the procedure's questions may be left out."""
+    """Base class of the commands that admit or refuse an application. It holds optional answers to the checklist."""
 
     checklist: dict[ProcedureDefinedCode, bool] = Field(
         default_factory=dict,

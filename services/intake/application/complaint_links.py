@@ -11,14 +11,14 @@ from shared.identity.tokens import Caller
 from shared.texts.languages import Language
 from shared.web.documents import PrintableDocumentListItem, build_document_link
 
-RECEIPT_KIND = "complaint-receipt"
-ANSWER_KIND = "complaint-answer"
+COMPLAINT_RECEIPT_KIND = "complaint-receipt"
+COMPLAINT_ANSWER_KIND = "complaint-answer"
 
 
 def list_complaint_documents(
     case: Case, caller: Caller, now: datetime, language: Language
 ) -> list[PrintableDocumentListItem]:
-    """Return the links to the documents of the case's complaints, if the caller may read them."""
+    """Return the links to each complaint's receipt and decision notices, if the caller may read the case's complaints."""
     complaints = [] if case.is_erased else list_complaints(case)
     if not complaints or not (
         can_act_for_applicant(case, caller, now) or can_read(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
@@ -27,15 +27,21 @@ def list_complaint_documents(
     links = []
     for complaint in complaints:
         number = complaint.number if len(complaints) > 1 else ""
-        links.append(build_document_link(RECEIPT_KIND, build_receipt_url(case, complaint), language, number))
+        links.append(
+            build_document_link(COMPLAINT_RECEIPT_KIND, build_complaint_receipt_url(case, complaint), language, number)
+        )
         for ordinal in complaint.decisions_by_ordinal:
-            links.append(build_document_link(ANSWER_KIND, build_answer_url(case, complaint, ordinal), language, number))
+            links.append(
+                build_document_link(
+                    COMPLAINT_ANSWER_KIND, build_complaint_answer_url(case, complaint, ordinal), language, number
+                )
+            )
     return links
 
 
-def build_receipt_url(case: Case, complaint: CaseComplaint) -> str:
+def build_complaint_receipt_url(case: Case, complaint: CaseComplaint) -> str:
     return f"{INTAKE_API_PREFIX}/applications/{case.subject}/complaints/{complaint.id}/receipt/paper"
 
 
-def build_answer_url(case: Case, complaint: CaseComplaint, ordinal: int) -> str:
+def build_complaint_answer_url(case: Case, complaint: CaseComplaint, ordinal: int) -> str:
     return f"{INTAKE_API_PREFIX}/applications/{case.subject}/complaints/{complaint.id}/decisions/{ordinal}/paper"

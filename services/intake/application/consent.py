@@ -11,9 +11,10 @@ from shared.texts.texts import load_display_names
 
 
 def build_consent_schema(edition: RegulationEdition, language: Language, *, at_counter: bool) -> dict[str, Any]:
-    """Return the schema of the field `consent`. It names the operator, purpose, data, recipients and period.
+    """Return the JSON schema of the checkbox with which an applicant consents to the processing of personal data.
 
-    If the procedure asks about the household, the applicant also confirms that its members agreed.
+    The text says who processes which data, for what purpose, who receives it and how long it is kept. If the procedure
+    asks about the household, the applicant also confirms that its members have agreed.
     """
     texts, has_household = load_display_names("consent"), needs_household_data(edition.procedure)
     params = {

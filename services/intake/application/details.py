@@ -1,4 +1,4 @@
-"""Where the applicant lives and how they are to be paid: validates the answers and publishes them encrypted."""
+"""Validates and publishes an applicant's address and payment details (bank account or cash). They are stored encrypted."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -19,14 +19,14 @@ PAYMENT_FORM_SCHEMA: dict[str, Any] = {
     "type": "object",
     "properties": {"iban": {"type": "string", "maxLength": 64}, "cash": {"type": "boolean"}},
 }
-"""The `payment` field of a form. Forms require it, although the routes do not."""
+"""JSON schema of the form field for a bank account or cash. The field is mandatory in forms but optional in the API."""
 EXAMPLE_PAYMENT = {"payment": {"cash": True}}
 ADDRESS_FORM_SCHEMA: dict[str, Any] = {"type": "string", "minLength": 1, "maxLength": 300}
-"""The `address` field of a form. Forms require it where a home is visited, although the routes do not."""
+"""JSON schema of the address field. Forms require it if the procedure has a home visit. In the API it is optional."""
 
 
-def check_payment(payment: PaymentInput | None) -> Iterator[Refused]:
-    """Yield an error unless the answer is absent, a valid account or the choice of cash."""
+def check_payment_details(payment: PaymentInput | None) -> Iterator[Refused]:
+    """Yield an error if the payment details are given but are not exactly one of a valid IBAN and the choice of cash."""
     if payment is None:
         return
     if bool(payment.iban) == payment.cash:
@@ -43,7 +43,10 @@ def publish_applicant_details(
     at: datetime,
     corrected_by: UUID | None = None,
 ) -> None:
-    """Publish the address and a way of payment that passed `check_payment`. Do nothing if neither was given."""
+    """Publish the applicant's address and payment details. Do nothing if neither was given.
+
+    The caller must have validated `payment` with `check_payment_details`.
+    """
     if not (address or payment):
         return
     iban = Personal(person=case.person, text=parse_iban(payment.iban)) if payment and payment.iban else None

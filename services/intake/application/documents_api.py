@@ -9,7 +9,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.application import documents
-from services.intake.application.case_file import build_correspondence_document, complete_case_file
+from services.intake.application.case_file import add_correspondence_and_scan_links, build_correspondence_document
 from services.intake.application.complaint_links import list_complaint_documents
 from services.intake.application.domain import Application
 from services.intake.application.queries_api import (
@@ -93,12 +93,14 @@ async def list_printable_documents(
         INTAKE_API_PREFIX, case, caller, now, language, with_replaced=scope == "file"
     )
     links += list_complaint_documents(case, caller, now, language)
-    return complete_case_file(case, links, caller, now, language) if scope == "file" else links
+    return add_correspondence_and_scan_links(case, links, caller, now, language) if scope == "file" else links
 
 
 def _list_issued_documents(case: Case, language: Language) -> list[PrintableDocumentListItem]:
     base_url = f"{INTAKE_API_PREFIX}/applications/{case.application}"
-    from_home = case.registered.channel == PORTAL_CHANNEL and not case.registered.anew_of  # signed in the first case
+    from_home = (
+        case.registered.channel == PORTAL_CHANNEL and not case.registered.anew_of
+    )  # a replacement case has no signed form
     refused = case.get_latest_event(ApplicationRefused) is not None
     kinds = [*(["application"] if from_home else []), "receipt", *(["refusal"] if refused else [])]
     if case.is_erased:
@@ -179,7 +181,7 @@ async def _load_receipt(request: Request, case: Case, code: OneTimeCodeOnReceipt
 
 
 async def load_mailed_documents(work: UnitOfWork, case: Case, _: bytes, specimen: bool) -> dict[str, PdfDocument]:
-    """Return the refusal after the check, by its location, for a copy by e-mail."""
+    """Return the refusal issued at the document check, keyed by its storage location, to be e-mailed to the applicant."""
     return {build_document_location("refusal", case.application): await _load_refusal_document(work, case, specimen)}
 
 
@@ -194,7 +196,7 @@ async def _load_refusal_document(work: UnitOfWork, case: Case, specimen: bool) -
     document = build_refusal_document(case, "check", refused.ground, reasons, official, refused.happened_at, specimen)
     if refused.step:
         return document
-    # No official signs a refusal for an unpaid fee. It is not stored either, so an older one must keep its text.
+    # A refusal for an unpaid fee has no signer. Its PDF is rendered each time, so an older refusal must keep its old text.
     values = {**document.values, "signers": (), "signed": ()}
     if not refused.explains_complaint and (refusal := find_refusal(case)):
         values["remedies"] = describe_remedies(case, refusal)

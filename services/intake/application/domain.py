@@ -138,7 +138,10 @@ class Application(Aggregate):
         at: datetime
 
     class DecisionCancelled(Aggregate.Event):
-        """The case's decision was cancelled. `number` is that of the successor, which is registered in the same commit."""
+        """The case's decision was cancelled. `successor` and `number` identify the new case that will be decided instead.
+
+        The new case is registered in the same transaction.
+        """
 
         successor: UUID
         number: str
@@ -180,7 +183,11 @@ class Application(Aggregate):
             )
 
     def correct_address(self, old_address: str, new_address: str, reason: str, at: datetime) -> None:
-        """Record why the address changed. The address is published beside the registration, so the case knows it."""
+        """Record the old address, the new address and the reason for the correction.
+
+        The caller passes the old address, because the address is published in its own event and this aggregate lacks
+        it.
+        """
         was, now = self._wrap_as_personal_data(old_address), self._wrap_as_personal_data(new_address)
         self._apply_field_corrected("address", was, now, reason, at)
 

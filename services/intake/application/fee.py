@@ -1,4 +1,4 @@
-"""Tells an applicant the fee before filing, and asks the payment gateway whether it is paid."""
+"""Shows the service's fee in the application forms, and asks the payment gateway whether the applicant has paid it."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -14,11 +14,15 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
 
-FILING_COMMANDS = ("register", "file-application")
+FILING_COMMAND_NAMES = ("register", "file-application")
 
 
-async def load_fee(work: UnitOfWork, edition: RegulationEdition, at: datetime) -> str | None:
-    """Return the fee in tenge at this time, or None if the procedure has none or the year's MCI is not entered."""
+async def load_fee_in_tenge(work: UnitOfWork, edition: RegulationEdition, at: datetime) -> str | None:
+    """Return the service's fee in tenge at the time `at`.
+
+    Return None if the procedure has no fee, or if the fee depends on a monthly calculation index (MCI) that the
+    operator has not entered for that year.
+    """
     if (fee := edition.procedure.fee) is None:
         return None
     entered = await load_entered_reference_amounts(work, edition.act.code) if fee.mci else {}
@@ -29,36 +33,37 @@ async def load_fee(work: UnitOfWork, edition: RegulationEdition, at: datetime) -
 async def show_fee_in_forms(
     work: UnitOfWork, edition: RegulationEdition, offers: Iterable[CandidateCommand]
 ) -> list[CandidateCommand]:
-    """Return the commands, with today's fee among the values that a person sees before filing."""
-    fee = await load_fee(work, edition, work.now)
+    """Return the commands, with today's fee added to the summary of those that file an application."""
+    fee = await load_fee_in_tenge(work, edition, work.now)
     return [
         replace(offer, summary_values={**offer.summary_values, "fee": fee})
-        if fee and offer.name in FILING_COMMANDS
+        if fee and offer.name in FILING_COMMAND_NAMES
         else offer
         for offer in offers
     ]
 
 
 def describe_unconfirmed_fee(case: Case, language: Language) -> dict[str, str]:
-    """Return what an official must read before admitting an application whose fee is not known to be paid."""
+    """Return the warning for the admission form if the fee is not confirmed as paid, or else an empty dict."""
     status = find_fee_status(case)
     if status is None or status.state == "paid":
         return {}
     return {"fee_state": get_display_name_for_code("answers", f"fee-{status.state}-check", language)}
 
 
-async def build_fee_question(work: UnitOfWork, case: Case) -> QuestionAsked:
-    """Build the question, with the fee of the day on which the application was received."""
-    amount = await load_fee(work, case.edition, case.registered.moments["receipt"])
+async def build_fee_payment_question(work: UnitOfWork, case: Case) -> QuestionAsked:
+    """Build the event that asks the payment gateway whether the fee is paid. The fee is that of the day of receipt."""
+    amount = await load_fee_in_tenge(work, case.edition, case.registered.moments["receipt"])
     return QuestionAsked(happened_at=work.now, question=FEE_QUESTION, amount=amount)
 
 
 async def ask_about_fee_on_filing(work: UnitOfWork, case: Case) -> None:
-    """Record the question in the system's name, together with the registration.
+    """Ask the payment gateway whether a new application's fee is paid. The system is recorded as the event's author.
 
-    It is recorded even if no gateway is connected yet, because the feed of one that is added later reaches back.
+    The question is recorded even if no gateway is connected yet, because a gateway that is added later also receives
+    earlier events.
     """
     if case.procedure.fee:
         filer, work.actor = work.actor, replace(SYSTEM_ACTOR, provider=case.registered.provider)
-        work.record_integration_event(case.subject, await build_fee_question(work, case))
+        work.record_integration_event(case.subject, await build_fee_payment_question(work, case))
         work.actor = filer

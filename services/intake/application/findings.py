@@ -33,12 +33,12 @@ class RemediesResponse(BaseModel):
 
     basis: str = Field(description="The act and the paragraph under which the application was refused")
     complaint: str = Field(description="Where and how to complain")
-    how: str | None = Field(None, description="The ways of handing a complaint in; null like `term`")
+    how: str | None = Field(None, description="The ways to submit a complaint; null whenever `term` is null")
     higher_body: str | None = Field(None, description="Who hears the complaint; null if the provider has not said so")
     term: str | None = Field(
         None, description="The time to complain; null if the law of the decision's day is not known"
     )
-    complain_by: date | None = Field(description="The last day of that time, counted from the notice")
+    complain_by: date | None = Field(description="The last day to complain, counted from the notice of refusal")
     again: str = Field(description="Whether and when to apply again")
 
 
@@ -61,7 +61,10 @@ def build_report_responses(case: Case, language: Language) -> list[FiledReportRe
 
 
 async def load_remedies_response(work: UnitOfWork, case: Case, language: Language) -> RemediesResponse | None:
-    """Return the remedies once the case has ended in a refusal. Before that, or once cancelled, it has none."""
+    """Return how a refused applicant can complain or apply again.
+
+    Return None if the case has not ended in a refusal, or if the refusal was cancelled.
+    """
     ended = case.progress.ended
     if ended is None or ended.outcome != "refused" or (refusal := find_refusal(case)) is None:
         return None

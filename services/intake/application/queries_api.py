@@ -94,7 +94,7 @@ async def download_scan(request: Request, application: UUID, digest: str, caller
 async def list_application_events(
     request: Request, application: UUID, caller: CallerAllowedToReadEvents, language: RequestLanguage
 ) -> list[FactShown]:
-    """List the events. An operator gets only their steps and times."""
+    """List the case's events. An operator sees only each event's step and time."""
     case = await read_case(request, application)
     scope = CaseScope(case.registered.provider)
     if not caller.has_role(Role.OPERATOR):
@@ -115,7 +115,8 @@ async def build_scan_response(request: Request, person: UUID, digest: str) -> Re
 def collect_case_scan_digests(case: Case) -> set[str]:
     """Return the digests of all scans in a case.
 
-    They include scans filed with the application, later ones, those made for the national institute, and reports' files.
+    These are the scans filed with the application or later, those made for the national institute, and the files
+    attached to reports, complaints and hearing replies.
     """
     sent = case.get_latest_event(MaterialsSent)
     scanned = sent.digests if sent else ()
@@ -164,9 +165,9 @@ async def find_account_that_caused_last_event(
 async def find_one_time_code_for_receipt(request: Request, case: Case, caller: Caller) -> OneTimeCodeOnReceipt | None:
     """Return the one-time code to print on an application's receipt, or None if there is no usable code.
 
-    The first choice is the latest password code that a clerk issued for this application. It opens all of the holder's
-    cases at the provider, so only the provider's clerks see it. The second choice is the account activation code
-    created at registration, if the applicant can still use it.
+    The first choice is the latest password code that a clerk issued for this application. That code gives access to all
+    of the account holder's cases at the provider, so only the provider's clerks see it. The second choice is the
+    account activation code created at registration, if the applicant can still use it.
     """
     work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
     representative, issued = get_representative(case), []

@@ -226,7 +226,7 @@ class InvalidLifeEventDate(Refused, code="no-such-day"):
 
 
 class AssigneeIsParty(Refused):
-    """The chosen executor is a party to the case."""
+    """The official cannot be the case's executor, because they are a party to it, such as the applicant."""
 
     status = 422
     field = "/executor"
@@ -239,7 +239,7 @@ class ScanRemoved(Refused):
 
 
 class UnknownChecklistQuestion(Refused):
-    """An answer belongs to no question of the procedure's checklist."""
+    """The request answers a question that is not in the procedure's checklist."""
 
     status = 422
     field = "/checklist"

@@ -34,7 +34,7 @@ from services.intake.application.representatives import (
     resolve_representative_account,
     validate_representative,
 )
-from services.intake.application.sum_ceiling import require_request_within_ceiling
+from services.intake.application.sum_ceiling import require_requested_sum_within_ceiling
 from services.intake.edition import editions
 from services.intake.numbers import issue_next_application_number
 from shared.case.case import Case
@@ -89,7 +89,7 @@ async def complete_registration(
     case.registered = registration_to_integration_event(registration)
     account = await accounts.get_or_open_account(work, secret, command.applicant.number, case.person)
     office = None if signed else get_counter_office(case)
-    await _name_applicant_account(work, account, command, office)
+    await _set_applicant_account_name(work, account, command, office)
     account.record_filed_application(case.application)
     if package_aggregate:
         package_aggregate.assign_to_application(case.application, number)
@@ -109,14 +109,17 @@ async def complete_registration(
     return case.subject
 
 
-async def _name_applicant_account(
+async def _set_applicant_account_name(
     work: UnitOfWork, account: Account, command: RegisterApplication, office: str | None
 ) -> None:
-    """Take the applicant's name into the account. `office` is the counter's, or None if the holder filed online."""
+    """Copy the applicant's name from the application to their account.
+
+    `office` is the office at whose counter the application was filed, or None if the applicant filed it online.
+    """
     name, language, scope = command.applicant.name, command.applicant.language, account.counter_scope
     if office:
         await set_account_name_from_application(work, account, name, language, office)
-    elif scope:  # a clerk may have chosen this password, so the name is only that office's word
+    elif scope:  # a clerk may have set this account's password, so treat the name as entered by that office
         await set_account_name_from_application(work, account, name, language, next(iter(scope.offices), None))
     elif not account.official_roles:
         account.set_name(Personal(person=account.account, text=name), language)
@@ -156,7 +159,7 @@ async def prepare_registration(
     system_actor = replace(SYSTEM_ACTOR, provider=provider, via=work.actor.via)
     work.actor = build_event_actor(caller, step.role, provider=office) if caller else system_actor
     submission.validate_submission(command, published.edition, channel)
-    await require_request_within_ceiling(work, published.edition, command.project, command.receipt)
+    await require_requested_sum_within_ceiling(work, published.edition, command.project, command.receipt)
     package_stream = DocumentPackage.create_id(_compute_document_package_key(secret, command))
     await work.prefetch_events((), [accounts.account_stream_id(secret, number), package_stream])
     person = await accounts.resolve_person_id(work, secret, number)
@@ -192,7 +195,8 @@ def _compute_document_package_key(secret: bytes, command: RegisterApplication) -
 async def _load_reusable_document_package(work: UnitOfWork, package_key: str) -> DocumentPackage | None:
     """Return the stored record of this set of documents, or None if the set was never filed before.
 
-    Raise SameDocumentsAlreadyFiled if the case that last used the set, or a successor of it, is still open.
+    Raise SameDocumentsAlreadyFiled if the case that last used these documents is still open. The same applies to a new
+    case that replaced it after its decision was cancelled.
     """
     aggregate = await work.find_aggregate(DocumentPackage, DocumentPackage.create_id(package_key))
     if aggregate:

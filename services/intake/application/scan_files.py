@@ -8,7 +8,7 @@ from shared.kernel.store.documents import require_allowed_file_count
 DigestsByCode = dict[str, tuple[str, ...]]
 """The digests of each document's files, in order, by the document's code."""
 OneOrSeveralDigests = str | tuple[str, ...]
-"""The files of a document, where a single file is written as its digest alone, as it is in released formats."""
+"""The digests of a document's files. A single digest is a plain string, because earlier releases stored it that way."""
 
 
 class ScannedDocument(Protocol):
@@ -32,7 +32,7 @@ def group_digests_by_code(documents: Iterable[ScannedDocument]) -> DigestsByCode
 
 
 def join_digests(first: Iterable[str], then: Iterable[str]) -> tuple[str, ...]:
-    """Return the digests in order, each once. Raise TooManyFiles if one document cannot have so many."""
+    """Concatenate two lists of digests and drop duplicates. Raise TooManyFiles if there are too many for one document."""
     joined = tuple(dict.fromkeys((*first, *then)))
     require_allowed_file_count(len(joined))
     return joined
@@ -42,10 +42,10 @@ def list_digests(files: Mapping[str, Iterable[str]]) -> list[str]:
     return [digest for digests in files.values() for digest in digests]
 
 
-def expand_single_digests(files: Mapping[str, OneOrSeveralDigests]) -> DigestsByCode:
+def wrap_single_digests_in_tuples(files: Mapping[str, OneOrSeveralDigests]) -> DigestsByCode:
     return {code: (digests,) if isinstance(digests, str) else digests for code, digests in files.items()}
 
 
-def collapse_single_digests(files: DigestsByCode) -> dict[str, OneOrSeveralDigests]:
-    """Write a single file as its digest alone, and leave out documents without files."""
+def unwrap_single_digests(files: DigestsByCode) -> dict[str, OneOrSeveralDigests]:
+    """Replace each tuple of one digest with a plain string, and leave out documents that have no files."""
     return {code: digests[0] if len(digests) == 1 else digests for code, digests in files.items() if digests}

@@ -66,7 +66,7 @@ def _iter_submission_errors(
     if command.applicant.kind not in procedure.applicants:
         yield ApplicantNotEligible(kind=command.applicant.kind, allowed=procedure.applicants)
     else:
-        yield from check_number_fits_kind(command.applicant.number, command.applicant.kind, procedure)
+        yield from check_iin_or_bin_fits_applicant_kind(command.applicant.number, command.applicant.kind, procedure)
     yield from check_unknown_documents(submitted_codes, edition)
     yield from check_missing_documents((d.code for d in procedure.documents if d.required), submitted_codes, edition)
     if command.representative and command.representative.power_of_attorney not in submitted_codes:
@@ -78,19 +78,21 @@ def _iter_submission_errors(
         )
     yield from counter.check_applicant_settlement(command.unit, edition)
     yield from household.check_household(command.household, command.applicant.number, procedure)
-    yield from details.check_payment(command.payment)
+    yield from details.check_payment_details(command.payment)
     yield from list_benefit.check_benefit_choice(command, procedure)
     yield from [*check_form_answers(procedure, command.project)] or check_life_event_date(
         edition, command.project, command.receipt
     )
 
 
-def check_number_fits_kind(
+def check_iin_or_bin_fits_applicant_kind(
     number: str, kind: Literal["citizen", "entrepreneur", "legal-entity"], procedure: Procedure
 ) -> Iterator[NumberOfOtherApplicantKind]:
-    """Yield an error if the number cannot be this applicant's. The case and its money would go to somebody else.
+    """Yield an error if the IIN or BIN does not fit the kind of applicant, such as a company's BIN for a citizen.
 
-    An organisation's list of recipients may carry the IIN of whoever hands it in, because the applicant is paid nothing.
+    With such a number, the case and its money would go to somebody else. One exception is allowed: an organisation's
+    list of benefit recipients may be filed under the IIN of the person who hands it in, because that applicant is paid
+    nothing.
     """
     holder = get_number_holder(number)
     if not (can_number_belong_to(number, kind) or (procedure.people and holder == "person")):
@@ -182,8 +184,8 @@ def collect_document_scan_digests(
 ) -> tuple[str, ...]:
     """Return the digest of the first file of each of the application's documents, and then those of all further files.
 
-    Released consumers match the digests to the documents by position. Raise UnknownDocuments, DocumentsNotUploaded or
-    DocumentsWithoutScan.
+    The first files come first because programs written for earlier releases match digests to documents by position.
+    Raise UnknownDocuments, DocumentsNotUploaded or DocumentsWithoutScan.
     """
     files = {d.code: d.digests or scans.get(d.code, ()) for d in package}
     if scans.keys() - files.keys():

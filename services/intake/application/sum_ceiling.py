@@ -1,7 +1,7 @@
-"""Applies a procedure's ceiling (`asks`) to the application form: shows it beside the field and refuses a higher sum.
+"""Enforces the maximum sum that an applicant may request (`asks` in the procedure), and shows it in the form.
 
-A year whose MCI the operator has not entered yet must not keep anybody from applying. The ceiling is then left to the
-commission's vote, which checks it again.
+The maximum may depend on the year's monthly calculation index (MCI). If the operator has not entered that index yet,
+any sum is accepted, so that people can still apply. The maximum is checked again when the commission votes.
 """
 
 from collections.abc import Iterable, Mapping
@@ -21,7 +21,7 @@ from shared.texts.texts import load_display_names
 from shared.web.available_commands.offer import CandidateCommand
 
 
-async def require_request_within_ceiling(
+async def require_requested_sum_within_ceiling(
     work: UnitOfWork, edition: RegulationEdition, answers: Mapping[str, str], receipt: datetime
 ) -> None:
     """Raise SumAboveCeiling if the form requests too much. An unreadable amount is left to the form's own check."""
@@ -30,10 +30,10 @@ async def require_request_within_ceiling(
             await require_sum_within_ceiling(work, edition, receipt, parse_tenge(answers["amount"]), "/project/amount")
 
 
-async def show_ceiling_in_forms(
+async def show_sum_ceiling_in_forms(
     work: UnitOfWork, edition: RegulationEdition, at: datetime, offers: Iterable[CandidateCommand], language: Language
 ) -> list[CandidateCommand]:
-    """Return the commands, with the ceiling in the hint of every field for the requested sum."""
+    """Return the commands, with the maximum allowed sum added to the hint of each form's field for the requested sum."""
     if (asks := edition.procedure.asks) is None:
         return list(offers)
     try:
@@ -41,7 +41,7 @@ async def show_ceiling_in_forms(
     except ReferenceAmountNotSet:
         most = None
     hint = _describe_ceiling(asks, most, language)
-    return [_add_hint(offer, hint) if "project" in offer.schema else offer for offer in offers]
+    return [_add_hint_to_amount_field(offer, hint) if "project" in offer.schema else offer for offer in offers]
 
 
 def _describe_ceiling(asks: RequestedSumCeiling, most: Decimal | None, language: Language) -> str:
@@ -52,7 +52,7 @@ def _describe_ceiling(asks: RequestedSumCeiling, most: Decimal | None, language:
     return load_display_names("giving")[code].render(language, params)
 
 
-def _add_hint(offer: CandidateCommand, hint: str) -> CandidateCommand:
+def _add_hint_to_amount_field(offer: CandidateCommand, hint: str) -> CandidateCommand:
     project = offer.schema["project"]
     amount = project["properties"]["amount"]
     description = f"{hint} {amount.get('description', '')}".strip()

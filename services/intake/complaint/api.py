@@ -32,7 +32,7 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}/com
 async def file_complaint(
     application: UUID, by: ApplicantOrChancelleryCommandRequest, command: commands.FileComplaint
 ) -> CommandAcceptedResponse:
-    """Register a complaint, also a late one. The response's `id` is the complaint's."""
+    """Register a complaint, even after the time to complain has passed. The response's `id` is the complaint's id."""
     return await by.execute(handlers.file_complaint, application, command, by.document_issuer)
 
 
@@ -54,7 +54,11 @@ async def extend_complaint(
 async def satisfy_complaint(
     application: UUID, complaint: UUID, by: HeadCommandRequest, command: commands.SatisfyComplaint
 ) -> CommandAcceptedResponse:
-    """Cancel the decision and register its successor, or have the stopped benefit resumed, or admit the delay."""
+    """Uphold the complaint. The effect depends on what the complaint is about.
+
+    A decision is cancelled, and a new case is registered to decide the application again. A stopped benefit is resumed.
+    For an overdue answer, the delay is only acknowledged.
+    """
     return await by.execute(handlers.satisfy_complaint, application, complaint, command, by.document_issuer)
 
 
@@ -62,7 +66,7 @@ async def satisfy_complaint(
 async def record_complaint_decision(
     application: UUID, complaint: UUID, by: ChancelleryCommandRequest, command: commands.RecordComplaintDecision
 ) -> CommandAcceptedResponse:
-    """The outcome `cancelled` has the same effects as satisfying the complaint."""
+    """Record an outside decision on the complaint. The outcome `cancelled` has the same effects as satisfying the complaint."""
     return await by.execute(handlers.record_complaint_decision, application, complaint, command, by.document_issuer)
 
 
@@ -74,7 +78,7 @@ async def retract_complaint_decision(
     by: ChancelleryCommandRequest,
     command: commands.RetractComplaintDecision,
 ) -> CommandAcceptedResponse:
-    """The complaint stands as it did before that decision, with the same deadlines. The right one can then be recorded."""
+    """Return the complaint to its state and deadlines before the mistaken decision. The right decision can then be recorded."""
     return await by.execute(handlers.retract_complaint_decision, application, complaint, ordinal, command)
 
 
@@ -108,10 +112,10 @@ async def download_complaint_receipt(
 async def download_complaint_answer(
     request: Request, application: UUID, complaint: UUID, ordinal: int, caller: ComplaintReader
 ) -> Response:
-    """`ordinal` counts the decisions on the complaint from 1."""
+    """Return the notice of one decision on the complaint as a PDF. `ordinal` numbers the complaint's decisions from 1."""
     case = await _load_case_for_reader(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
-    answer = await documents.load_answer(work, case, complaint, ordinal, is_demo_installation(request))
+    answer = await documents.load_decision_notice(work, case, complaint, ordinal, is_demo_installation(request))
     return await issue_and_serve_pdf(request, answer.document, answer.location)
 
 

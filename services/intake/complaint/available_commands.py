@@ -28,7 +28,7 @@ def list_complaint_commands(
     if (is_applicant or is_clerk) and find_complaint_rule(case.calendar.to_local_date(now)):
         yield from _iter_filing_command(case, now, language, is_applicant)
     for complaint in list_complaints(case):
-        target = _describe_target(case, complaint, language)
+        target = _build_common_command_arguments(case, complaint, language)
         if is_applicant and complaint.is_open:
             preset = {"at": None, "scans": ()}
             yield CandidateCommand("withdraw-complaint", api.withdraw_complaint, preset_fields=preset, **target)
@@ -63,9 +63,9 @@ def _iter_filing_command(case: Case, now: datetime, language: Language, is_onlin
 
 
 def _iter_clerk_commands(case: Case, complaint: CaseComplaint, language: Language) -> Iterator[CandidateCommand]:
-    """Yield the clerk's commands, in the usual order of work."""
-    target = _describe_target(case, complaint, language)
-    decision = target | _describe_decision_form(case, language)
+    """Yield the commands that a clerk can run on this complaint, in the order in which they are usually needed."""
+    target = _build_common_command_arguments(case, complaint, language)
+    decision = target | _build_decision_form_arguments(case, language)
     if not complaint.is_open:
         by_court = {"decided_by": "court"}
         yield CandidateCommand(
@@ -83,8 +83,8 @@ def _iter_clerk_commands(case: Case, complaint: CaseComplaint, language: Languag
     yield CandidateCommand("record-complaint-withdrawal", api.withdraw_complaint, schema=schema, **target)
 
 
-def _describe_target(case: Case, complaint: CaseComplaint, language: Language) -> dict[str, Any]:
-    """Return the arguments that every command on this complaint has."""
+def _build_common_command_arguments(case: Case, complaint: CaseComplaint, language: Language) -> dict[str, Any]:
+    """Return the `CandidateCommand` arguments that all commands on this complaint share."""
     return {
         "path_params": {"application": case.application, "complaint": complaint.id},
         "item": str(complaint.id),
@@ -92,7 +92,7 @@ def _describe_target(case: Case, complaint: CaseComplaint, language: Language) -
     }
 
 
-def _describe_decision_form(case: Case, language: Language) -> dict[str, Any]:
+def _build_decision_form_arguments(case: Case, language: Language) -> dict[str, Any]:
     return {
         "choices": {
             "decided_by": {decider: _get_text(f"by-{decider}", language) for decider in ("higher-body", "court")},

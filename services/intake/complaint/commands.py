@@ -18,7 +18,10 @@ ScanDigests = Annotated[
 
 
 class FileComplaint(BackdatableCommand):
-    """Complain in writing, with a scan, or both. Only a clerk's `at` counts: it is when the office received it."""
+    """File a complaint as a text, as scans, or both.
+
+    A clerk may set `at` to the time when the office received the complaint. An applicant's `at` is ignored.
+    """
 
     about: ComplaintSubject | None = Field(None, description="Needed only if several things can be complained of")
     text: MessageInputText | None = Field(None, examples=["Табысым қате есептелген."])
@@ -28,11 +31,13 @@ class FileComplaint(BackdatableCommand):
 class PassComplaintOn(BackdatableCommand):
     """Record that the complaint and the case's file were sent to the higher body."""
 
-    to: ShortInputLine | None = Field(None, description="The higher body's name. Defaults to the requisites'")
+    to: ShortInputLine | None = Field(
+        None, description="The higher body's name. Defaults to the one in the provider's official details"
+    )
 
 
 class ExtendComplaint(BackdatableCommand):
-    """Record that the time to answer was extended."""
+    """Record that the time limit for answering the complaint was extended."""
 
     reason: VisibleText
     until: PlausibleDate | None = Field(
@@ -56,7 +61,7 @@ class RecordComplaintDecision(BackdatableCommand):
 
 
 class RetractComplaintDecision(Command):
-    """Take back a decision that was recorded by mistake. The applicant reads `reason`."""
+    """Retract a decision on a complaint that was recorded by mistake. `reason` is shown to the applicant."""
 
     reason: VisibleText
 

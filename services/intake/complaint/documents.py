@@ -1,6 +1,7 @@
 """The documents of a complaint: its receipt, and the notice of each decision on it.
 
-The command that issues one stores its PDF, so no later change of a name, an office or a template alters it.
+Each document is stored as a PDF when it is issued, so a later change to a name, an office or a template cannot alter
+it.
 """
 
 from typing import Any
@@ -9,7 +10,7 @@ from uuid import UUID
 from fastapi import Request
 
 from services.intake.account.accounts import find_account_holder_name
-from services.intake.application.complaint_links import ANSWER_KIND, RECEIPT_KIND
+from services.intake.application.complaint_links import COMPLAINT_ANSWER_KIND, COMPLAINT_RECEIPT_KIND
 from services.intake.complaint.refusals import ComplaintNoticeRetracted, UnknownComplaint
 from shared.case.case import Case
 from shared.case.complaints import CaseComplaint, describe_complaint_decision, find_complaint
@@ -36,7 +37,7 @@ async def load_receipt(work: UnitOfWork, case: Case, complaint_id: UUID, specime
     complaint = _get_complaint(case, complaint_id)
     registered = complaint.registered
     is_online = registered.handed_in_through == "cabinet"
-    values = _build_common_values(case, complaint) | {
+    values = _build_common_template_values(case, complaint) | {
         "registered": format_case_datetime(case, registered.happened_at),
         "representative": _find_filing_representative(work, case, registered),
         "text": registered.text and registered.text.text,
@@ -45,31 +46,35 @@ async def load_receipt(work: UnitOfWork, case: Case, complaint_id: UUID, specime
         "halts_debt": complaint.about == "stop",
         "pass_on_by": format_case_datetime(case, registered.pass_on_by),
         "answer_by": format_case_datetime(case, registered.answer_by),
-        "signers": [] if is_online else [await _describe_author(work, case, registered, Role.CHANCELLERY)],
+        "signers": [] if is_online else [await _load_author_as_signer(work, case, registered, Role.CHANCELLERY)],
     }
     day = case.calendar.to_local_date(registered.happened_at)
-    location = build_document_location(RECEIPT_KIND, case.application, complaint_id)
-    return DocumentToStore(case.person, PdfDocument(RECEIPT_KIND, case.edition, day, values, specimen), location)
+    location = build_document_location(COMPLAINT_RECEIPT_KIND, case.application, complaint_id)
+    return DocumentToStore(
+        case.person, PdfDocument(COMPLAINT_RECEIPT_KIND, case.edition, day, values, specimen), location
+    )
 
 
-async def load_answer(
+async def load_decision_notice(
     work: UnitOfWork, case: Case, complaint_id: UUID, ordinal: int, specimen: bool
 ) -> DocumentToStore:
-    """Return the notice of the decision with this ordinal. Raise NotFound or ComplaintNoticeRetracted."""
+    """Return the notice of the complaint's decision number `ordinal`. Raise NotFound or ComplaintNoticeRetracted."""
     complaint = _get_complaint(case, complaint_id)
     if (decision := complaint.decisions_by_ordinal.get(ordinal)) is None:
         raise ComplaintNoticeRetracted if ordinal in complaint.retracted_ordinals else NotFound
     role = Role.HEAD if decision.decided_by == "provider" else Role.CHANCELLERY
     is_withdrawal = decision.decided_by == "applicant"
-    values = _build_common_values(case, complaint) | {
+    values = _build_common_template_values(case, complaint) | {
         **describe_complaint_decision(case, decision),
         "day": format_case_date(case, decision.happened_at),
         "reasons": decision.reasons and decision.reasons.text,
-        "signers": [] if is_withdrawal else [await _describe_author(work, case, decision, role)],
+        "signers": [] if is_withdrawal else [await _load_author_as_signer(work, case, decision, role)],
     }
     day = case.calendar.to_local_date(decision.happened_at)
-    location = build_document_location(ANSWER_KIND, case.application, complaint_id, ordinal)
-    return DocumentToStore(case.person, PdfDocument(ANSWER_KIND, case.edition, day, values, specimen), location)
+    location = build_document_location(COMPLAINT_ANSWER_KIND, case.application, complaint_id, ordinal)
+    return DocumentToStore(
+        case.person, PdfDocument(COMPLAINT_ANSWER_KIND, case.edition, day, values, specimen), location
+    )
 
 
 def _get_complaint(case: Case, complaint_id: UUID) -> CaseComplaint:
@@ -79,7 +84,7 @@ def _get_complaint(case: Case, complaint_id: UUID) -> CaseComplaint:
     return complaint
 
 
-def _build_common_values(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
+def _build_common_template_values(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
     about = f"about-{complaint.about}"
     return {
         "number": complaint.number,
@@ -101,32 +106,37 @@ def _find_filing_representative(work: UnitOfWork, case: Case, registered: Compla
 
 
 def _get_author(work: UnitOfWork, case: Case, body: ComplaintRegistered | ComplaintDecided) -> UUID | None:
-    """Return who caused the event. One that the running command has just added has no metadata yet."""
+    """Return the account that caused the event.
+
+    An event that the current command has just added has no author yet, so the command's own actor is returned for it.
+    """
     return next(event.author for event in case.events.values() if event.body is body) or work.actor.account
 
 
-async def _describe_author(
+async def _load_author_as_signer(
     work: UnitOfWork, case: Case, body: ComplaintRegistered | ComplaintDecided, role: Role
 ) -> dict[str, Any]:
     name = await find_account_holder_name(work, _get_author(work, case, body))
     return {"name": name, "role": to_bilingual_text(get_participant_title(case.edition, role))}
 
 
-async def _find_receipt_by_code(
+async def _find_receipt_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
     return (await load_receipt(work, case, UUID(complaint), is_demo_installation(request))).document
 
 
-async def _find_answer_by_code(
+async def _find_decision_notice_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str, ordinal: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
-    return (await load_answer(work, case, UUID(complaint), int(ordinal), is_demo_installation(request))).document
+    return (
+        await load_decision_notice(work, case, UUID(complaint), int(ordinal), is_demo_installation(request))
+    ).document
 
 
 VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {
-    RECEIPT_KIND: _find_receipt_by_code,
-    ANSWER_KIND: _find_answer_by_code,
+    COMPLAINT_RECEIPT_KIND: _find_receipt_by_verification_code,
+    COMPLAINT_ANSWER_KIND: _find_decision_notice_by_verification_code,
 }

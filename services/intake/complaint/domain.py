@@ -22,7 +22,7 @@ from shared.procedure.general_law import ComplaintRule
 
 
 class ComplaintFiling(BaseModel):
-    """What the applicant handed in, how and when. `contested` is the id of the event that is complained of."""
+    """A complaint as the applicant filed it. `contested` is the id of the event that the applicant complains about."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -37,7 +37,7 @@ class ComplaintFiling(BaseModel):
 
 
 class ComplaintDeadlines(BaseModel):
-    """The deadlines that were counted at registration, as the receipt states them."""
+    """The deadlines for forwarding a complaint to the higher body and for answering it, as printed on its receipt."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -57,7 +57,7 @@ class ComplaintDecision(BaseModel):
 
 
 class StandingDecision(NamedTuple):
-    """A decision that was not retracted. `ordinal` counts all recorded decisions from 1."""
+    """A decision on a complaint that was not retracted. `ordinal` numbers all its decisions from 1, retracted ones included."""
 
     ordinal: int
     decision: ComplaintDecision
@@ -77,11 +77,11 @@ def calculate_complaint_deadlines(received_at: datetime, rule: ComplaintRule, ca
 def calculate_extended_deadline(
     answer_by: datetime, until: date | None, rule: ComplaintRule, calendar: Calendar
 ) -> CalculatedDeadline:
-    """Return the deadline on the day `until`, or else the latest that the law allows.
+    """Return the extended deadline for answering a complaint: on the day `until`, or else the latest that the law allows.
 
     Raise ComplaintExtensionOutOfRange.
     """
-    # The extension is counted from the day of the old deadline, and work on that day has ended by then.
+    # Count from noon, because the old deadline is at the end of work and the extension must be counted from that same day.
     noon = answer_by.astimezone(calendar.zone).replace(hour=12, minute=0)
     latest = compute_deadline(noon, rule.longer_by, calendar)
     if until is None:
@@ -93,9 +93,9 @@ def calculate_extended_deadline(
 
 
 class Complaint(Aggregate):
-    """A complaint. It takes commands whichever service has custody of the case, and after the case has ended.
+    """A complaint in a case. It accepts commands whichever service is responsible for the case, even after the case ends.
 
-    Methods take the `calendar` to count an extension, and to state a time in their errors.
+    Methods use their `calendar` argument to calculate an extended deadline and to put local times into errors.
     """
 
     class ComplaintFiled(Aggregate.Created):
@@ -147,17 +147,20 @@ class Complaint(Aggregate):
         self.require_open()
         if self.is_passed_on:
             raise refusals.ComplaintAlreadyPassedOn
-        self._require_time_in_order(at, calendar)
+        self._require_time_not_before_last_action(at, calendar)
         self._apply_sent_to_higher_body(to, at)
 
     def extend(
         self, reason: Personal, until: date | None, rule: ComplaintRule, at: datetime, calendar: Calendar
     ) -> None:
-        """Extend the time to answer, once and before it has ended. A later extension would hide a delay."""
+        """Extend the time limit for answering the complaint.
+
+        This is allowed only once, and only before the deadline, because a later extension would hide a delay.
+        """
         self.require_open()
         if self.extended_until:
             raise refusals.ComplaintAlreadyExtended
-        self._require_time_in_order(at, calendar)
+        self._require_time_not_before_last_action(at, calendar)
         answer_by = compute_deadline(self.received_at, rule.answer, calendar).at  # the calendar may have been corrected
         if at > answer_by:
             raise refusals.ComplaintExtendedTooLate(due=calendar.to_local_date(answer_by))
@@ -165,14 +168,14 @@ class Complaint(Aggregate):
         self._apply_answer_time_extended(reason, deadline.at, encode_deadline_reasons(deadline), at)
 
     def decide(self, decision: ComplaintDecision, at: datetime, calendar: Calendar) -> None:
-        """End the complaint. A court may also overrule an earlier decision that did not satisfy it."""
+        """Record the decision that ends the complaint. A court may also overrule an earlier decision that went against it."""
         if not (decision.decided_by == "court" and self.decision and self.decision.outcome != "cancelled"):
             self.require_open()
-        self._require_time_in_order(at, calendar)
+        self._require_time_not_before_last_action(at, calendar)
         self._apply_decision_recorded(decision, at)
 
     def retract_decision(self, ordinal: int, reason: Personal, at: datetime) -> None:
-        """Take back the latest decision, which was recorded by mistake. What a satisfied complaint gave is kept."""
+        """Retract the latest decision as recorded by mistake. A decision that satisfied the complaint cannot be retracted."""
         latest = self.standing_decisions[-1] if self.standing_decisions else None
         if latest is None or latest.ordinal != ordinal or latest.decision.outcome == "cancelled":
             raise refusals.ComplaintDecisionNotRetractable
@@ -182,7 +185,7 @@ class Complaint(Aggregate):
         if self.decision:
             raise refusals.ComplaintAlreadyDecided
 
-    def _require_time_in_order(self, at: datetime, calendar: Calendar) -> None:
+    def _require_time_not_before_last_action(self, at: datetime, calendar: Calendar) -> None:
         last_at = self.standing_decisions[-1].at if self.standing_decisions else self.last_step_at
         if at < last_at:
             earliest = last_at.astimezone(calendar.zone).isoformat(timespec="seconds")

@@ -36,7 +36,10 @@ from shared.web.etag import require_expected_version
 async def file_complaint(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.FileComplaint, issuer: DocumentIssuer
 ) -> str:
-    """Register a complaint. Its id follows from its place in the case, so two at the same moment conflict."""
+    """Register a complaint and return its id.
+
+    The id is derived from the number of complaints in the case, so two concurrent filings cause a version conflict.
+    """
     case = await _load_case(work, acting, application)
     channel, received_at = authorize_applicant_request(work, acting.caller, case, command.at)
     _require_case_takes_complaints(case)
@@ -48,8 +51,8 @@ async def file_complaint(
     ordinal = len(list_complaints(case)) + 1
     filing = ComplaintFiling(
         number=f"{case.registered.number}-C{ordinal}",
-        text=_to_personal(case, command.text),
-        scans=await _require_uploaded(work, case, command.scans),
+        text=_wrap_as_personal_data(case, command.text),
+        scans=await _require_uploaded_scans(work, case, command.scans),
         handed_in_through=channel,
         received_at=received_at,
         **grievance._asdict(),
@@ -64,9 +67,9 @@ async def file_complaint(
 async def pass_complaint_on(
     work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, command: commands.PassComplaintOn
 ) -> str:
-    case, aggregate = await _load_for_official(work, acting, application, complaint, Role.CHANCELLERY)
+    case, aggregate = await _load_complaint_as_official(work, acting, application, complaint, Role.CHANCELLERY)
     to = command.to or await _find_higher_body_name(work, case)
-    aggregate.pass_on(_to_personal(case, to), command.resolve_action_time(work), case.calendar)
+    aggregate.pass_on(_wrap_as_personal_data(case, to), command.resolve_action_time(work), case.calendar)
     work.save_aggregate(aggregate)
     return str(complaint)
 
@@ -74,7 +77,7 @@ async def pass_complaint_on(
 async def extend_complaint(
     work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, command: commands.ExtendComplaint
 ) -> str:
-    case, aggregate = await _load_for_official(work, acting, application, complaint, Role.CHANCELLERY)
+    case, aggregate = await _load_complaint_as_official(work, acting, application, complaint, Role.CHANCELLERY)
     reason, rule = Personal(person=case.person, text=command.reason), _get_complaint_rule(case, aggregate.received_at)
     aggregate.extend(reason, command.until, rule, command.resolve_action_time(work), case.calendar)
     work.save_aggregate(aggregate)
@@ -89,10 +92,10 @@ async def satisfy_complaint(
     command: commands.SatisfyComplaint,
     issuer: DocumentIssuer,
 ) -> str:
-    case, aggregate = await _load_for_official(work, acting, application, complaint, Role.HEAD)
-    reasons = _to_personal(case, command.reasons)
+    case, aggregate = await _load_complaint_as_official(work, acting, application, complaint, Role.HEAD)
+    reasons = _wrap_as_personal_data(case, command.reasons)
     decision = ComplaintDecision(outcome="cancelled", decided_by="provider", reasons=reasons)
-    return await _decide(work, issuer, case, aggregate, decision, work.now)
+    return await _record_decision_and_store_notice(work, issuer, case, aggregate, decision, work.now)
 
 
 async def record_complaint_decision(
@@ -103,14 +106,16 @@ async def record_complaint_decision(
     command: commands.RecordComplaintDecision,
     issuer: DocumentIssuer,
 ) -> str:
-    case, aggregate = await _load_for_official(work, acting, application, complaint, Role.CHANCELLERY)
+    case, aggregate = await _load_complaint_as_official(work, acting, application, complaint, Role.CHANCELLERY)
     decision = ComplaintDecision(
         outcome=command.outcome,
         decided_by=command.decided_by,
-        reasons=_to_personal(case, command.reasons),
-        scans=await _require_uploaded(work, case, command.scans),
+        reasons=_wrap_as_personal_data(case, command.reasons),
+        scans=await _require_uploaded_scans(work, case, command.scans),
     )
-    return await _decide(work, issuer, case, aggregate, decision, command.resolve_action_time(work))
+    return await _record_decision_and_store_notice(
+        work, issuer, case, aggregate, decision, command.resolve_action_time(work)
+    )
 
 
 async def retract_complaint_decision(
@@ -121,7 +126,7 @@ async def retract_complaint_decision(
     ordinal: int,
     command: commands.RetractComplaintDecision,
 ) -> str:
-    case, aggregate = await _load_for_official(work, acting, application, complaint, Role.CHANCELLERY)
+    case, aggregate = await _load_complaint_as_official(work, acting, application, complaint, Role.CHANCELLERY)
     aggregate.retract_decision(ordinal, Personal(person=case.person, text=command.reason), work.now)
     require_retractable_decision(case, complaint)
     work.save_aggregate(aggregate)
@@ -138,13 +143,16 @@ async def withdraw_complaint(
 ) -> str:
     case = await _load_case(work, acting, application)
     channel, _ = authorize_applicant_request(work, acting.caller, case, command.at)
-    aggregate, scans = await _load_complaint(work, case, complaint), await _require_uploaded(work, case, command.scans)
+    aggregate, scans = (
+        await _load_complaint(work, case, complaint),
+        await _require_uploaded_scans(work, case, command.scans),
+    )
     decision = ComplaintDecision(outcome="unconsidered", decided_by="applicant", scans=scans)
     at = work.now if channel == "cabinet" else command.resolve_action_time(work)
-    return await _decide(work, issuer, case, aggregate, decision, at)
+    return await _record_decision_and_store_notice(work, issuer, case, aggregate, decision, at)
 
 
-async def _decide(
+async def _record_decision_and_store_notice(
     work: UnitOfWork,
     issuer: DocumentIssuer,
     case: Case,
@@ -152,16 +160,17 @@ async def _decide(
     decision: ComplaintDecision,
     at: datetime,
 ) -> str:
-    """Record the decision and store its notice. If it cancels the case's decision, register the successor too.
+    """Record a decision on a complaint and store the notice of it.
 
-    A cancelled stop is resumed by the commission service, when it receives the event.
+    If the outcome cancels the case's own decision, also register the new case that decides the application again. If it
+    cancels the stopping of a benefit, the commission service resumes the benefit when it receives the event.
     """
     complaint.decide(decision, at, case.calendar)
     work.save_aggregate(complaint)
     if decision.outcome == "cancelled" and complaint.about == "decision" and not find_cancellation(case):
         reason = decision.reasons.text if decision.reasons else None
         await cancel_decision(work, case, reason=reason, complaint=complaint.complaint, at=at)
-    notice = await documents.load_answer(
+    notice = await documents.load_decision_notice(
         work, case, complaint.complaint, complaint.recorded_decisions, issuer.specimens
     )
     await issuer.store_document(work, *notice)
@@ -174,7 +183,7 @@ async def _load_case(work: UnitOfWork, acting: ActorContext, application: UUID) 
     return case
 
 
-async def _load_for_official(
+async def _load_complaint_as_official(
     work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, role: Role
 ) -> tuple[Case, Complaint]:
     case = await _load_case(work, acting, application)
@@ -191,7 +200,10 @@ async def _load_complaint(work: UnitOfWork, case: Case, complaint: UUID) -> Comp
 
 
 async def _find_higher_body_name(work: UnitOfWork, case: Case) -> str | None:
-    """Return who hears the provider's complaints according to its requisites, in the applicant's language."""
+    """Return the name of the body that hears complaints against the provider, in the applicant's language.
+
+    The name comes from the provider's official details. Return None if they name no such body.
+    """
     requisites = (await load_document_settings(work, case.edition.act.code)).requisites
     name = find_party_official_details(case.edition, COMPLAINTS_PARTY_CODE, requisites).to
     language = get_corrected_registration_fields(case)["applicant.language"] or "kk"
@@ -210,7 +222,7 @@ def _get_complaint_rule(case: Case, received_at: datetime) -> ComplaintRule:
     return rule
 
 
-async def _require_uploaded(work: UnitOfWork, case: Case, scans: Sequence[str]) -> tuple[str, ...]:
+async def _require_uploaded_scans(work: UnitOfWork, case: Case, scans: Sequence[str]) -> tuple[str, ...]:
     """Return the digests, each once. Raise ComplaintScanNotUploaded unless all are the applicant's stored files."""
     digests = list(dict.fromkeys(scans))
     if len(await find_stored_documents(work.store.pool, case.person, digests)) < len(digests):
@@ -218,5 +230,5 @@ async def _require_uploaded(work: UnitOfWork, case: Case, scans: Sequence[str]) 
     return tuple(digests)
 
 
-def _to_personal(case: Case, text: str | None) -> Personal | None:
+def _wrap_as_personal_data(case: Case, text: str | None) -> Personal | None:
     return Personal(person=case.person, text=text) if text else None

@@ -8,7 +8,7 @@ class UnknownComplaint(NotFound):
 
 
 class ComplaintLawUnknown(Refused):
-    """The complaint was received before the Code came into force, so its time limits are not known."""
+    """The complaint's time limits are unknown, because it was received before the current law on complaints took effect."""
 
 
 class ComplaintInErasedCase(Refused):
@@ -16,7 +16,10 @@ class ComplaintInErasedCase(Refused):
 
 
 class NothingToComplainOf(Refused):
-    """The case has no decision in force, no stopped benefit and no overdue decision, or not the one that was named."""
+    """The case has nothing to complain about, or not the thing that the request names.
+
+    A complaint can be about a decision in force, a stopped benefit or an overdue decision.
+    """
 
 
 class ComplaintSubjectRequired(Refused):
@@ -47,7 +50,10 @@ class ComplaintAlreadyOpen(Refused):
 
 
 class ComplainAtCounter(Refused):
-    """A complaint about the same thing was dismissed, or the case has had too many. Only the counter takes another."""
+    """This complaint can be filed only at the counter, not online.
+
+    Either a complaint about the same thing was dismissed, or the case has reached the limit of complaints.
+    """
 
 
 class ComplaintAlreadyDecided(Refused):
@@ -59,7 +65,7 @@ class ComplaintDecisionNotRetractable(Refused):
 
 
 class ComplaintNoticeRetracted(Refused):
-    """The notice states a decision that was recorded by mistake."""
+    """The notice is no longer available, because its decision on the complaint was retracted as a mistake."""
 
     status = 410
 
@@ -73,7 +79,7 @@ class ComplaintAlreadyExtended(Refused):
 
 
 class ComplaintExtendedTooLate(Refused):
-    """The time to answer ended at `due`, before it was extended."""
+    """The time to answer the complaint cannot be extended, because it already ended on the day `due`."""
 
     status = 422
     field = "/at"
@@ -81,7 +87,7 @@ class ComplaintExtendedTooLate(Refused):
 
 
 class ComplaintExtensionOutOfRange(Refused):
-    """The new last day must be after `due`, and not after `latest`."""
+    """The extended deadline must be after the current last day (`due`) and no later than the law allows (`latest`)."""
 
     status = 422
     field = "/until"
@@ -89,7 +95,7 @@ class ComplaintExtensionOutOfRange(Refused):
 
 
 class TimeBeforeComplaint(Refused):
-    """The stated time is before `earliest`, the last thing that happened to the complaint."""
+    """The stated time is before `earliest`, the time of the last action on the complaint."""
 
     status = 422
     field = "/at"

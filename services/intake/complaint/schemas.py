@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.intake.application.complaint_links import build_answer_url, build_receipt_url
+from services.intake.application.complaint_links import build_complaint_answer_url, build_complaint_receipt_url
 from services.intake.application.schemas import PersonalText, render_deadline_explanation
 from shared.case.case import Case, encode_deadline_reasons
 from shared.case.complaints import (
@@ -34,7 +34,7 @@ class ComplaintDecisionResponse(BaseModel):
 
 
 class ComplaintResponse(BaseModel):
-    """A complaint. Its `scans` are downloaded like the application's."""
+    """A complaint in a case. `scans` holds file digests, which are downloaded through the same route as the case's scans."""
 
     id: UUID
     number: str = Field(examples=["SZK/2026/000001-C1"])
@@ -45,15 +45,15 @@ class ComplaintResponse(BaseModel):
     scans: list[str]
     handed_in_through: Literal["cabinet", "chancellery"]
     received_at: AwareDatetime
-    complain_by: date | None = Field(description="The last day on which it was in time, if that is known")
+    complain_by: date | None = Field(description="The last day for filing this complaint in time, if known")
     late: bool
     pass_on_by: AwareDatetime
     passed_on_at: AwareDatetime | None
     passed_on_to: PersonalText
-    answer_by: AwareDatetime = Field(description="After any extension")
+    answer_by: AwareDatetime = Field(description="The deadline for the answer, including any extension")
     answer_because: list[str]
     extension_reason: PersonalText
-    outcome: ComplaintOutcome | None = Field(description="Of the latest decision")
+    outcome: ComplaintOutcome | None = Field(description="The outcome of the latest decision")
     decisions: list[ComplaintDecisionResponse] = Field(description="Oldest first, without the retracted ones")
     awaits_resumption: bool = Field(description="The stop was cancelled, but the benefit has not been resumed yet")
     receipt: str | None = Field(description="The URL of the receipt; null after an erasure")
@@ -91,12 +91,15 @@ def _build_complaint(case: Case, complaint: CaseComplaint, language: Language) -
         outcome=complaint.outcome,
         decisions=[
             _build_decision(
-                case, decision, None if case.is_erased else build_answer_url(case, complaint, ordinal), language
+                case,
+                decision,
+                None if case.is_erased else build_complaint_answer_url(case, complaint, ordinal),
+                language,
             )
             for ordinal, decision in complaint.decisions_by_ordinal.items()
         ],
         awaits_resumption=is_resumption_awaited(case, complaint),
-        receipt=None if case.is_erased else build_receipt_url(case, complaint),
+        receipt=None if case.is_erased else build_complaint_receipt_url(case, complaint),
     )
 
 

@@ -1,4 +1,7 @@
-"""What a new complaint is about, whether it is taken, and whether an ended one can be opened again."""
+"""Rules for what a new complaint can be about, when it is accepted, and when a decision on one can be retracted.
+
+A grievance is a thing that an applicant can complain about: a decision, a stopped benefit or an overdue answer.
+"""
 
 from collections.abc import Collection
 from datetime import datetime
@@ -13,7 +16,7 @@ from shared.contracts.complaints import ComplaintSubject
 from shared.identity.roles import Role
 
 MAX_ONLINE_COMPLAINTS_PER_CASE = 10
-"""Every service reads all events of a case, so an applicant alone must not be able to add them without end."""
+"""Limits the complaints filed online in one case. Each adds events that every service must read with the case."""
 
 
 def list_grievances(case: Case, at: datetime) -> list[Grievance]:
@@ -23,28 +26,31 @@ def list_grievances(case: Case, at: datetime) -> list[Grievance]:
 
 
 def list_available_grievances(case: Case, at: datetime, *, is_online: bool) -> list[Grievance]:
-    """Return the grievances about which a new complaint would be taken."""
-    return [g for g in list_grievances(case, at) if not _find_obstacle(case, g, is_online)]
+    """Return the things that the applicant can complain about at this time, except those for which a complaint is refused."""
+    return [g for g in list_grievances(case, at) if not _find_reason_to_refuse_complaint(case, g, is_online)]
 
 
 def choose_grievance(case: Case, about: ComplaintSubject | None, at: datetime, *, is_online: bool) -> Grievance:
-    """Return the grievance that the command names, or the only possible one.
+    """Return what a new complaint is about: the thing named in `about`, or else the only thing that can be complained about.
 
-    A grievance with an open complaint still counts as possible. Otherwise a command that is sent twice could become a
-    complaint about something else.
+    A thing that already has an open complaint is still matched, and then refused. If it were skipped, a command that is
+    sent twice could become a complaint about something else.
     """
     matching = [grievance for grievance in list_grievances(case, at) if about in (None, grievance.about)]
     if not matching:
         raise refusals.NothingToComplainOf
     if len(matching) > 1:
         raise refusals.ComplaintSubjectRequired
-    if obstacle := _find_obstacle(case, matching[0], is_online):
+    if obstacle := _find_reason_to_refuse_complaint(case, matching[0], is_online):
         raise obstacle
     return matching[0]
 
 
 def require_retractable_decision(case: Case, complaint_id: UUID) -> None:
-    """Check that a clerk recorded the complaint's latest decision, and that no two complaints on one thing would be open."""
+    """Raise a refusal unless the complaint's latest decision can be retracted.
+
+    A clerk must have recorded that decision. Retracting it must not leave two open complaints about the same thing.
+    """
     complaints = list_complaints(case)
     complaint = next(complaint for complaint in complaints if complaint.id == complaint_id)
     latest = next(event for event in case.events.values() if event.body is complaint.decisions[-1])
@@ -55,7 +61,7 @@ def require_retractable_decision(case: Case, complaint_id: UUID) -> None:
         raise refusals.ComplaintAlreadyOpen(number=other.number)
 
 
-def _find_obstacle(case: Case, grievance: Grievance, is_online: bool) -> Exception | None:
+def _find_reason_to_refuse_complaint(case: Case, grievance: Grievance, is_online: bool) -> Exception | None:
     complaints = list_complaints(case)
     same = [complaint for complaint in complaints if complaint.about == grievance.about]
     if number := next((complaint.number for complaint in same if complaint.is_open), None):
@@ -71,7 +77,7 @@ def _find_obstacle(case: Case, grievance: Grievance, is_online: bool) -> Excepti
 def _is_answer_overdue(case: Case, at: datetime) -> bool:
     """Return whether the time limit of the whole service, or of the decision, had passed without an answer.
 
-    A procedure that has neither is overdue when any of its offices' time limits is.
+    If the procedure has neither of these time limits, any missed time limit of the case counts.
     """
     if case.progress.ended and case.progress.ended.at <= at:
         return False

@@ -28,7 +28,7 @@ async def list_register_of_complaints(
     language: RequestLanguage,
     asked: Annotated[ComplaintRegisterParameters, Query()],
 ) -> ComplaintRegisterPage:
-    """Each name on the page is written to the access log."""
+    """List one page of complaints. Each applicant whose name is returned is recorded in the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
     found = await fetch_complaints(work, caller, asked)
     editions = await load_regulation_editions(work.store, {row["edition"] for row in found.rows})

@@ -11,7 +11,7 @@ ComplaintRegisterState = Literal["open", "satisfied", "dismissed", "unconsidered
 
 
 class ComplaintRegisterParameters(PeriodAndServiceFilters):
-    """`from` and `to` select the complaint's own day of receipt or of decision, not the application's."""
+    """Filters for the list of complaints. `from` and `to` apply to the day on which the complaint was received or decided."""
 
     state: ComplaintRegisterState | None = Field(None, description="`unconsidered` includes complaints taken back")
     late: bool | None = Field(None, description="Whether it was passed on or answered too late, or is overdue")

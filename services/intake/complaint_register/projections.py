@@ -1,6 +1,7 @@
 """The read model of the register of complaints, with one row per complaint, and its queries.
 
-It has the register's columns for the period, the service and the offices, so the register's conditions apply to it.
+Its columns for the period, the service and the offices have the same names as in the register of cases
+(`views.register`), so both tables can use the same SQL filters.
 """
 
 from datetime import datetime
@@ -13,11 +14,11 @@ from services.intake.complaint_register.commands import ComplaintRegisterParamet
 from services.intake.register.filters import (
     PeriodAndServiceFilters,
     RegisterPredicate,
-    apply_period_and_service,
+    apply_period_and_service_filters,
     format_late_sql,
-    format_scope_sql,
+    format_readable_cases_sql,
 )
-from services.intake.register.projections import JOIN_TEXTS_SQL, RegisterRows
+from services.intake.register.projections import JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL, RegisterRows
 from services.intake.search.context import RegisterContext, load_register_context
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
@@ -55,7 +56,7 @@ SELECT_PAGE_SQL = f"""select total, page.* from (select count(*) as total from v
 left join (
   select * from (
     select * from views.complaints where {{matches}} and {{after}} order by received_at desc, id desc limit {{limit}}
-  ) r {JOIN_TEXTS_SQL}
+  ) r {JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL}
 ) page on true order by received_at desc, id desc"""
 COUNT_SQL = """select edition, provider, procedure, count(*) as all, count(*) filter (where {late}) as late,
   count(*) filter (where state = 'open') as open, count(*) filter (where state = 'satisfied') as satisfied,
@@ -89,7 +90,7 @@ def _build_row(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
         "ended_at": ended_at,
         "ended_on": ended_at and case.calendar.to_local_date(ended_at),
         "due": due_by_state.get(complaint.state),
-        "late_after": _find_first_unkept_deadline(complaint),
+        "late_after": _find_first_missed_or_running_deadline(complaint),
         "provider": registered.provider,
         "procedure": registered.procedure,
         "edition": case.digest,
@@ -103,8 +104,11 @@ def _get_state(complaint: CaseComplaint) -> ComplaintRegisterState:
     return "satisfied" if outcome == "cancelled" else outcome or "open"
 
 
-def _find_first_unkept_deadline(complaint: CaseComplaint) -> datetime | None:
-    """Return the earliest deadline that was missed or still runs. The first answer counts, not a court's later one."""
+def _find_first_missed_or_running_deadline(complaint: CaseComplaint) -> datetime | None:
+    """Return the complaint's earliest deadline that was missed or is still running, or None if all were met.
+
+    The complaint counts as answered at its first decision, even if a court decides again later.
+    """
     answered_at = complaint.decisions[0].happened_at if complaint.decisions else None
     passed_on_at = complaint.passed_on.happened_at if complaint.passed_on else answered_at
     limits = ((complaint.pass_on_deadline.at, passed_on_at), (complaint.answer_deadline.at, answered_at))
@@ -122,7 +126,7 @@ COMPLAINTS_PROJECTION = Projection(
 
 
 async def fetch_complaints(work: UnitOfWork, caller: Caller, asked: ComplaintRegisterParameters) -> RegisterRows:
-    """Fetch a page, newest first, and count all matches. Raises InvalidPaginationCursor."""
+    """Fetch one page of complaints, newest first, and count all that match. Raises InvalidPaginationCursor."""
     predicate, after = await _build_predicate(work, caller, asked), "true"
     if asked.state:
         predicate.conditions.append(f"state = {predicate.bind(asked.state)}")
@@ -150,6 +154,6 @@ async def count_complaints(work: UnitOfWork, caller: Caller, filters: PeriodAndS
 
 async def _build_predicate(work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters) -> RegisterPredicate:
     predicate = RegisterPredicate()
-    predicate.scope_sql = await format_scope_sql(work, caller, CasePart.PROGRESS, predicate)
-    apply_period_and_service(predicate, filters)
+    predicate.scope_sql = await format_readable_cases_sql(work, caller, CasePart.PROGRESS, predicate)
+    apply_period_and_service_filters(predicate, filters)
     return predicate

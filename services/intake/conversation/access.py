@@ -13,9 +13,9 @@ from shared.web.command_execution import build_event_actor
 
 
 def authorize_sender(work: UnitOfWork, caller: Caller, case: Case, roles: Collection[Role]) -> MessageSender:
-    """Record the caller as the applicant, or as an official with one of these roles, and return which side it is.
+    """Check that the caller may write in the case, set them as the event's actor, and return `applicant` or `office`.
 
-    Raise UnknownApplication for another person's case.
+    An official needs one of `roles`. Raise UnknownApplication if an applicant writes in another person's case.
     """
     if can_act_for_applicant(case, caller, work.now):
         applicant = case.registered.applicant.account
@@ -31,7 +31,7 @@ def authorize_sender(work: UnitOfWork, caller: Caller, case: Case, roles: Collec
 def authorize_involved_official(
     work: UnitOfWork, caller: Caller, case: Case, roles: Collection[Role] = OFFICIAL_ROLES
 ) -> None:
-    """Record the caller as an official of the provider, or of an office that the case has reached."""
+    """Check that the caller works for the provider or another office involved in the case, and set them as the actor."""
     held_at = {grant.provider for grant in caller.grants if grant.role in roles}
     office = next((office for office in iter_reading_offices(case) if office in held_at), case.registered.provider)
     work.actor = build_event_actor(caller, *roles, provider=office)

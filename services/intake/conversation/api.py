@@ -47,7 +47,7 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["conversati
 async def post_message(
     application: UUID, by: ApplicantOrOfficialCommandRequest, command: commands.PostMessage
 ) -> CommandAcceptedResponse:
-    """Add a message, also after the case has ended. Asking for a document pauses no time limit."""
+    """Add a message to the case, even after it has ended. A message that asks for a document pauses no time limit."""
     return await by.execute(handlers.post_message, application, command)
 
 
@@ -80,7 +80,7 @@ async def list_case_messages(
 
 @router.get("/{application}/notes", summary="List the officials' notes on the case")
 async def list_case_notes(request: Request, application: UUID, caller: NoteReader) -> CaseNotesResponse:
-    """List the notes. An official who is a party to the case does not get them."""
+    """List the officials' private notes on a case. An official who is a party to the case is refused."""
     case, work = await read_case(request, application), await begin_unit_of_work_for_reading(request, caller)
     require_reader(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
     await require_caller_not_party(work, CallerIdentity(caller, request.app.state.secret), case)

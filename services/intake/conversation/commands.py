@@ -22,7 +22,7 @@ MessageInputText = Annotated[
 
 
 class PostMessage(Command):
-    """Write to the other side of the case."""
+    """Send a message in a case, from the applicant to the office or from the office to the applicant."""
 
     text: MessageInputText
     document: ProcedureDefinedCode | None = Field(

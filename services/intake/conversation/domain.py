@@ -21,7 +21,7 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 MAX_UNANSWERED_MESSAGES = 20
-"""Every service reads all events of a case, so an applicant alone must not be able to add them without end."""
+"""Limits an applicant's messages in a row. Each adds an event that every service must read with the case."""
 
 
 class Note(NamedTuple):
@@ -32,7 +32,10 @@ class Note(NamedTuple):
 
 
 class Conversation(Aggregate):
-    """What was written in one case. It takes commands whichever service has custody, and after the case has ended."""
+    """The messages, resubmitted documents and officials' notes of one case.
+
+    It accepts commands whichever service is responsible for the case, and also after the case has ended.
+    """
 
     class ConversationStarted(Aggregate.Created):
         application: UUID
@@ -49,7 +52,7 @@ class Conversation(Aggregate):
         at: datetime
 
     class NoteAdded(Aggregate.Event):
-        """It is never published, because the applicant's cabinet is built from the published events."""
+        """An official added a private note. This event is never published, so that the applicant's pages cannot show it."""
 
         note: UUID
         author: UUID
@@ -75,7 +78,7 @@ class Conversation(Aggregate):
         self._apply_message_added(sender, text, document, at)
 
     @staticmethod
-    def require_requested(codes: Collection[str], requested: Collection[str]) -> None:
+    def require_documents_requested(codes: Collection[str], requested: Collection[str]) -> None:
         """Raise DocumentNotRequested unless the office waits for each of these documents."""
         if not set(codes) <= set(requested):
             raise DocumentNotRequested
@@ -84,7 +87,7 @@ class Conversation(Aggregate):
     def receive_documents(
         self, documents: tuple[StoredFiledDocument, ...], through: ApplicantRequestChannel, at: datetime
     ) -> None:
-        """Record documents that passed `require_requested`."""
+        """Record resubmitted documents. The caller must have checked them with `require_documents_requested`."""
 
     @event(NoteAdded)
     def add_note(self, note: UUID, author: UUID, text: Personal, at: datetime) -> None:

@@ -41,7 +41,7 @@ async def replace_documents(
     is_online = authorize_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
     case.require_not_erased()
     require_not_disowned(case)
-    conversation.require_requested([d.code for d in command.documents], list_requested_documents(case))
+    conversation.require_documents_requested([d.code for d in command.documents], list_requested_documents(case))
     if is_online and (on_paper := [d.code for d in command.documents if not d.digest]):
         raise DocumentsNotUploaded(codes=submission.document_titles(on_paper, case.edition))
     filed = await validate_submitted_documents(work, case, (), command.documents)
@@ -60,7 +60,7 @@ async def add_note(work: UnitOfWork, acting: ActorContext, application: UUID, co
 
 
 def list_replaceable_documents(case: Case) -> list[str]:
-    """Return the codes of the documents that the office may ask for. A form that was signed online is not one."""
+    """Return the codes of the documents that the office may ask to have sent again: all but a form signed online."""
     is_signed_online = case.registered.channel == submission.PORTAL_CHANNEL
     codes = (document.code for document in case.procedure.documents)
     return [code for code in codes if not (is_signed_online and code == APPLICATION_FORM_DOCUMENT_CODE)]

@@ -4,7 +4,7 @@ from shared.refusal import Forbidden, Refused
 
 
 class OnlyOfficeRequestsDocuments(Forbidden):
-    """An applicant's message names a document to send again."""
+    """Only the office can ask for a document to be sent again, but an applicant's message tried to."""
 
     field = "/document"
 

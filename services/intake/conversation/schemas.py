@@ -39,7 +39,7 @@ class CaseMessageResponse(ConversationEntry):
 
 
 class DocumentChangeResponse(ConversationEntry):
-    """A document was replaced, or lost a file. `digests` and `earlier_digests` list only files that can be opened."""
+    """A document was replaced, or one of its files was removed. Both lists of digests hold only files that can be opened."""
 
     document: str
     document_title: str

@@ -65,7 +65,7 @@ async def download_procedure_diagram(
     file_format: Annotated[DiagramFormat, Query(alias="format")] = "svg",
     lang: Annotated[Language | None, Query(description="Replaces Accept-Language, which a link cannot set")] = None,
 ) -> Response:
-    """A procedure without portal steps has no interaction diagram, so the response is then 404."""
+    """Download one diagram of a procedure. The interaction diagram returns 404 if the procedure has no portal steps."""
     if diagram not in list_diagram_kinds(published.edition):
         raise NotFound
     language = lang or language

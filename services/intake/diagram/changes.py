@@ -1,4 +1,4 @@
-"""Compares two editions of a procedure step by step, in words that fit into the boxes of its diagrams."""
+"""Compares two editions of a procedure step by step, and describes each change in a short note for the diagrams."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -37,7 +37,10 @@ def _list_differing_fields(old: BaseModel, new: BaseModel, *, without: Iterable[
 
 @dataclass(frozen=True)
 class EditionComparison:
-    """Steps and actions are matched by their codes. A field without words of its own is reported as a detail."""
+    """Lists the differences between two editions of a procedure, matching steps and actions by their codes.
+
+    A changed field that has no specific message is reported with the general message about changed details.
+    """
 
     old: RegulationEdition
     new: RegulationEdition
@@ -49,10 +52,10 @@ class EditionComparison:
             title = self._format(get_step_title(new, code))
             if code not in old.steps:
                 yield StepChange(diagram="directory", step=code, change="added", title=title, notes=[])
-            elif notes := list(dict.fromkeys((*self._compare_action_of(code), *self._compare_step(code)))):
+            elif notes := list(dict.fromkeys((*self._compare_action_of_step(code), *self._compare_step(code)))):
                 yield StepChange(diagram="directory", step=code, change="changed", title=title, notes=notes)
         removed = {code: get_step_title(old, code) for code in old.steps if code not in new.steps}
-        yield from self._list_removed("directory", removed)
+        yield from self._list_removed_steps("directory", removed)
 
     def compare_portal_steps(self) -> Iterator[StepChange]:
         old = {step.code: step for step in self.old.procedure.portal}
@@ -62,82 +65,96 @@ class EditionComparison:
                 yield StepChange(diagram="interaction", step=step.code, change="added", title=title, notes=[])
             elif notes := list(self._compare_portal_step(earlier, step)):
                 yield StepChange(diagram="interaction", step=step.code, change="changed", title=title, notes=notes)
-        yield from self._list_removed("interaction", {code: step.title for code, step in old.items()})
+        yield from self._list_removed_steps("interaction", {code: step.title for code, step in old.items()})
 
     def list_other_changes(self) -> list[str]:
-        """Name the parts beside the steps that differ, so that an unmarked diagram is not taken for an unchanged act."""
+        """Name the changed parts of the edition that the diagrams do not show, such as the required documents.
+
+        Without this list, a diagram with no marked changes would suggest that nothing has changed.
+        """
         fields = _list_differing_fields(self.old.procedure, self.new.procedure, without=("actions", "portal"))
         fields += _list_differing_fields(self.old, self.new, without=("procedure",))
         old_order, new_order = ([a.code for a in edition.procedure.actions] for edition in (self.old, self.new))
         if [code for code in old_order if code in new_order] != [code for code in new_order if code in old_order]:
             fields.append("actions")
         known = load_display_names("edition-changes")
-        return list(dict.fromkeys(self._say(f"part-{f}" if f"part-{f}" in known else "part-other") for f in fields))
+        return list(
+            dict.fromkeys(
+                self._render_change_note(f"part-{f}" if f"part-{f}" in known else "part-other") for f in fields
+            )
+        )
 
-    def _list_removed(self, diagram: DiagramKind, titles: Mapping[str, object]) -> Iterator[StepChange]:
+    def _list_removed_steps(self, diagram: DiagramKind, titles: Mapping[str, object]) -> Iterator[StepChange]:
         for code, title in titles.items():
             yield StepChange(diagram=diagram, step=code, change="removed", title=self._format(title), notes=[])
 
-    def _compare_action_of(self, code: str) -> Iterator[str]:
-        """Describe the changes of a step's action, but only at the first of its steps that both editions have."""
+    def _compare_action_of_step(self, code: str) -> Iterator[str]:
+        """Describe the changes to the action that the step `code` belongs to.
+
+        To avoid repeating them, describe them only for the action's first step that exists in both editions.
+        """
         old, new = self.old.procedure.steps[code][0], self.new.procedure.steps[code][0]
         if code != next(step.code for step in new.steps if step.code in self.old.procedure.steps):
             return
         old = next((action for action in self.old.procedure.actions if action.code == new.code), old)
         yield from self._compare_title_and_source(old, new)
         if old.responsible_actor != new.responsible_actor:
-            yield self._say("actor", old=get_participant_title(self.old, old.responsible_actor))
+            yield self._render_change_note("actor", old=get_participant_title(self.old, old.responsible_actor))
         yield from self._compare_time_limits(old, new)
         for step in old.steps:
             if step.code not in self.new.procedure.steps:
-                yield self._say("step-removed", step=get_step_title(self.old.procedure, step.code))
+                yield self._render_change_note("step-removed", step=get_step_title(self.old.procedure, step.code))
         described = ("title", "paragraph", "term", "term_for", "other_terms", "runs_from", "until", "steps")
         is_actor_described = old.responsible_actor != new.responsible_actor
         if _list_differing_fields(old, new, without=(*described, "actor") if is_actor_described else described):
-            yield self._say("details")
+            yield self._render_change_note("details")
 
     def _compare_time_limits(self, old: PrescribedAction, new: PrescribedAction) -> Iterator[str]:
         old_limit, new_limit = format_action_time_limits(old), format_action_time_limits(new)
         if old_limit != new_limit:
-            yield self._say("time-limit", old=old_limit) if old_limit else self._say("time-limit-added")
+            yield (
+                self._render_change_note("time-limit", old=old_limit)
+                if old_limit
+                else self._render_change_note("time-limit-added")
+            )
         elif (old.term_for, old.other_terms, old.until) != (new.term_for, new.other_terms, new.until):
-            yield self._say("time-limit-rule")
+            yield self._render_change_note("time-limit-rule")
         if old_limit and new_limit and old.runs_from != new.runs_from:
-            yield self._say("time-limit-start")
+            yield self._render_change_note("time-limit-start")
 
     def _compare_step(self, code: str) -> Iterator[str]:
         (old_action, old), (new_action, new) = self.old.procedure.steps[code], self.new.procedure.steps[code]
         if old_action.code != new_action.code:
-            yield self._say("moved", old=old_action.title)
+            yield self._render_change_note("moved", old=old_action.title)
         if (set(old.after), set(old.only)) != (set(new.after), set(new.only)):
-            yield self._say("order")
+            yield self._render_change_note("order")
         if (old.role, old.office) != (new.role, new.office):
-            yield self._say("performer", step=get_step_title(self.new.procedure, code))
+            yield self._render_change_note("performer", step=get_step_title(self.new.procedure, code))
         if _list_differing_fields(old, new, without=("after", "only", "role", "office")):
-            yield self._say("details")
+            yield self._render_change_note("details")
 
     def _compare_portal_step(self, old: PortalStep, new: PortalStep) -> Iterator[str]:
         yield from self._compare_title_and_source(old, new)
         if old.where != new.where:
-            yield self._say("actor", old=load_display_names("diagrams")[f"lane-{old.where}"])
+            yield self._render_change_note("actor", old=load_display_names("diagrams")[f"lane-{old.where}"])
         if (set(old.after), old.ends, old.optional) != (set(new.after), new.ends, new.optional):
-            yield self._say("order")
+            yield self._render_change_note("order")
         if old.kind != new.kind:
-            yield self._say("details")
+            yield self._render_change_note("details")
 
     def _compare_title_and_source(
         self, old: PrescribedAction | PortalStep, new: PrescribedAction | PortalStep
     ) -> Iterator[str]:
         if self._format(old.title) != self._format(new.title):
-            yield self._say("title", old=old.title)
+            yield self._render_change_note("title", old=old.title)
         elif old.title != new.title:
-            yield self._say("translation")
+            yield self._render_change_note("translation")
         if old.paragraph != new.paragraph:
             source = old.paragraph and format_paragraph_reference(old.paragraph, self.language)
-            yield self._say("source", old=source or load_display_names("diagrams")["assumed"])
+            yield self._render_change_note("source", old=source or load_display_names("diagrams")["assumed"])
 
     def _format(self, name: object) -> str:
         return format_value_in_language(name, self.language)
 
-    def _say(self, key: str, **params: object) -> str:
+    def _render_change_note(self, key: str, **params: object) -> str:
         return load_display_names("edition-changes")[key].render(self.language, params)

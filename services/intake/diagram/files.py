@@ -1,4 +1,4 @@
-"""Renders a diagram as a file. Anybody may ask for one, so each is rendered once, and one at a time."""
+"""Renders and caches diagram files. Downloads need no login, so files are rendered one at a time to limit the load."""
 
 import asyncio
 from dataclasses import dataclass, field
@@ -13,7 +13,7 @@ MAX_CACHED_FILES = 512
 
 @dataclass
 class DiagramFileCache:
-    """Keeps the files that were rendered last. An edition never changes, so they never become outdated."""
+    """In-memory cache of the most recently rendered diagram files. An edition never changes, so its files never go stale."""
 
     _files: dict[tuple[str, ...], bytes] = field(default_factory=dict)
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)

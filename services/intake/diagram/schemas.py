@@ -11,14 +11,14 @@ from shared.texts.languages import Language
 
 
 class DiagramLane(BaseModel):
-    """An actor of the procedure, or an information system."""
+    """A swimlane of a diagram. It stands for an actor of the procedure or for an information system."""
 
     code: str = Field(examples=["executor"])
     title: str
 
 
 class DiagramNode(BaseModel):
-    """A box or a symbol. Consecutive steps of one action share a box."""
+    """A box or a symbol in a diagram. Consecutive steps of one action share a box."""
 
     code: str = Field(description="Its first step, or a code with an underscore", examples=["check", "end_1"])
     kind: NodeKind
@@ -41,7 +41,7 @@ class DiagramEdge(BaseModel):
 
 
 class DiagramContradiction(BaseModel):
-    """A contradiction in the legal text, with the reading in use."""
+    """A contradiction in the legal text, with the interpretation that Reglament applies."""
 
     number: int
     code: str
@@ -49,7 +49,7 @@ class DiagramContradiction(BaseModel):
 
 
 class DiagramResponse(BaseModel):
-    """What a diagram says, without geometry. `nodes` are in reading order."""
+    """A diagram's lanes, boxes and arrows, without coordinates. `nodes` are in reading order."""
 
     kind: DiagramKind
     language: Language

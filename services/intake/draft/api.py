@@ -185,7 +185,10 @@ async def list_missing_documents(
     by: Annotated[CommandRequest, command_request_for_roles(Role.APPLICANT)],
     _: ListMissingDocuments,
 ) -> CommandAcceptedResponse:
-    """The provider sees the record, but not the draft. The draft stays open."""
+    """Record which documents the draft lacks. The provider's officials can read that list, but not the draft.
+
+    The applicant can still edit and file the draft.
+    """
     return await by.execute(turn_away_draft, get_installation_secret(request), draft)
 
 

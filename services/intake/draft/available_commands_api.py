@@ -6,7 +6,7 @@ from fastapi import APIRouter, Request
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.application.fee import show_fee_in_forms
-from services.intake.application.sum_ceiling import show_ceiling_in_forms
+from services.intake.application.sum_ceiling import show_sum_ceiling_in_forms
 from services.intake.draft.api import ApplicantCaller, list_missing_documents
 from services.intake.draft.available_commands import list_available_commands
 from services.intake.draft.handlers import load_visible_draft
@@ -31,6 +31,6 @@ async def list_draft_commands(
         offers = [*offers, CandidateCommand("list-missing-documents", list_missing_documents, {"draft": draft})]
     return await filter_available_commands(
         request,
-        await show_ceiling_in_forms(work, edition, work.now, offers, language),
+        await show_sum_ceiling_in_forms(work, edition, work.now, offers, language),
         zone=edition.provider_calendar.zone,
     )

@@ -7,7 +7,7 @@ from pydantic import BaseModel, ConfigDict
 
 from services.intake.application.commands import RegisterApplication
 from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE
-from services.intake.application.scan_files import DigestsByCode, OneOrSeveralDigests, expand_single_digests
+from services.intake.application.scan_files import DigestsByCode, OneOrSeveralDigests, wrap_single_digests_in_tuples
 from services.intake.draft.refusals import DraftIncomplete
 from shared.contracts.canonical import canonical, digest_of
 from shared.procedure.format import Document, Procedure
@@ -44,8 +44,8 @@ class PendingSubmission(BaseModel):
 class DraftContent(BaseModel):
     """The sections of a draft, as the applicant entered them.
 
-    `documents` maps document codes to the digests of their files, exactly as the signed text has them.
-    `refused` is the reason why a submitted draft was returned.
+    `documents` maps document codes to the digests of their files, in the same format as in the text that the applicant
+    signs. `refused` is the reason why a submitted draft was returned.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -59,7 +59,7 @@ class DraftContent(BaseModel):
 
     @property
     def files(self) -> DigestsByCode:
-        return expand_single_digests(self.documents)
+        return wrap_single_digests_in_tuples(self.documents)
 
     def compute_content_digest(self, part: str | None = None) -> str:
         """Return the digest of one section, or of all the content that will be filed."""

@@ -178,6 +178,6 @@ async def _register_signed_draft(
     await press.pen.verify_and_store_signature(work, signature, case.person, text, received_at=at)
     signed = SignedApplication(text=text, file=stored_form.digest)
     application = await complete_registration(work, press.pen.secret, command, case, registration, signed)
-    if portal := work.actor.via:  # it has the applicant's data, even if it never gets another token for them
+    if portal := work.actor.via:  # the outside portal has seen the applicant's data, so record a disclosure
         await publish_names_disclosed(work, portal, [DisclosedPerson(application=draft.id, person=case.person)])
     return application

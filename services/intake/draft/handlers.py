@@ -13,13 +13,13 @@ from services.intake.application.project import check_form_answers
 from services.intake.application.refusals import ApplicantNotEligible, SubmissionChannelNotAllowed
 from services.intake.application.representatives import validate_representative
 from services.intake.application.scan_files import (
-    collapse_single_digests,
     group_digests_by_code,
     join_digests,
     list_digests,
+    unwrap_single_digests,
 )
-from services.intake.application.submission import check_number_fits_kind
-from services.intake.application.sum_ceiling import require_request_within_ceiling
+from services.intake.application.submission import check_iin_or_bin_fits_applicant_kind
+from services.intake.application.sum_ceiling import require_requested_sum_within_ceiling
 from services.intake.application.uploads import store_scan
 from services.intake.draft.commands import (
     DiscardDraft,
@@ -91,10 +91,11 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraf
 
 
 def _is_draft_visible(draft: draft_store.StoredDraft, caller: Caller) -> bool:
-    """Return whether the caller's login opens one of their account's drafts.
+    """Return whether the caller may open this draft of their account, given how they logged in.
 
-    No office reads a draft, so a password from a counter opens only the drafts that were started with it. A portal never
-    continues such a draft, because a clerk may know that password and would read what the user enters.
+    A clerk may know a password that was set with a code from the counter, and no official may read drafts. So such a
+    password opens only the drafts that were started with it. An outside portal never opens those drafts, because the
+    clerk could then read what the user enters there.
     """
     if caller.portal:
         return caller.portal.covers_procedure(draft.procedure) and not draft.is_from_counter_password
@@ -108,7 +109,7 @@ async def _list_visible_drafts(work: UnitOfWork, caller: Caller) -> list[draft_s
 
 
 async def load_visible_draft(work: UnitOfWork, caller: Caller, draft: UUID) -> LoadedDraftApplication:
-    """Load one of the caller's drafts. Raise NotFound if there is none or the caller's login does not open it."""
+    """Load one of the caller's drafts. Raise NotFound if it does not exist or `_is_draft_visible` hides it from the caller."""
     loaded = await load_own_draft(work, caller.account, draft, caller)
     require_counter_password_still_valid(loaded.account, caller.counter_scope)
     return loaded
@@ -119,7 +120,8 @@ async def load_own_draft(
 ) -> LoadedDraftApplication:
     """Load one of the account's drafts.
 
-    Raise NotFound if it does not exist, belongs to another account, was filed or is closed to the caller's login.
+    Raise NotFound if it does not exist, belongs to another account, was already filed, or is hidden from `caller`
+    because of how they logged in.
     """
     owner = await accounts.load_account_by_id(work, account)
     await work.load_person_keys([account])
@@ -132,7 +134,7 @@ async def load_own_draft(
 
 
 async def list_own_drafts(work: UnitOfWork, caller: Caller) -> list[LoadedDraftApplication]:
-    """Return the drafts that the caller's login opens, most recently changed first."""
+    """Return the drafts that the caller may open, most recently changed first."""
     return [
         await _build_draft(work, await accounts.load_account_by_id(work, caller.account), k, k.content)
         for k in await _list_visible_drafts(work, caller)
@@ -166,10 +168,13 @@ async def set_applicant_details(
     if command.kind not in procedure.applicants:
         errors.append(ApplicantNotEligible(kind=command.kind, allowed=procedure.applicants).attach_to_field("/kind"))
     elif number := current.account.number.text:
-        errors += (error.attach_to_field("/kind") for error in check_number_fits_kind(number, command.kind, procedure))
+        errors += (
+            error.attach_to_field("/kind")
+            for error in check_iin_or_bin_fits_applicant_kind(number, command.kind, procedure)
+        )
     errors += counter.check_applicant_settlement(command.unit, current.edition)
     errors += household.check_household(command.household, current.account.number.text or "", procedure)
-    errors += details.check_payment(command.payment)
+    errors += details.check_payment_details(command.payment)
     raise_combined_request_errors(errors)
     absent = {name for name in ("payment", "address") if getattr(command, name) is None}
     omitted = {"digest", *absent}  # keeps the digests of drafts that were saved before these fields existed
@@ -180,7 +185,7 @@ async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     """Save the answers to the procedure's form. Raise InvalidApplicationFormAnswers if they do not fit the form."""
     current = await load_editable_draft(work, acting, draft, "project", command.digest)
     raise_combined_request_errors(check_form_answers(current.edition.procedure, command.project))
-    await require_request_within_ceiling(work, current.edition, command.project, work.now)
+    await require_requested_sum_within_ceiling(work, current.edition, command.project, work.now)
     return await save_draft(work, current, project=command.project)
 
 
@@ -200,7 +205,7 @@ async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     replaced = {document.code for document in command.documents if not document.append}
     for code, digests in attached.items():
         files[code] = join_digests(() if code in replaced else files.get(code, ()), digests)
-    return await save_draft(work, current, documents=collapse_single_digests(files))
+    return await save_draft(work, current, documents=unwrap_single_digests(files))
 
 
 async def set_representative(

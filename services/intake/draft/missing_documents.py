@@ -1,4 +1,4 @@
-"""Records which documents a draft lacks, as a package that was turned away online."""
+"""Records which required documents an online draft lacks, in the same way as for an incomplete package at the counter."""
 
 from uuid import UUID
 
@@ -14,14 +14,17 @@ from shared.web.commands import ActorContext
 
 
 async def turn_away_draft(work: UnitOfWork, acting: ActorContext, secret: bytes, draft: UUID) -> str:
-    """Record which documents a draft lacks. The same list on the same day is one record. Raise NoDocumentMissing."""
+    """Record which required documents a draft lacks, and return the record's id. Raise NoDocumentMissing.
+
+    Repeating this on the same day with the same missing documents returns the existing record.
+    """
     current = await load_editable_draft(work, acting, draft)
     await load_edition_in_force(work.store, current.edition.code, work.now)
     absent = current.content.list_missing_documents(current.edition.procedure)
     if not (missing := [document.code for document in current.edition.procedure.documents if document.code in absent]):
         raise NoDocumentMissing
     day = current.edition.provider_calendar.to_local_date(work.now)
-    # The digest is keyed, because the id would otherwise give away the encrypted list.
+    # Use a keyed hash: from a plain hash, the encrypted list of missing documents could be guessed.
     package = UUID(compute_keyed_digest(secret, "incomplete", f"{draft}/{day}/{','.join(missing)}")[:32])
     if await work.find_aggregate(IncompletePackage, build_stream_id(package)) is None:
         work.save_aggregate(IncompletePackage(_build_online_record(work, package, current, missing)))

@@ -1,7 +1,7 @@
 """The guide to a public service: who can get it, how much it pays in tenge, how long it takes and what happens.
 
-It is derived from the edition and the reference amounts of one day, so that a portal needs no knowledge of the
-regulation format.
+The guide is calculated from the regulation's edition and from one day's reference amounts, such as the monthly
+calculation index. A portal can show it without knowing the regulation format.
 """
 
 from collections.abc import Iterator
@@ -34,7 +34,7 @@ class GuideBenefitResponse(BaseModel):
     code: str
     title: TrilingualName
     hint: TrilingualName | None = Field(description="Who the benefit is for")
-    tenge: str | None = Field(description="Null for a right, and while the year's MCI is not entered")
+    tenge: str | None = Field(description="Null for a non-cash right, or until the year's calculation index is entered")
     mci: str | None = Field(description="The amount in monthly calculation indices, if the act states it so")
     up_to: bool = Field(description="The amount is a maximum, and the decision sets the actual amount")
     every: Literal["month", "quarter", "half-year"] | None
@@ -53,7 +53,7 @@ class GuideIncomeLimitResponse(BaseModel):
 
 
 class GuideTimeLimitResponse(BaseModel):
-    """How long the applicant waits: for the whole service (`result`) or for the decision."""
+    """The time limit that the applicant is told: for the whole service (`result`) or only for the decision (`decision`)."""
 
     until: Literal["result", "decision"]
     term: TrilingualName
@@ -68,7 +68,7 @@ class GuideStageResponse(BaseModel):
 
 
 class ServiceGuideResponse(BaseModel):
-    """What a citizen wants to know about a service before applying. Amounts are those of `day`."""
+    """What a citizen wants to know about a service before applying. Amounts in tenge are those in force on `day`."""
 
     day: date
     eligibility: TrilingualName | None = Field(description="Who qualifies; the office's details may replace this text")
@@ -102,7 +102,7 @@ def build_service_guide(
         ceiling=_format_tenge(asks.to_tenge(day, entered)) if asks and (asks.tenge or mci) else None,
         fee=_format_tenge(procedure.fee.find_tenge(day, entered)) if procedure.fee else None,
         income_limit=_build_income_limit(procedure, day, entered),
-        time_limit=_find_time_limit(procedure),
+        time_limit=_find_time_limit_for_guide(procedure),
         stages=_list_stages(edition),
         offices=_list_receiving_offices(procedure),
     )
@@ -143,8 +143,8 @@ def _build_income_limit(
     )
 
 
-def _find_time_limit(procedure: Procedure) -> GuideTimeLimitResponse | None:
-    """Return the act's total time limit, or else the time limit of a decision that runs from the application.
+def _find_time_limit_for_guide(procedure: Procedure) -> GuideTimeLimitResponse | None:
+    """Return the time limit of the whole service, or else the decision's time limit if it runs from the application.
 
     The limits of single steps are not added up, because the act does not promise their sum.
     """
@@ -178,7 +178,7 @@ def _list_receiving_offices(procedure: Procedure) -> list[str]:
 
 
 def _list_stages(edition: RegulationEdition) -> list[GuideStageResponse]:
-    """Return the stages in the act's order. A kind that occurs twice, such as a notice, is listed where it occurs last."""
+    """Return the stages shown to applicants, in the act's order. Of several stages of one kind, keep only the last."""
     stages: dict[str, GuideStageResponse] = {}
     for stage in _iter_stages(edition):
         stages.pop(stage.kind, None)

@@ -1,4 +1,4 @@
-"""The commands that announce a check's refusal, and those with which an applicant or a clerk replies to any."""
+"""Lists the hearing commands: announcing a refusal at the document check, and replying to any announced refusal."""
 
 from collections.abc import Iterator
 from datetime import datetime

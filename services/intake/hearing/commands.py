@@ -11,7 +11,10 @@ from shared.web.commands import BackdatableCommand
 
 
 class HearingReply(BackdatableCommand):
-    """The base of the applicant's replies. A clerk must attach a scan, and only a clerk's `at` counts."""
+    """Base class of an applicant's replies to an announced refusal.
+
+    A clerk who enters the reply must attach a scan of it and may set its time in `at`. An applicant's `at` is ignored.
+    """
 
     scans: tuple[ScanDigest, ...] = Field(
         (), max_length=MAX_FILES_PER_DOCUMENT, description="Files uploaded to `/applications/{application}/documents`"

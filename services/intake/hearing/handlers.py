@@ -1,4 +1,4 @@
-"""Command handlers of the hearing: the announcement of a check's refusal, and the applicant's replies to any."""
+"""Command handlers that announce a refusal at the document check, and record an applicant's reply to any announcement."""
 
 from datetime import datetime
 from uuid import UUID
@@ -41,7 +41,10 @@ async def announce_refusal(
 async def announce_refusal_by_system(
     work: UnitOfWork, issuer: DocumentIssuer, case: Case, ground: str, reasons: str
 ) -> None:
-    """Announce the check's refusal without an official, unless one is announced already. Nobody signs the document."""
+    """Announce automatically that the application will be refused at the document check, unless that is already announced.
+
+    No official takes part, so the preliminary decision is stored without a signature.
+    """
     step = case.get_current_step("check").code
     if find_hearing_of_refusal(case, step) is None:
         intent = build_refusal_intent(case, step, ground, reasons, work.now)
@@ -51,7 +54,7 @@ async def announce_refusal_by_system(
 
 
 async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application: UUID, command: ObjectToRefusal) -> str:
-    """Record an objection. It is taken until the refusal is made, also after the time to object has passed."""
+    """Record the applicant's objection to an announced refusal. A late objection is accepted until the refusal is made."""
     case = await load_current_case(work, acting, application)
     hearing, channel, at = _authorize_reply(work, acting, case, command)
     objected = ApplicantObjected(
@@ -74,7 +77,7 @@ async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application:
 
 
 async def waive_hearing(work: UnitOfWork, acting: ActorContext, application: UUID, command: WaiveHearing) -> str:
-    """Record that the applicant does not want to wait. Repeating it changes nothing."""
+    """Record that the applicant waives the hearing, so that the office may decide at once. A repeat changes nothing."""
     case = await load_current_case(work, acting, application)
     hearing, channel, at = _authorize_reply(work, acting, case, command)
     if command.announcement not in (None, hearing.announcement.id):
@@ -92,7 +95,10 @@ async def waive_hearing(work: UnitOfWork, acting: ActorContext, application: UUI
 def _authorize_reply(
     work: UnitOfWork, acting: ActorContext, case: Case, command: HearingReply
 ) -> tuple[Hearing, HearingChannel, datetime]:
-    """Check that the applicant, a representative or a clerk replies in an open hearing. Return how and when."""
+    """Check that the hearing is open and that the caller is the applicant, a representative or a clerk.
+
+    Return the hearing, the channel through which the reply came, and the time of the reply.
+    """
     is_online = authorize_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
     require_not_disowned(case)
     hearing = require_open_hearing(case)

@@ -25,4 +25,4 @@ class HearingScanNotUploaded(Refused):
 
 
 class TooManyObjections(Refused):
-    """Each objection must be answered, so an endless series of them could hold the decision up for ever."""
+    """The applicant has reached the limit of objections. Each needs an answer, so unlimited ones could block the decision."""

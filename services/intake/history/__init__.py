@@ -1,1 +1,1 @@
-"""A person's earlier applications and help at one provider."""
+"""A person's earlier applications to one provider, and the benefits that the provider has granted them."""

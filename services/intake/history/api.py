@@ -1,4 +1,4 @@
-"""The REST route that lists an applicant's earlier applications and help."""
+"""The REST route that lists an applicant's earlier applications and the benefits granted to them."""
 
 from typing import Annotated
 from uuid import UUID
@@ -30,7 +30,10 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applicatio
 async def get_person_history(
     request: Request, application: UUID, caller: HistoryReader, language: RequestLanguage
 ) -> PersonHistoryResponse:
-    """Only the provider's officials and the auditor read it; a settlement's offices do not."""
+    """List the applicant's other cases at this provider.
+
+    The provider's officials and auditors may read the list, but a settlement's offices may not.
+    """
     case = await read_case(request, application)
     require_reader(caller, CasePart.EARLIER_HELP, CaseScope(case.registered.provider))
     history = await load_person_history(await get_service_node(request).begin_unit_of_work(), case, language)

@@ -21,10 +21,11 @@ from shared.texts.languages import Language
 
 
 async def load_person_history(work: UnitOfWork, case: Case, language: Language) -> PersonHistoryResponse:
-    """Return the applicant's other cases at the case's provider. An erased person has none.
+    """Return the applicant's other cases at this case's provider.
 
-    Neither has a case under the wrong IIN, because that history is a stranger's. The account names the cases, so the
-    history is complete even while the register is being rebuilt.
+    The history is empty if the applicant's data was erased. It is also empty if the case was registered under the wrong
+    IIN, because it would be a stranger's history. The cases are found through the applicant's account, so the history
+    is complete even while the register's read model is being rebuilt.
     """
     items = [] if case.is_erased or is_disowned(case) else await _list_other_cases(work, case, language)
     this_year = [item for item in items if item.this_year]
@@ -44,15 +45,17 @@ async def _list_other_cases(work: UnitOfWork, case: Case, language: Language) ->
         if other.registered.provider != case.registered.provider or is_disowned(other):
             continue
         if part := account.list_part_by_application.get(other.application):
-            if grant := await _find_grant_by_list(work, other, part, case.person):
-                items.append(_describe_grant_by_list(other, grant, year, language))
+            if grant := await _find_grant_through_recipient_list(work, other, part, case.person):
+                items.append(_describe_grant_through_recipient_list(other, grant, year, language))
         elif other.person == case.person and not other.procedure.people:
             items.append(_describe_application(other, year, language))
     return items
 
 
-async def _find_grant_by_list(work: UnitOfWork, case: Case, part: int, person: UUID) -> PeopleGranted | None:
-    """Return the event that granted the list's benefit to the person, unless their share was stopped since."""
+async def _find_grant_through_recipient_list(
+    work: UnitOfWork, case: Case, part: int, person: UUID
+) -> PeopleGranted | None:
+    """Return the event that granted a benefit to this person on a list of recipients, unless the benefit was later stopped."""
     rows = await work.store.read_streams([f"commission:{part_of(case.application, part)}"])
     change = get_latest_changes_by_list_recipient(rows, work.key_ring).get(person)
     if change and change.standing.ground:
@@ -79,7 +82,9 @@ def _describe_application(case: Case, year: int, language: Language) -> EarlierC
     )
 
 
-def _describe_grant_by_list(case: Case, grant: PeopleGranted, year: int, language: Language) -> EarlierCaseResponse:
+def _describe_grant_through_recipient_list(
+    case: Case, grant: PeopleGranted, year: int, language: Language
+) -> EarlierCaseResponse:
     return EarlierCaseResponse(
         **_describe_case(case, language),
         about=None,

@@ -1,4 +1,4 @@
-"""The response with a person's earlier applications and help."""
+"""Response schemas for a person's earlier applications and the benefits granted to them."""
 
 from uuid import UUID
 
@@ -28,7 +28,7 @@ class EarlierCaseResponse(BaseModel):
         None, description="The number of the case whose cancelled decision this one makes again"
     )
     successor: str | None = Field(
-        None, description="The number of the case that succeeds this one's cancelled decision"
+        None, description="The number of the new case that was opened when this case's decision was cancelled"
     )
 
 

@@ -6,7 +6,10 @@ from shared.identity.tokens import Caller
 
 
 def is_own_record(caller: Caller, record: IncompletePackageRecord) -> bool:
-    """Return whether it is the caller's own record. A password from a counter opens only what that office may read."""
+    """Return whether the record of an incomplete package is about the caller, and their login may open it.
+
+    A password that was set with a code from an office's counter opens only the records that this office may read.
+    """
     scope = caller.counter_scope
     in_scope = scope is None or scope.covers_application(record.draft or record.id, (record.provider, record.office))
     return caller.account == record.person and in_scope

@@ -1,4 +1,4 @@
-"""REST routes that turn an incomplete package away, find such records and print their lists."""
+"""REST routes to record that an application was turned away for missing documents, and to find and print such records."""
 
 from typing import Annotated
 from uuid import UUID
@@ -12,7 +12,11 @@ from services.intake.incomplete import handlers
 from services.intake.incomplete.access import can_read_as_official, is_own_record
 from services.intake.incomplete.commands import SearchIncompletePackages, TurnAwayPackage
 from services.intake.incomplete.documents import DOCUMENT_KIND, load_missing_documents_list
-from services.intake.incomplete.queries import LoadedRecord, list_records, load_record
+from services.intake.incomplete.queries import (
+    LoadedIncompletePackage,
+    fetch_incomplete_packages_page,
+    load_incomplete_package,
+)
 from services.intake.incomplete.schemas import IncompletePackageResponse, build_incomplete_package_response
 from shared.case.read_access import CasePart, list_readable_offices, list_register_roles
 from shared.documents.issuing import build_document_location
@@ -45,7 +49,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["incomplete packages"])
 async def turn_away_package(
     request: Request, by: OfficialCommandRequest, command: TurnAwayPackage
 ) -> CommandAcceptedResponse:
-    """No application is registered, and no time limit starts."""
+    """Record which documents the applicant did not bring. No application is registered, and no time limit starts."""
     return await by.execute(handlers.turn_away_at_counter, get_installation_secret(request), command)
 
 
@@ -53,8 +57,8 @@ async def turn_away_package(
 async def list_incomplete_packages(
     request: Request, caller: OfficeReader, language: RequestLanguage, cursor: Cursor = None
 ) -> Page[IncompletePackageResponse]:
-    """Each name on the page is written to the access log."""
-    return await _list_for_office(request, caller, language, None, cursor)
+    """List one page of incomplete packages. Each applicant whose name is returned is recorded in the access log."""
+    return await _list_packages_for_official(request, caller, language, None, cursor)
 
 
 @router.post("/incomplete-packages/searches", summary="Find one person's incomplete packages", dependencies=ONLY_READS)
@@ -63,7 +67,7 @@ async def search_incomplete_packages(
 ) -> Page[IncompletePackageResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     person = await accounts.resolve_person_id(work, get_installation_secret(request), search.number)
-    return await _list_for_office(request, caller, language, person, search.cursor)
+    return await _list_packages_for_official(request, caller, language, person, search.cursor)
 
 
 @router.get("/incomplete-packages/mine", summary="List the caller's own incomplete packages, newest first")
@@ -74,7 +78,7 @@ async def list_my_incomplete_packages(
     cursor: Cursor = None,
 ) -> Page[IncompletePackageResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    found, next_cursor = await list_records(work, caller.account, None, cursor)
+    found, next_cursor = await fetch_incomplete_packages_page(work, caller.account, None, cursor)
     items = [build_incomplete_package_response(one, language) for one in found if is_own_record(caller, one.record)]
     return Page(items=items, next=next_cursor)
 
@@ -84,7 +88,7 @@ async def get_incomplete_package(
     request: Request, package: UUID, caller: RecordReader, language: RequestLanguage
 ) -> IncompletePackageResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
-    return build_incomplete_package_response(await _load_for_reader(request, work, package, caller), language)
+    return build_incomplete_package_response(await _load_package_for_reader(request, work, package, caller), language)
 
 
 @router.get(
@@ -92,23 +96,27 @@ async def get_incomplete_package(
 )
 async def download_missing_documents_list(request: Request, package: UUID, caller: RecordReader) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
-    loaded = await _load_for_reader(request, work, package, caller)
+    loaded = await _load_package_for_reader(request, work, package, caller)
     document = await load_missing_documents_list(work, loaded, is_demo_installation(request))
     return await issue_and_serve_pdf(request, document, build_document_location(DOCUMENT_KIND, package))
 
 
-async def _list_for_office(
+async def _list_packages_for_official(
     request: Request, caller: Caller, language: Language, person: UUID | None, cursor: str | None
 ) -> Page[IncompletePackageResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    found, next_cursor = await list_records(work, person, list_readable_offices(caller, CasePart.SUMMARY), cursor)
+    found, next_cursor = await fetch_incomplete_packages_page(
+        work, person, list_readable_offices(caller, CasePart.SUMMARY), cursor
+    )
     await log_data_access(request, caller, {one.record.person for one in found if not one.record.is_erased})
     return Page(items=[build_incomplete_package_response(one, language) for one in found], next=next_cursor)
 
 
-async def _load_for_reader(request: Request, work: UnitOfWork, package: UUID, caller: Caller) -> LoadedRecord:
+async def _load_package_for_reader(
+    request: Request, work: UnitOfWork, package: UUID, caller: Caller
+) -> LoadedIncompletePackage:
     """Load the record, and log an official's access. Raise NotFound if the caller may not read it."""
-    loaded = await load_record(work, package)
+    loaded = await load_incomplete_package(work, package)
     if not is_own_record(caller, loaded.record):
         if not can_read_as_official(caller, loaded.record):
             raise NotFound
@@ -119,7 +127,7 @@ async def _load_for_reader(request: Request, work: UnitOfWork, package: UUID, ca
 async def _find_list_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, package: str
 ) -> PdfDocument:
-    loaded = await load_record(work, UUID(package))
+    loaded = await load_incomplete_package(work, UUID(package))
     document = await load_missing_documents_list(work, loaded, is_demo_installation(request))
     route = request.scope["route"].path
     await access_log.record_personal_data_access(work.store.pool, ANONYMOUS_ACCOUNT, [loaded.record.person], route)

@@ -23,11 +23,11 @@ class TurnAwayPackage(Command):
 
 
 class ListMissingDocuments(Command):
-    """Hand in a draft that lacks documents, to get the written list of them."""
+    """Ask for the written list of the required documents that a draft application lacks."""
 
 
 class SearchIncompletePackages(Command):
-    """Find a person's records. The number is in the body, because proxies and browsers keep URLs."""
+    """Find a person's incomplete packages. The IIN or BIN is sent in the body, because proxies and browsers store URLs."""
 
     number: IinOrBin
     cursor: Cursor = None

@@ -1,8 +1,8 @@
 """Builds the written list of the documents that a package lacked."""
 
 from services.intake.account.accounts import find_account_holder_name
-from services.intake.incomplete.queries import LoadedRecord
-from services.intake.incomplete.schemas import find_call_closing_time, is_outside_call
+from services.intake.incomplete.queries import LoadedIncompletePackage
+from services.intake.incomplete.schemas import find_call_closing_time, was_no_application_call_open
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import format_local_datetime, to_bilingual_text
@@ -13,8 +13,8 @@ from shared.refusal import NotFound
 DOCUMENT_KIND = "missing-documents"
 
 
-async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedRecord, specimen: bool) -> PdfDocument:
-    """Return the document. Raise NotFound after the person's erasure."""
+async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedIncompletePackage, specimen: bool) -> PdfDocument:
+    """Return the printable list of the documents that a package lacked. Raise NotFound if the person's data was erased."""
     record, edition = loaded
     if record.is_erased:
         raise NotFound
@@ -35,7 +35,7 @@ async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedRecord, sp
         "missing": [{"title": to_bilingual_text(w.title), "hint": w.hint and to_bilingual_text(w.hint)} for w in words],
         "note": record.note.text if record.note else None,
         "closes": closes and format_local_datetime(closes),
-        "outside_call": is_outside_call(loaded),
+        "outside_call": was_no_application_call_open(loaded),
         "signers": [clerk] if record.clerk else [],
     }
     return PdfDocument(DOCUMENT_KIND, edition, at.date(), values, specimen)

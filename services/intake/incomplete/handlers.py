@@ -18,7 +18,10 @@ from shared.web.commands import ActorContext
 
 
 async def turn_away_at_counter(work: UnitOfWork, acting: ActorContext, secret: bytes, command: TurnAwayPackage) -> str:
-    """Record the clerk's list. An unknown person gets an account without a name, whose key encrypts the record."""
+    """Record which documents an applicant at the counter did not bring, and return the record's id.
+
+    If the person has no account, open one without a name, because the record is encrypted with the account's key.
+    """
     published = await load_edition_in_force(work.store, command.procedure, work.now)
     edition, procedure = published.edition, published.edition.procedure
     role = procedure.registration_step.role

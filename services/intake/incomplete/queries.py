@@ -1,4 +1,4 @@
-"""Finds the records of incomplete packages through indexes on the event store, so a new one is seen at once."""
+"""Queries for incomplete packages. They read the event store through indexes, so a new record is visible at once."""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -15,30 +15,35 @@ RECORDS_PER_PAGE = 30
 SELECT_PAGE_SQL = """select at, stream from events where type = 'incomplete-package.turned-away' and {person}
   and ($2::text[] is null or array[data::jsonb #>> '{{record,provider}}', data::jsonb #>> '{{record,office}}'] && $2)
   and ($3::timestamptz is null or (at, stream) < ($3, $4)) order by at desc, stream desc limit $5"""
-SELECT_OFFICES_PAGE_SQL = SELECT_PAGE_SQL.format(person="$1::text is null")
-SELECT_PERSONS_PAGE_SQL = SELECT_PAGE_SQL.format(person="data::jsonb #>> '{record,person}' = $1")
+SELECT_PACKAGES_OF_OFFICES_SQL = SELECT_PAGE_SQL.format(person="$1::text is null")
+SELECT_PACKAGES_OF_PERSON_SQL = SELECT_PAGE_SQL.format(person="data::jsonb #>> '{record,person}' = $1")
 
 
-class LoadedRecord(NamedTuple):
+class LoadedIncompletePackage(NamedTuple):
     record: IncompletePackageRecord
     edition: RegulationEdition
 
 
-async def load_record(work: UnitOfWork, package: UUID) -> LoadedRecord:
-    """Return the record with the edition that was in force. Raise NotFound."""
+async def load_incomplete_package(work: UnitOfWork, package: UUID) -> LoadedIncompletePackage:
+    """Return an incomplete package's record, with the regulation's edition that was in force at the time. Raise NotFound."""
     record = (await work.load_aggregate(IncompletePackage, build_stream_id(package))).record
-    return LoadedRecord(record, (await load_regulation_editions(work.store, {record.edition}))[record.edition].edition)
+    return LoadedIncompletePackage(
+        record, (await load_regulation_editions(work.store, {record.edition}))[record.edition].edition
+    )
 
 
-async def list_records(
+async def fetch_incomplete_packages_page(
     work: UnitOfWork, person: UUID | None, offices: list[str] | None, cursor: str | None
-) -> tuple[list[LoadedRecord], str | None]:
-    """Return a page of records, newest first, and the next page's cursor. None selects every person or office."""
+) -> tuple[list[LoadedIncompletePackage], str | None]:
+    """Return one page of incomplete packages, newest first, and the next page's cursor.
+
+    `person` and `offices` are filters. None turns a filter off.
+    """
     at, last = decode_cursor(cursor, tuple[AwareDatetime, UUID]) if cursor else (None, None)
-    statement = SELECT_PERSONS_PAGE_SQL if person else SELECT_OFFICES_PAGE_SQL
+    statement = SELECT_PACKAGES_OF_PERSON_SQL if person else SELECT_PACKAGES_OF_OFFICES_SQL
     parameters = person and str(person), offices, at, last and build_stream_id(last), RECORDS_PER_PAGE + 1
     rows = await work.store.pool.fetch(statement, *parameters)
     page = rows[:RECORDS_PER_PAGE]
     await work.prefetch_events((), [row["stream"] for row in page])
-    records = [await load_record(work, UUID(row["stream"].partition(":")[2])) for row in page]
+    records = [await load_incomplete_package(work, UUID(row["stream"].partition(":")[2])) for row in page]
     return records, encode_cursor(page[-1]["at"], records[-1].record.id) if len(rows) > len(page) else None

@@ -4,4 +4,4 @@ from shared.refusal import Refused
 
 
 class NoDocumentMissing(Refused):
-    """The draft has every required document."""
+    """There is no list of missing documents to issue, because the draft has every required document."""

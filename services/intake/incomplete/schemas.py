@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.intake.incomplete.queries import LoadedRecord
+from services.intake.incomplete.queries import LoadedIncompletePackage
 from shared.procedure.calls import local_time_to_instant
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
@@ -19,7 +19,10 @@ class MissingDocumentResponse(BaseModel):
 
 
 class IncompletePackageResponse(BaseModel):
-    """A package that was not accepted. After the person's erasure, only the time, service and office remain."""
+    """An application that was turned away for missing documents.
+
+    After the person's data is erased, only the time, the service and the office remain.
+    """
 
     id: UUID
     at: AwareDatetime
@@ -32,21 +35,23 @@ class IncompletePackageResponse(BaseModel):
     name: str | None
     missing: list[MissingDocumentResponse]
     note: str | None
-    call_closes: AwareDatetime | None = Field(description="When the call for applications that was open then closes")
+    call_closes: AwareDatetime | None = Field(
+        description="The closing time of the call for applications that was open at `at`"
+    )
     outside_call: bool = Field(description="The procedure accepts applications only during calls, and none was open")
 
 
-def find_call_closing_time(loaded: LoadedRecord) -> datetime | None:
+def find_call_closing_time(loaded: LoadedIncompletePackage) -> datetime | None:
     calls, zone = loaded.edition.procedure.calls, loaded.edition.act.zone
     call = calls.find_open_application_period(loaded.record.at, zone) if calls else None
     return local_time_to_instant(call.closes, zone).astimezone(loaded.edition.provider_calendar.zone) if call else None
 
 
-def is_outside_call(loaded: LoadedRecord) -> bool:
+def was_no_application_call_open(loaded: LoadedIncompletePackage) -> bool:
     return loaded.edition.procedure.calls is not None and find_call_closing_time(loaded) is None
 
 
-def build_incomplete_package_response(loaded: LoadedRecord, language: Language) -> IncompletePackageResponse:
+def build_incomplete_package_response(loaded: LoadedIncompletePackage, language: Language) -> IncompletePackageResponse:
     record, edition = loaded
     names = get_display_names(edition)
     missing = [(code, names.documents[code]) for code in record.missing]
@@ -68,5 +73,5 @@ def build_incomplete_package_response(loaded: LoadedRecord, language: Language) 
         ],
         note=record.note.text if record.note else None,
         call_closes=find_call_closing_time(loaded),
-        outside_call=is_outside_call(loaded),
+        outside_call=was_no_application_call_open(loaded),
     )

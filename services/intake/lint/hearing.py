@@ -1,6 +1,7 @@
 """A lint warning for time limits that leave no room to hear the applicant before a refusal.
 
-It is no contradiction within the act, and the act's author often cannot mend it, so it never fails the lint.
+Such time limits do not contradict each other, and the regulation's author often cannot change them. So this warning
+never makes the lint fail.
 """
 
 from collections.abc import Iterator
@@ -18,9 +19,10 @@ from shared.texts.sentences import translate_message
 
 
 def find_time_limits_without_room_for_hearing(text: ProcedureLintInput) -> Iterator[RegulationFault]:
-    """Yield a warning for each refusal that cannot be announced in time once the earlier actions have used their limits.
+    """Yield a warning for each refusing step that has too little time for a hearing if earlier actions use all their time.
 
-    The law of the act's last day in force applies, so an act that was repealed before the Code has no warning.
+    The hearing rule is the one that applied on the act's last day in force. So an act that was repealed before the law
+    began to require hearings gets no warning.
     """
     procedure, until = text.procedure, text.act.in_force.until
     rule = find_applicable_hearing_rule(procedure, until - timedelta(days=1) if until else date.max)
@@ -50,7 +52,7 @@ def _count_days_left_for_hearing(procedure: Procedure, step: ProcedureStep) -> i
         durations | {action.code: _count_whole_days(term) if term else 0},
     )
     earlier = [procedure.steps[code] for code in procedure.preceding_steps[step.code]]
-    # A body's vote is the announcement, so the time for its protocol is time for the hearing.
+    # A commission's vote announces the refusal, so the hearing can run while the protocol is being prepared.
     is_vote = step.kind in PROTOCOL_STEP_KINDS
     before = [a for a, s in earlier if a is not action and not (is_vote and s.kind in PROTOCOL_STEP_KINDS)]
     ready = max((path.compute_action_end_offset(a) or 0 for a in before), default=0)

@@ -11,7 +11,7 @@ from services.intake.lint import coverage
 from services.intake.lint.calls import find_application_periods_closing_late
 from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.report import lint_procedure
-from services.intake.lint.signs import find_unprintable_signs
+from services.intake.lint.signs import find_unprintable_characters_in_act
 from shared.procedure.checks import RegulationFault
 from shared.procedure.editions import RegulationFileFault, add_line_number_to_fault, list_procedure_files
 from shared.procedure.format import Procedure
@@ -43,7 +43,7 @@ def collect_lint_warnings(folder: Path, texts: Sequence[ProcedureLintInput]) -> 
     `texts` are its procedures, in the order of their files.
     """
     yield from find_yaml_lines_marked_as_copied(folder)
-    yield from find_unprintable_signs(folder)
+    yield from find_unprintable_characters_in_act(folder)
     for path, text in zip(list_procedure_files(folder), texts, strict=True):
         undeclared = (
             RegulationFault(_find_yaml_location_of_lint_finding(text.procedure, finding), finding.message)

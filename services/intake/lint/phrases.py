@@ -24,6 +24,6 @@ def describe_time_limit_start(moment: TimeLimitStartPoint | None) -> TranslatedM
     )
 
 
-def describe_source(paragraph: str | None) -> str:
-    """Return the place where a rule is stated: its paragraph, or the author's assumption if it has none."""
+def describe_paragraph_or_assumption(paragraph: str | None) -> str:
+    """Return the paragraph that states a rule, for a lint message. Without a paragraph, return the words "an assumption"."""
     return paragraph or translate_message("an assumption")

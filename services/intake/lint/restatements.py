@@ -8,7 +8,11 @@ from collections.abc import Iterator
 
 from services.intake.lint.durations import format_time_limit_for_finding_key, time_limits_differ
 from services.intake.lint.finding import LintFinding, ProcedureLintInput
-from services.intake.lint.phrases import describe_source, describe_time_limit, describe_time_limit_start
+from services.intake.lint.phrases import (
+    describe_paragraph_or_assumption,
+    describe_time_limit,
+    describe_time_limit_start,
+)
 from shared.calendar.term import Term
 from shared.procedure.basics import StepPrecondition
 from shared.procedure.format import PrescribedAction
@@ -38,7 +42,11 @@ def _compare_time_limits(
 ) -> Iterator[LintFinding]:
     if any(time_limits_differ(term, stated_limits[0][0]) for term, _ in stated_limits):
         terms = [
-            translate_message("{term} in {paragraph}", term=describe_time_limit(term), paragraph=describe_source(place))
+            translate_message(
+                "{term} in {paragraph}",
+                term=describe_time_limit(term),
+                paragraph=describe_paragraph_or_assumption(place),
+            )
             for term, place in stated_limits
         ]
         message = translate_message("{subject} has several time limits: {terms}", subject=subject, terms=terms)
@@ -62,7 +70,7 @@ def find_conflicting_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
                 template = "{action} is of {actor} in {paragraph} but of {other} in {place}"
                 params = {
                     "actor": action.actor,
-                    "paragraph": describe_source(action.paragraph),
+                    "paragraph": describe_paragraph_or_assumption(action.paragraph),
                     "place": place.paragraph,
                 }
                 message = translate_message(template, action=action.code, other=place.actor, **params)
@@ -82,7 +90,7 @@ def find_conflicting_time_limit_starts(text: ProcedureLintInput) -> Iterator[Lin
                 message = translate_message(
                     template,
                     action=action.code,
-                    paragraph=describe_source(action.paragraph),
+                    paragraph=describe_paragraph_or_assumption(action.paragraph),
                     place=place.paragraph,
                     **params,
                 )

@@ -1,4 +1,4 @@
-"""A lint check for signs in an act's texts that a document could show only by their code."""
+"""A lint check for characters in a regulation's texts that cannot be printed in PDF documents."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -13,8 +13,8 @@ from shared.procedure.wording import DISPLAY_NAMES_FILE
 from shared.texts.sentences import translate_message
 
 
-def find_unprintable_signs(folder: Path) -> Iterator[RegulationFileFault]:
-    """Yield a warning for each value in the act's valid YAML files that has such signs. Comments may have any sign."""
+def find_unprintable_characters_in_act(folder: Path) -> Iterator[RegulationFileFault]:
+    """Yield a warning for each value in the act's YAML files that has unprintable characters. Comments are not checked."""
     optional_files = (*folder.glob(DISPLAY_NAMES_FILE), *folder.glob(ACT_PARTY_DETAILS_FILE))
     for path in (folder / "act.yaml", *list_procedure_files(folder), *optional_files):
         text = read_operator_text(path)

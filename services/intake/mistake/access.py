@@ -12,7 +12,10 @@ CORRECTING_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
 
 
 def authorize_correcting_official(work: UnitOfWork, caller: Caller, case: Case) -> None:
-    """Record the caller as a clerk of the counter that registered the case, or as an official of its provider."""
+    """Check that the caller may undo a data-entry error in the case, and set them as the event's actor.
+
+    The caller must be a clerk at the counter that registered the case, or an official of the case's provider.
+    """
     if is_counter_clerk(caller, case):
         authorize_involved_official(work, caller, case, [case.get_current_step("register").role])
     else:

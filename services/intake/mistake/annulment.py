@@ -1,6 +1,6 @@
 """Annul a case that was registered under the wrong IIN or BIN.
 
-The number selects the account, the encryption key and the earlier grants, so it cannot be corrected in place.
+The IIN or BIN determines the applicant's account, encryption key and earlier benefits, so it cannot simply be edited.
 """
 
 from uuid import UUID
@@ -26,7 +26,7 @@ from shared.web.commands import ActorContext
 async def annul_registration(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: AnnulRegistration
 ) -> str:
-    """Request the annulment. The service with custody ends the case, as it does for a withdrawal.
+    """Request the annulment of a case. The service that is responsible for the case then ends it, as for a withdrawal.
 
     Raise CaseEnded, RegistrationAnnulled, OnlineApplicationNotAnnullable or AnnulmentTooLate.
     """
@@ -42,12 +42,15 @@ async def annul_registration(
     application.request_annulment(command.reason, work.now)
     work.save_aggregate(application)
     await answer_withdrawal_requests(work, case)
-    await disown_case_if_annulled(work, case)
+    await remove_case_from_account_if_annulled(work, case)
     return case.subject
 
 
-async def disown_case_if_annulled(work: UnitOfWork, case: Case) -> None:
-    """Take an annulled case out of the account of the IIN's holder, and give the account its earlier name back."""
+async def remove_case_from_account_if_annulled(work: UnitOfWork, case: Case) -> None:
+    """If the case was annulled, remove it from the account of the person whose IIN was entered by mistake.
+
+    If that account took its name from the annulled case, restore the name from the person's latest own application.
+    """
     if not is_annulled(case):
         return
     account = await accounts.load_account_by_current_or_former_id(work, case.person)

@@ -20,7 +20,7 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applicatio
 async def remove_wrong_scan(
     application: UUID, digest: str, by: CorrectingCommandRequest, command: commands.RemoveWrongScan
 ) -> CommandAcceptedResponse:
-    """Remove the file for good. Its download then answers 410, and the right file can be sent as a replacement."""
+    """Remove the scan permanently. Downloading it then returns 410, and the right file can be sent as a replacement."""
     return await by.execute(removal.remove_wrong_scan, application, digest, command)
 
 
@@ -28,5 +28,5 @@ async def remove_wrong_scan(
 async def annul_registration(
     application: UUID, by: CorrectingCommandRequest, command: commands.AnnulRegistration
 ) -> CommandAcceptedResponse:
-    """End the case as a mistake. It leaves the cabinet of the number's holder, the register and all counts."""
+    """End the case as registered by mistake. It disappears from the wrong person's account, the register and all counts."""
     return await by.execute(annulment.annul_registration, application, command)

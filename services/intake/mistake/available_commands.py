@@ -37,18 +37,23 @@ async def list_mistake_commands(
 ) -> list[CandidateCommand]:
     if case.is_erased:
         return []
-    offers = list(_offer_scan_removals(case, language))
+    offers = list(_iter_scan_removal_commands(case, language))
     if not is_disowned(case):
         return [*offers, CandidateCommand("annul-registration", api.annul_registration, {"application": case.subject})]
     with suppress(LegalActNotInForce):
         offers += (
-            [await _offer_registration_again(work, case, caller, language)] if is_counter_clerk(caller, case) else []
+            [await _build_register_again_command(work, case, caller, language)]
+            if is_counter_clerk(caller, case)
+            else []
         )
     return offers
 
 
-def _offer_scan_removals(case: Case, language: Language) -> Iterator[CandidateCommand]:
-    """Yield one command per file. The same officials may remove any of them, so one dry run answers for all."""
+def _iter_scan_removal_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
+    """Yield a `remove-scan` command for each file of the case.
+
+    The permission is the same for every file, so the commands share one dry run.
+    """
     for digest, title in _describe_removable_files(case, language).items():
         yield CandidateCommand(
             "remove-scan",
@@ -87,13 +92,14 @@ def _describe_removable_files(case: Case, language: Language) -> dict[str, str]:
     return {digest: title for digest, title in titles.items() if digest not in removed}
 
 
-async def _offer_registration_again(
+async def _build_register_again_command(
     work: UnitOfWork, case: Case, caller: Caller, language: Language
 ) -> CandidateCommand:
-    """Return the registration form, filled with all but the IIN, the bank account and the consent of an annulled case.
+    """Return the command that registers an annulled application again, with its form prefilled from the annulled case.
 
-    The scans are encrypted for the holder of the wrong IIN. `copy_from` tells the client where to fetch them, to upload
-    them under the right one.
+    The IIN, the bank account and the consent are left empty. The scans are encrypted with the key of the wrong IIN's
+    holder, so the client must upload them again under the right IIN. `copy_from` tells the client where to download
+    them.
     """
     edition = (await load_edition_in_force(work.store, case.registered.procedure, work.now)).edition
     receipt = case.format_local_time(case.registered.moments["receipt"])

@@ -4,14 +4,14 @@ from shared.refusal import Refused
 
 
 class SignedFormNotRemovable(Refused):
-    """The file is the application form that the applicant signed online."""
+    """The file cannot be removed, because it is the application form that the applicant signed online."""
 
 
 class OnlineApplicationNotAnnullable(Refused):
-    """The applicant filed the application after logging in, so nobody can have mistyped its IIN."""
+    """An online application cannot be annulled. Its IIN came from the applicant's login, so it cannot have been mistyped."""
 
 
 class AnnulmentTooLate(Refused):
-    """The case was decided at `decided_at`, and that decision can no longer be taken back."""
+    """The registration cannot be annulled, because the case was decided at `decided_at` and that decision is final."""
 
     param_names = ("decided_at",)

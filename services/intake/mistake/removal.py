@@ -1,4 +1,4 @@
-"""Remove a wrong scan from a case, and delete its file once nothing else of that person uses it."""
+"""Removes a wrong scan from a case, and deletes the stored file if no other case or draft of the same person uses it."""
 
 from uuid import UUID
 

@@ -10,13 +10,13 @@ from shared.procedure.figures import ReferenceAmountNotSet, get_reference_amount
 
 
 def get_mci_per_person(case: Case) -> Decimal | None:
-    """Return the sum as a multiple of the monthly calculation index, or None if the act does not fix it that way."""
+    """Return each listed person's benefit as a multiple of the monthly calculation index, or None if it is not fixed that way."""
     benefit = case.procedure.gives.find_benefit(case.registered.what) if case.procedure.gives else None
     return benefit.mci if benefit and not benefit.up_to else None
 
 
 async def calculate_sum_per_person(work: UnitOfWork, case: Case) -> Decimal | None:
-    """Return the sum in tenge, or None if the act gives no fixed sum or that year's index is not known yet."""
+    """Return each listed person's benefit in tenge, or None if it is not fixed or the year's calculation index is unknown."""
     gives = case.procedure.gives
     benefit = gives.find_benefit(case.registered.what) if gives else None
     if benefit is None or benefit.up_to or benefit.mci is None:

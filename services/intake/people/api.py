@@ -108,7 +108,10 @@ async def copy_recipient_list(
     by: OfficialCommandRequest,
     command: CopyRecipientList,  # noqa: ARG001
 ) -> CommandAcceptedResponse:
-    """Sending it again is safe and resumes an interrupted copy."""
+    """Copy the list of recipients from the case whose decision was cancelled.
+
+    Repeating the request is safe and resumes an interrupted copy.
+    """
     if by.optional_key is None:
         await by.execute(handlers.dry_run_recipient_list_copy, application)
     return await RecipientListCopy(by, get_installation_secret(request), application).copy_earlier_list()

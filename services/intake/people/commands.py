@@ -19,4 +19,4 @@ class ExcludeBenefitRecipient(Command):
 
 
 class CopyRecipientList(Command):
-    """Takes over the list of the case whose decision was cancelled, without its exclusions."""
+    """Copy the list of recipients from the earlier case whose decision was cancelled. Exclusions are not copied."""

@@ -1,6 +1,7 @@
-"""Copies the list of benefit recipients from a cancelled decision into its successor, so that nobody uploads it again.
+"""Copies the list of benefit recipients from a case whose decision was cancelled to the new case that replaces it.
 
-Erased people are left out. Exclusions are not copied, because the complaint may be about one of them.
+This saves uploading the list again. People whose data was erased are left out. Exclusions from the list are not copied,
+because the complaint may be about one of those exclusions.
 """
 
 from bisect import bisect_left
@@ -18,7 +19,7 @@ from shared.web.command_execution import CommandAcceptedResponse
 
 class RecipientListCopy(RecipientListImport):
     async def copy_earlier_list(self) -> CommandAcceptedResponse:
-        """Import the predecessor's people. Repeating it resumes an interrupted copy.
+        """Import the recipients of the earlier case's list. Calling this again resumes an interrupted copy.
 
         Raise NoEarlierRecipientList, ListNamesUploader, or a refusal from the import commands.
         """

@@ -76,7 +76,10 @@ async def dry_run_recipient_list_upload(work: UnitOfWork, acting: ActorContext, 
 async def load_earlier_recipient_list(
     work: UnitOfWork, acting: ActorContext, application: UUID
 ) -> BenefitRecipientList:
-    """Return the latest complete list of the case's predecessors. Raise NoEarlierRecipientList."""
+    """Return the latest fully imported list of recipients among the cases that this case replaces.
+
+    Raise NoEarlierRecipientList if there is none.
+    """
     case = await load_case_during_document_check(work, acting, application)
     for earlier in reversed(case.registered.predecessors):
         found = await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(earlier.application))

@@ -9,7 +9,7 @@ class NoIinInRow(TableImportError):
 
 
 class BinInsteadOfIin(TableImportError, code="no-day-of-birth"):
-    """The number's fifth digit shows that it is an organisation's BIN."""
+    """The row has an organisation's BIN instead of a person's IIN. The number's fifth digit shows the difference."""
 
 
 class AccountInUnreadColumn(TableImportError):
@@ -17,7 +17,7 @@ class AccountInUnreadColumn(TableImportError):
 
 
 class SumDiffersFromAct(TableImportError):
-    """The row states another sum than the act gives. The row's sum would not be paid."""
+    """The row's sum differs from the sum that the legal act gives each person. Only the act's sum would be paid."""
 
     param_names = ("stated", "given")
 
@@ -29,7 +29,7 @@ class MciDiffersFromAct(TableImportError):
 
 
 class SumCannotBeCompared(TableImportError):
-    """The table states sums, but the act's sum is not fixed, or depends on an index that has not been entered."""
+    """The table's sums cannot be checked: the act fixes no sum, or the year's monthly calculation index is not entered."""
 
 
 class DuplicateIinWithDifferentDetails(TableImportError, code="listed-twice"):
@@ -76,4 +76,4 @@ class ListNamesUploader(Forbidden):
 
 
 class NoEarlierRecipientList(Refused):
-    """The case succeeds no case that has a complete list of benefit recipients."""
+    """There is no list to copy, because this case replaces no earlier case with a fully imported list of recipients."""

@@ -40,14 +40,14 @@ _POSSIBLE_SUM_HEADING_PATTERN = re.compile(
     r"|барлығы|жиыны|төлем\w?|төлеуге|аударуға|көмек|total|payment|to pay)\W*",
     re.IGNORECASE,
 )
-"""Matches headings that stand above sums in some lists, and above a count or a way of payment in others."""
+"""Matches ambiguous column headings, such as "total". Such a column may hold sums, counts or the way of payment."""
 _SUM_LIKE_CELL_PATTERN = re.compile(r"(?![0-9]{1,2}[.,][0-9]{2}[.,])[0-9][0-9\s.,]{2,}\D{0,7}")
 """Matches a number of three or more characters, with or without a currency, but not a date."""
 _MCI_HEADING_PATTERN = re.compile(
     r"(?!.*(доход|табыс|income|пенси|зейнет|комисси|удерж)).*(?<![^\W\d])(мрп|аек|mci)\b", re.IGNORECASE | re.DOTALL
 )
 _MCI_CELL_PATTERN = re.compile(r"([0-9]{1,3}(?:[.,][0-9]{1,2})?)\s*(?:мрп|аек|mci)?", re.IGNORECASE)
-"""Matches a multiple of the index. A number from 1,000 up is a sum in tenge, as under the heading «Сумма (5 МРП)»."""
+"""Matches a cell with a multiple of the monthly calculation index. Numbers from 1,000 up are taken as tenge instead."""
 
 
 class PersonRowParser:
@@ -97,8 +97,8 @@ class PersonRowParser:
             raise refusals.SumCannotBeCompared
         row.add_error_at(position, refusals.SumDiffersFromAct(stated=str(stated), given=str(self.act_sum)))
 
-    def _check_further_sum(self, position: int, row: TableRowReader) -> None:
-        """Compare a cell of an unknown column with the act's sum, if the heading and the cell both look like a sum."""
+    def _check_sum_in_unknown_column(self, position: int, row: TableRowReader) -> None:
+        """Compare a cell in an unrecognised column with the act's sum per person, if the heading and the cell look like a sum."""
         cell, heading = row.extra_cells[position], row.headings.get_extra_heading(position) or ""
         if not isinstance(cell, str | int | float):
             return
@@ -123,7 +123,7 @@ class PersonRowParser:
     def _check_extra_cells(self, values: dict[str, Any], row: TableRowReader) -> None:
         """Record an error for each cell in an unknown column that holds a part of the name, the account or a wrong sum."""
         for position, cell in row.extra_cells.items():
-            self._check_further_sum(position, row)
+            self._check_sum_in_unknown_column(position, row)
             if is_account_number(cell) and not values.get("account"):
                 row.add_error_at(position, refusals.AccountInUnreadColumn())
         after_name = row.headings.get_column_position("name") + 1

@@ -14,10 +14,10 @@ _KAZAKH_LETTERS = frozenset("әғқңөұүһі")
 
 
 def choose_settlement_spellings(counts_by_spelling: Mapping[str, int]) -> dict[str, str]:
-    """Return the chosen spelling for each spelling in a list.
+    """Map each spelling of a settlement's name in a list of recipients to the one spelling chosen for that settlement.
 
-    Spellings name the same place if the search takes them for the same, whatever their spaces and punctuation.
-    Other similar names are kept apart, because neighbouring villages often differ by one letter.
+    Two spellings name the same place if they are equal after the normalisation used for search, ignoring spaces and
+    punctuation. Other similar names are kept apart, because neighbouring villages often differ by one letter.
     """
     ranked = sorted(counts_by_spelling, key=lambda name: (*_rank_spelling(name), counts_by_spelling[name], name))
     best_by_key = {_to_settlement_key(name): name for name in ranked}
@@ -25,7 +25,10 @@ def choose_settlement_spellings(counts_by_spelling: Mapping[str, int]) -> dict[s
 
 
 def _to_settlement_key(name: str) -> tuple[str, ...]:
-    """Return the name's numbers and the letters between them. Numbers stay apart: «1-2» is not «12», nor «I» «II»."""
+    """Return the key by which spellings of a settlement's name are compared: its numbers and the letters between them.
+
+    Each number is a separate part of the key, so «1-2» differs from «12», and «I» from «II».
+    """
     parts = _NUMBER_PATTERN.split(_KIND_OF_PLACE_PATTERN.sub("", name).replace("№", " "))
     return tuple(
         part.upper().replace("І", "I") if index % 2 else "".join(split_into_search_words(re.sub(r"[\W_]", "", part)))
@@ -34,6 +37,6 @@ def _to_settlement_key(name: str) -> tuple[str, ...]:
 
 
 def _rank_spelling(name: str) -> tuple[bool, bool, int]:
-    """Prefer a spelling without Latin letters, then one in mixed case, then one with more Kazakh letters."""
+    """Return a sort key for spellings. It prefers no Latin letters, then mixed case, then more Kazakh letters."""
     is_mixed_case = not (name.isupper() or name.islower())
     return not re.search("[A-Za-z]", name), is_mixed_case, sum(letter in _KAZAKH_LETTERS for letter in name.lower())

@@ -75,9 +75,9 @@ class RecipientListUpload(RecipientListImport):
             )
             if checked.problems:
                 raise TableHasInvalidRows(checked)
-            if await asyncio.to_thread(self._names_uploader, rows_path):
+            if await asyncio.to_thread(self._list_contains_uploader, rows_path):
                 raise ListNamesUploader
-            await self._require_known_names(rows_path)
+            await self._require_names_match_known_iins(rows_path)
             list_args = (
                 file_digest,
                 checked.rows,
@@ -90,10 +90,11 @@ class RecipientListUpload(RecipientListImport):
         accepted = await self.by.execute(handlers.create_recipient_list, self.application, *list_args)
         return TableAcceptedResponse(**accepted.model_dump(), remarks=build_table_remarks(checked, language))
 
-    async def _require_known_names(self, rows_path: Path) -> None:
-        """Raise TableHasInvalidRows if an IIN that the official has not confirmed is known under another name.
+    async def _require_names_match_known_iins(self, rows_path: Path) -> None:
+        """Raise TableHasInvalidRows if a row's IIN is on record under another name, unless the official has confirmed that IIN.
 
-        Only an official who may create the list learns that. A list that is being resumed was compared before.
+        The official's permission is checked first, because the error reveals something about the stored names. A
+        resumed upload is not checked again.
         """
         work = await self._begin_unit_of_work()
         if await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(self.application)):
@@ -110,6 +111,6 @@ class RecipientListUpload(RecipientListImport):
             locations = (row.location for row in read_validated_people(rows_path) if row.number in comparison.differing)
             await asyncio.to_thread(reject_differing_names, locations)
 
-    def _names_uploader(self, rows_path: Path) -> bool:
+    def _list_contains_uploader(self, rows_path: Path) -> bool:
         identity = self.by.actor_context.identity
         return any(identity.has_number(person.number) for person in read_validated_people(rows_path))

@@ -1,4 +1,4 @@
-"""REST routes of the register: its pages, its search, its counts and its export."""
+"""REST routes to list, search, count and export the register, which is the table of all cases of an office."""
 
 from typing import Annotated
 
@@ -20,7 +20,7 @@ from services.intake.register.filters import (
     RegisterPredicate,
     RegisterReader,
     build_register_predicate,
-    format_scope_sql,
+    format_readable_cases_sql,
 )
 from services.intake.register.refusals import TooManyToExport
 from services.intake.register.rows import ERASED_NAME_KEY
@@ -56,7 +56,7 @@ async def list_register(
     language: RequestLanguage,
     asked: Annotated[RegisterPageParameters, Query()],
 ) -> RegisterPage:
-    """Each name on the page is written to the access log."""
+    """Return one page of cases. Each applicant whose name is returned is recorded in the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
     return await _build_page(
         request, work, caller, await build_register_predicate(work, caller, asked), asked, language
@@ -74,7 +74,7 @@ async def search_register(
     language: RequestLanguage,
     asked: SearchRegister,
 ) -> RegisterPage:
-    """Each name on the page is written to the access log."""
+    """Return one page of cases. Each applicant whose name is returned is recorded in the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
     predicate = await build_register_predicate(work, caller, asked, CasePart.SUMMARY)
     projections.add_search_condition(predicate, await build_search_condition(request, work, asked.sought))
@@ -107,12 +107,12 @@ async def export_register(
     language: RequestLanguage,
     asked: Annotated[SortedRegisterFilters, Query()],
 ) -> Response:
-    """Each name is written to the access log before the first byte is sent."""
+    """Download the matching cases as XLSX. Each named applicant is recorded in the access log before the download starts."""
     work = await begin_unit_of_work_for_reading(request, caller)
     predicate = await build_register_predicate(work, caller, asked)
     if (found := await projections.count_matches(work.store, predicate)) > MAX_EXPORTED_ROWS:
         raise TooManyToExport(found=found, most=MAX_EXPORTED_ROWS)
-    readable_sql = await format_scope_sql(work, caller, CasePart.SUMMARY, predicate)
+    readable_sql = await format_readable_cases_sql(work, caller, CasePart.SUMMARY, predicate)
     named_sql = f"{readable_sql} and name_key <> {predicate.bind(ERASED_NAME_KEY)}"
     matched, named = await projections.fetch_matching_ids(work.store, predicate, _choose_sort(caller, asked), named_sql)
     await log_data_access(request, caller, named)
@@ -138,7 +138,10 @@ async def _build_page(
 
 
 def _choose_sort(caller: Caller, asked: SortedRegisterFilters) -> RegisterSort:
-    """Return the requested order, unless it would tell about names that the caller may not read."""
+    """Return the requested sort order, but replace sorting by name with sorting by date if the caller may not read all names.
+
+    The order of the rows would otherwise reveal something about the hidden names.
+    """
     reads_all_names = list_readable_offices(caller, CasePart.SUMMARY) == list_readable_offices(
         caller, CasePart.PROGRESS
     )

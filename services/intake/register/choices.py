@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from services.intake.register.projections import list_executors
-from services.intake.register.rows import build_name_key
+from services.intake.register.rows import build_name_sort_key
 from services.intake.register.schemas import RegisterChoices
 from services.intake.search.projections import list_providers
 from shared.case.loading import load_regulation_edition_contents
@@ -21,7 +21,7 @@ async def build_register_choices(work: UnitOfWork, caller: Caller, language: Lan
     names = {edition.code: get_display_names(edition) for edition in editions}
     providers = {e.procedure.provider.code: getattr(names[e.code].provider, language) for e in editions}
     accounts = await list_executors(work.store, list(providers))
-    executors = sorted((await load_officials(work, accounts)).values(), key=lambda one: build_name_key(one.name))
+    executors = sorted((await load_officials(work, accounts)).values(), key=lambda one: build_name_sort_key(one.name))
     units = {code: getattr(title, language) for e in editions for code, title in e.act.units.items()}
     # Regions give their services the same names.
     name_parts = ("short", "provider") if len(providers) > 1 else ("short",)
@@ -31,14 +31,17 @@ async def build_register_choices(work: UnitOfWork, caller: Caller, language: Lan
             code: " · ".join(getattr(getattr(words, part), language) for part in name_parts)
             for code, words in names.items()
         },
-        unit=dict(sorted(units.items(), key=lambda unit: build_name_key(unit[1]))),
+        unit=dict(sorted(units.items(), key=lambda unit: build_name_sort_key(unit[1]))),
         step=_list_steps(editions, language),
         executor={str(official.account): official.name for official in executors},
     )
 
 
 async def _load_readable_editions(work: UnitOfWork, caller: Caller) -> list[RegulationEdition]:
-    """Return the editions in which one of the caller's offices takes part. An overseer gets those that have cases."""
+    """Return the regulation editions in which one of the caller's offices takes part.
+
+    A caller who may read every office, such as an auditor, gets the editions of all providers that have cases.
+    """
     offices = list_readable_offices(caller, CasePart.PROGRESS)
     wanted = set(await list_providers(work.store) if offices is None else offices)
     return [

@@ -19,7 +19,7 @@ from shared.texts.texts import get_display_name_for_code, load_display_names
 
 MAX_EXPORTED_ROWS = 20_000
 ROWS_PER_BATCH = 100
-"""Few enough that another request waits only milliseconds for a batch to be written."""
+"""The number of rows written at a time. It is small, so that writing a batch blocks other requests only for milliseconds."""
 COLUMN_WIDTHS = {
     "applicant": 32,
     "number": 18,
@@ -76,7 +76,7 @@ def _build_cells(row: RegisterRow, language: Language) -> tuple[StreamedCell, ..
 
 
 def _describe_stage(row: RegisterRow, language: Language) -> str:
-    """Return the step or the outcome, followed by what is known of a cancellation, a hearing or a complaint."""
+    """Return a row's status text: the current step or the outcome, with notes on a cancellation, hearing or complaint."""
     applies = {"anew-of": row.anew_of, "in-hearing": row.refuse_from, "open-complaint": row.has_open_complaint}
     texts = load_display_names("register")
     remarks = (texts[name].render(language, {"number": row.anew_of or ""}) for name, value in applies.items() if value)

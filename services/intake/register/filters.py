@@ -1,6 +1,7 @@
 """The register's filters and their SQL predicate.
 
-Every query over `views.register` takes its predicate from here, so a number in a report opens exactly its rows.
+Every query on `views.register` builds its `where` clause here. So a count in a report always equals the number of rows
+that the register lists under the same filters.
 """
 
 from dataclasses import dataclass, field, replace
@@ -42,7 +43,7 @@ class PeriodAndServiceFilters(BaseModel):
     @model_validator(mode="before")
     @classmethod
     def drop_empty_filters(cls, given: object) -> object:
-        """A form or a URL template sends every parameter, also those without a value."""
+        """Drop filters whose value is an empty string, because an HTML form also sends the fields that were left blank."""
         if not isinstance(given, dict):
             return given
         return {name: value for name, value in given.items() if value != "" or name == "sought"}
@@ -86,8 +87,9 @@ class RegisterPredicate:
     """A condition on the rows of `views.register`, with its query parameters.
 
     - `scope_sql` selects the cases that the caller may read, and `conditions` are the filters.
-    - `receipt_bounds` follow from the conditions. They let a page of a past period skip the newer cases in the index.
-    - `has_search`: a condition searches texts, so it is worth evaluating only once for both the page and the total.
+    - `receipt_bounds` repeat the period filter as limits on `received_at`, so that the index scan can skip newer cases.
+    - `has_search` is true if a condition is a text search. That is costly, so it runs once for both the page and the
+      total.
     """
 
     conditions: list[str] = field(default_factory=list)
@@ -112,7 +114,7 @@ class RegisterPredicate:
 
 
 def format_overdue_sql(now_placeholder: str) -> str:
-    """Return the SQL condition for a case that runs with a missed time limit that is still incomplete."""
+    """Return the SQL condition for a running case in which an unfinished action is past its deadline."""
     return f"due < {now_placeholder}"
 
 
@@ -124,17 +126,19 @@ def format_late_sql(now_placeholder: str) -> str:
 async def build_register_predicate(
     work: UnitOfWork, caller: Caller, filters: RegisterFilters, part: CasePart = CasePart.PROGRESS
 ) -> RegisterPredicate:
-    """Return the predicate for the cases of which the caller may read this part, and that match the filters now."""
+    """Return the SQL condition for the cases that match the filters and whose `part` the caller may read."""
     predicate = RegisterPredicate()
-    predicate.scope_sql = await format_scope_sql(work, caller, part, predicate)
+    predicate.scope_sql = await format_readable_cases_sql(work, caller, part, predicate)
     apply_filters(predicate, filters, work.now)
     return predicate
 
 
-async def format_scope_sql(work: UnitOfWork, caller: Caller, part: CasePart, predicate: RegisterPredicate) -> str:
-    """Return the condition for the cases of which the caller may read this part, and bind its parameters.
+async def format_readable_cases_sql(
+    work: UnitOfWork, caller: Caller, part: CasePart, predicate: RegisterPredicate
+) -> str:
+    """Return the SQL condition for the cases whose `part` the caller may read, and add its parameters to `predicate`.
 
-    An official of one provider gets a plain equality, which the indexes serve.
+    For an official of one provider, the condition is a plain `provider = $n`, so that PostgreSQL can use the indexes.
     """
     if (offices := list_readable_offices(caller, part)) is None:
         return "true"
@@ -148,12 +152,12 @@ async def format_scope_sql(work: UnitOfWork, caller: Caller, part: CasePart, pre
 def apply_filters(predicate: RegisterPredicate, filters: RegisterFilters, now: datetime) -> None:
     """Add the filters' conditions to a predicate. `now` is the time on the clock used for legal deadlines."""
     conditions = predicate.conditions
-    apply_period_and_service(predicate, filters)
+    apply_period_and_service_filters(predicate, filters)
     if filters.step and "," in filters.step:
         conditions.append(f"step = any({predicate.bind(filters.step.split(','))}::text[])")
     else:
-        _apply_equalities(predicate, filters, ("step",))
-    _apply_equalities(predicate, filters, ("executor", "outcome", "unanswered", "channel"))
+        _apply_equality_filters(predicate, filters, ("step",))
+    _apply_equality_filters(predicate, filters, ("executor", "outcome", "unanswered", "channel"))
     if filters.late:
         conditions.append((format_overdue_sql if filters.late == "now" else format_late_sql)(predicate.bind(now)))
     if filters.hearing:
@@ -162,9 +166,9 @@ def apply_filters(predicate: RegisterPredicate, filters: RegisterFilters, now: d
         conditions.append("earlier_cases is not null" if filters.anew else "earlier_cases is null")
 
 
-def apply_period_and_service(predicate: RegisterPredicate, filters: PeriodAndServiceFilters) -> None:
-    """Add the conditions that the register of complaints shares, because it has the same columns."""
-    _apply_equalities(predicate, filters, ("provider", "procedure", "unit"))
+def apply_period_and_service_filters(predicate: RegisterPredicate, filters: PeriodAndServiceFilters) -> None:
+    """Add the filters by period, provider, procedure and settlement. The tables of cases and of complaints both use them."""
+    _apply_equality_filters(predicate, filters, ("provider", "procedure", "unit"))
     for day, operator, margin_days in ((filters.first_day, ">=", -1), (filters.last_day, "<=", 2)):
         if day:
             placeholder = f"{predicate.bind(day)}::date"
@@ -173,7 +177,7 @@ def apply_period_and_service(predicate: RegisterPredicate, filters: PeriodAndSer
                 predicate.receipt_bounds.append(f"received_at {operator} {placeholder} + {margin_days}")
 
 
-def _apply_equalities(predicate: RegisterPredicate, filters: BaseModel, columns: tuple[str, ...]) -> None:
+def _apply_equality_filters(predicate: RegisterPredicate, filters: BaseModel, columns: tuple[str, ...]) -> None:
     for column in columns:
         if (value := getattr(filters, column)) is not None:
             predicate.conditions.append(

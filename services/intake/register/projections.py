@@ -1,4 +1,4 @@
-"""The register's read model and its queries. It has one narrow row per application, so that they can be counted exactly.
+"""The read model and queries of the register of cases. It has one small row per application, so exact counts are cheap.
 
 The texts of a case (number, name and title) stay in the search index, `views.applications`, and are joined to a page.
 A projection cannot read the clock, so the row stores deadlines and each query compares them with the current time.
@@ -70,7 +70,7 @@ create index on {{table}} using gin (earlier_cases) where earlier_cases is not n
 create index on {{table}}(received_at);
 create index on {{table}} using gin (offices);
 create index on {{table}}(person)"""
-"""The first index has few distinct keys, which PostgreSQL stores once each. A total is counted from it alone."""
+"""The register's table. Its first index has few distinct keys, so it is small, and totals are counted from it alone."""
 
 REGISTER_PROJECTION = Projection(
     "register",
@@ -84,7 +84,7 @@ REGISTER_PROJECTION = Projection(
 
 
 class SortOrder(NamedTuple):
-    """An order of the register. `subject` breaks ties, and an index has both columns."""
+    """A sort order of the register's rows. The case's id (`subject`) breaks ties, and an index covers both columns."""
 
     key_sql: str
     direction: str
@@ -100,17 +100,17 @@ SORT_ORDERS: dict[RegisterSort, SortOrder] = {
     "due": SortOrder(DUE_SORT_KEY_SQL, "asc", ">"),
     "applicant": SortOrder("name_key", "asc", ">"),
 }
-JOIN_TEXTS_SQL = """join lateral (
+JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL = """join lateral (
   select number, applicant, about from views.applications a where (a.subject, a.office) = (r.subject, r.provider) limit 1
 ) texts on true"""
 SELECT_PAGE_SQL = f"""with matched as {{materialized}} (select * from views.register where {{matches}})
 select total, page.* from (select count(*) as total from matched) counted
 left join (
   select * from (select *, {{key}} as sort_key from matched where {{on_page}} order by {{order}} limit {{limit}}) r
-  {JOIN_TEXTS_SQL}
+  {JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL}
 ) page on true order by sort_key {{direction}}, subject {{direction}}"""
 SELECT_ROWS_BY_ID_SQL = f"""select r.*, texts.* from unnest($1::text[]) with ordinality asked(subject, place)
-join views.register r using (subject) {JOIN_TEXTS_SQL} order by place"""
+join views.register r using (subject) {JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL} order by place"""
 COUNT_SQL = """select outcome as name, count(*) from views.register where {matches} group by outcome
 union all select 'overdue', count(*) from views.register where {matches} and {overdue}
 union all select 'late', count(*) from views.register where {matches} and {late}
@@ -122,7 +122,7 @@ SEARCH_CONDITION_SQL = """subject = any(array(
   with found as materialized (select subject from views.applications where {found} and office = provider)
   select subject from found
   union all select subject from views.register where earlier_cases && array(select subject from found)))"""
-"""The number of a case whose decision was cancelled finds its successor."""
+"""The SQL condition for a text search. A match on a case with a cancelled decision also finds the case that replaced it."""
 DISTINCT_EXECUTORS_SQL = """with recursive e as (
   select provider, (select executor from views.register where provider = asked.provider and executor is not null
     order by executor limit 1) from unnest($1::text[]) asked(provider)
@@ -130,7 +130,7 @@ DISTINCT_EXECUTORS_SQL = """with recursive e as (
   select provider, (select executor from views.register where provider = e.provider and executor > e.executor
     order by executor limit 1) from e where executor is not null
 ) select distinct executor from e where executor is not null"""
-"""Jumps from one executor to the next in an index, so its cost does not depend on the number of cases."""
+"""Lists the distinct executors by skipping through an index, so its cost does not grow with the number of cases."""
 
 
 class RegisterRows(NamedTuple):
@@ -179,7 +179,7 @@ def _format_after_cursor_sql(predicate: RegisterPredicate, sort: RegisterSort, c
 
 
 async def count_cases(store: EventStore, predicate: RegisterPredicate, now: datetime) -> dict[str, int]:
-    """Count the matches by outcome, and those that are overdue, late, unanswered or in a hearing. Each reads one index."""
+    """Count the matching cases by outcome, and count those that are overdue, late, unanswered or in a hearing."""
     counted = predicate.copy()
     now_placeholder = counted.bind(now)
     statement = COUNT_SQL.format(
@@ -197,7 +197,7 @@ async def count_matches(store: EventStore, predicate: RegisterPredicate) -> int:
 async def fetch_matching_ids(
     store: EventStore, predicate: RegisterPredicate, sort: RegisterSort, named_sql: str
 ) -> tuple[list[str], list[str]]:
-    """Return the ids of all matches in order, and the ids of those for which `named_sql` holds."""
+    """Return the ids of all matching cases in sort order, and the ids of those among them that also meet `named_sql`."""
     statement = SELECT_IDS_SQL.format(order=SORT_ORDERS[sort].sql, named=named_sql, matches=predicate.sql)
     [row] = await store.pool.fetch(statement, *predicate.params)
     return row["matched"] or [], row["named"] or []

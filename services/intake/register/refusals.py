@@ -4,13 +4,13 @@ from shared.refusal import Refused
 
 
 class TooManyToExport(Refused):
-    """More cases match than one file holds. A file that silently lacked some would give wrong totals."""
+    """More cases match than one export can hold. The export is refused, because a truncated file would give wrong totals."""
 
     status = 422
     param_names = ("found", "most")
 
 
 class PeriodReversed(Refused, ValueError):
-    """The period ends before it begins. An empty report would read as if nothing had happened."""
+    """The period ends before it begins. It is refused, because an empty report would suggest that there were no cases."""
 
     status = 422

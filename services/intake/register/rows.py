@@ -1,6 +1,7 @@
 """Builds an application's row of the register from the events of its case.
 
-When a decision is cancelled, the successor's row takes the place of the earlier case's, with the first day of receipt.
+When a decision is cancelled, a new case (the successor) decides the application again. The successor's row then
+replaces the earlier case's row, and keeps the day on which the application was first received.
 """
 
 from collections.abc import Sequence
@@ -56,18 +57,23 @@ def build_register_rows(subject: str, rows: list[EventRow], context: RegisterCon
             "step": steps[0][1] if steps else None,
             "proposed": None if case.progress.ended else _calculate_proposed_sum(case, context),
             "unanswered": is_unanswered(case),
-            "name_key": build_name_key(case.corrected_fields.get("applicant.name", registered.applicant.name.text)),
+            "name_key": build_name_sort_key(
+                case.corrected_fields.get("applicant.name", registered.applicant.name.text)
+            ),
             **_build_date_columns(case),
             **_build_deadline_columns(chain),
             **_build_result_columns(chain),
-            **_build_dispute_columns(chain),
-            **_build_action_time_columns(case),
+            **_build_hearing_complaint_and_successor_columns(chain),
+            **_build_action_duration_columns(case),
         }
     ]
 
 
 def _build_result_columns(chain: Sequence[Case]) -> dict[str, str | None]:
-    """Return the application's outcome and sum. A cancelled grant stands until a successor grants anew."""
+    """Return the application's outcome and granted sum. `chain` holds the application's cases, oldest first.
+
+    The sum of a cancelled grant still counts until a later case makes a new grant.
+    """
     outcome = get_register_outcome(chain[-1])
     standing = next((case for case in reversed(chain) if get_register_outcome(case) == "granted"), None)
     return {
@@ -76,7 +82,7 @@ def _build_result_columns(chain: Sequence[Case]) -> dict[str, str | None]:
     }
 
 
-def _build_dispute_columns(chain: Sequence[Case]) -> dict[str, Any]:
+def _build_hearing_complaint_and_successor_columns(chain: Sequence[Case]) -> dict[str, Any]:
     *earlier, case = chain
     hearing = find_hearing(case)
     return {
@@ -88,7 +94,7 @@ def _build_dispute_columns(chain: Sequence[Case]) -> dict[str, Any]:
     }
 
 
-def _build_action_time_columns(case: Case) -> dict[str, list[Any]]:
+def _build_action_duration_columns(case: Case) -> dict[str, list[Any]]:
     times = list_action_times(case)
     return {
         "done_actions": [time.action for time in times],
@@ -107,7 +113,7 @@ def get_register_outcome(case: Case) -> RegisterOutcome:
     return "withdrawn" if ended.ending_event.body.ends else "granted"
 
 
-def build_name_key(name: str | None) -> str:
+def build_name_sort_key(name: str | None) -> str:
     """Return a key that sorts names by the Kazakh alphabet, which includes the Russian one. Erased names come last.
 
     The table sorts by code point, which would put Ә and Қ after Я.
@@ -136,7 +142,7 @@ def _count_working_days(calendar: Calendar, after: date, last: date) -> int:
 
 
 def _build_deadline_columns(chain: Sequence[Case]) -> dict[str, Any]:
-    """Return the deadlines of the application. One that an earlier case missed stays missed."""
+    """Return the deadline columns for all cases of one application. A deadline missed in an earlier case still counts."""
     unkept = (limit for case in chain for limit in list_time_limits(case) if not limit.is_kept)
     limits = sorted(unkept, key=lambda limit: limit.due)
     return {
@@ -147,20 +153,23 @@ def _build_deadline_columns(chain: Sequence[Case]) -> dict[str, Any]:
 
 
 def get_granted_sum(case: Case) -> str | None:
-    """Return the tenge that were granted in all, or None if the case grants no money."""
+    """Return the total sum in tenge that the case granted, or None if it grants no money."""
     if not case.procedure.gives:
-        return _get_business_grant(case)
+        return _get_business_grant_sum(case)
     determination = case.get_latest_event(ApplicationDetermined)
     gives = determination.gives if determination else None
     return gives.total if gives and not gives.last else None
 
 
-def _get_business_grant(case: Case) -> str | None:
+def _get_business_grant_sum(case: Case) -> str | None:
     return case.awarded or None if case.registered.project.amount else None
 
 
 def _calculate_proposed_sum(case: Case, context: RegisterContext) -> str | None:
-    """Return the tenge that a body has supported, until an official decides. The index is that of the vote's day."""
+    """Return the sum in tenge that a commission has voted for, or None if it has not or an official has already decided.
+
+    A benefit is converted to tenge with the monthly calculation index of the day of the vote.
+    """
     events = [event for done in case.progress.done for event in done.events]
     vote = next((e for e in reversed(events) if isinstance(e.body, ApplicationDecided)), None)
     if vote is None or vote.step is None or vote.step.outcome != "granted":
@@ -168,7 +177,7 @@ def _calculate_proposed_sum(case: Case, context: RegisterContext) -> str | None:
     if any(isinstance(event.body, ApplicationDetermined) for event in events):
         return None
     if not case.procedure.gives:
-        return (granted := _get_business_grant(case)) and calculate_added_sum(case, granted)
+        return (granted := _get_business_grant_sum(case)) and calculate_added_sum(case, granted)
     assert isinstance(vote.body, ApplicationDecided)
     if vote.body.gives is None:
         return None

@@ -32,7 +32,7 @@ class MissedTimeLimit(BaseModel):
 
 
 class RegisterRowTitles(BaseModel):
-    """The codes of a row of the register, in the caller's language."""
+    """The titles, in the caller's language, of the codes that appear in one row of the register."""
 
     procedure: str
     unit: str | None
@@ -61,7 +61,8 @@ class RegisterRow(BaseModel):
     outcome: RegisterOutcome
     ended_at: AwareDatetime | None
     sum: str | None = Field(
-        description="Tenge; null before a grant. A cancelled one counts until replaced", examples=["51532.00"]
+        description="Tenge granted, or null. A cancelled grant counts until a new one replaces it",
+        examples=["51532.00"],
     )
     due: AwareDatetime | None = Field(description="The earliest deadline of an incomplete action; null after the end")
     overdue: bool = Field(description="The case runs, and `due` has passed")

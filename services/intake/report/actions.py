@@ -6,7 +6,7 @@ from typing import Any
 
 from services.intake.edition.editions import load_regulation_editions, select_current_edition
 from services.intake.register.filters import NO_VALUE, RegisterFilters, build_register_predicate
-from services.intake.report.projections import query_action_groups
+from services.intake.report.projections import query_waiting_cases_and_median_durations
 from services.intake.report.schemas import ActionReportLine, ActionReportResponse, WaitingCasesLine
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -19,13 +19,16 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
 MEDIAN_PERIOD_DAYS = 90
-"""A fixed period keeps the cost of the medians independent of the number of stored cases."""
+"""The number of recent days over which median durations are calculated. Older cases are skipped to keep the query fast."""
 
 
 async def build_action_report(
     work: UnitOfWork, caller: Caller, code: str, provider: str | None, language: Language
 ) -> ActionReportResponse:
-    """Report on the procedure `act/procedure`. Raise NotFound if it is unknown."""
+    """Return how many cases wait at each action of a procedure, and each action's median duration.
+
+    `code` has the form `act/procedure`. Raise NotFound if the procedure is unknown.
+    """
     editions = await load_regulation_editions(work.store, code)
     if not editions:
         raise NotFound
@@ -37,7 +40,7 @@ async def build_action_report(
     providers = sorted({procedure.provider.code for procedure in procedures.values()})
     predicate.conditions.append(f"provider = any({predicate.bind(providers)}::text[])")  # The indexes begin with it.
     first_day = today - timedelta(days=MEDIAN_PERIOD_DAYS - 1)
-    waiting, medians = await query_action_groups(work, predicate, first_day, today)
+    waiting, medians = await query_waiting_cases_and_median_durations(work, predicate, first_day, today)
     actions = _list_action_lines(current.edition.procedure, waiting, medians, language)
     listed_steps = {step for line in actions for step in line.step.split(",")}
     return ActionReportResponse(
@@ -47,7 +50,9 @@ async def build_action_report(
         last_day=today,
         working_day_minutes=_count_working_day_minutes(current.edition),
         actions=actions,
-        elsewhere=_list_other_lines([row for row in waiting if row["step"] not in listed_steps], procedures, language),
+        elsewhere=_list_lines_for_unlisted_steps(
+            [row for row in waiting if row["step"] not in listed_steps], procedures, language
+        ),
     )
 
 
@@ -64,13 +69,13 @@ def _list_action_lines(
                 step=",".join(steps),
                 completed=median["completed"] if median else 0,
                 median_minutes=median["minutes"] if median else None,
-                **_add_up(waiting, steps),
+                **_count_waiting_and_overdue_cases(waiting, steps),
             )
             lines.append(line)
     return lines
 
 
-def _list_other_lines(
+def _list_lines_for_unlisted_steps(
     waiting: Sequence[EventRow], procedures: Mapping[str, Procedure], language: Language
 ) -> list[WaitingCasesLine]:
     titles = {
@@ -79,11 +84,14 @@ def _list_other_lines(
         else get_display_name_for_code("report", "no-step", language)
         for row in waiting
     }
-    lines = (WaitingCasesLine(title=t, step=step or NO_VALUE, **_add_up(waiting, [step])) for step, t in titles.items())
+    lines = (
+        WaitingCasesLine(title=t, step=step or NO_VALUE, **_count_waiting_and_overdue_cases(waiting, [step]))
+        for step, t in titles.items()
+    )
     return sorted(lines, key=lambda line: (line.step == NO_VALUE, line.step))
 
 
-def _add_up(waiting: Sequence[EventRow], steps: Sequence[str | None]) -> dict[str, Any]:
+def _count_waiting_and_overdue_cases(waiting: Sequence[EventRow], steps: Sequence[str | None]) -> dict[str, Any]:
     return {name: sum(row[name] for row in waiting if row["step"] in steps) for name in ("waiting", "overdue")}
 
 

@@ -12,7 +12,7 @@ from services.intake.report.actions import build_action_report
 from services.intake.report.lines import build_report
 from services.intake.report.projections import query_report_groups
 from services.intake.report.schemas import ActionReportResponse, PublicStatisticsResponse, RegisterReportResponse
-from services.intake.report.statistics import STATISTICS_LIFETIME, build_statistics_response
+from services.intake.report.statistics import STATISTICS_CACHE_LIFETIME, build_statistics_response
 from services.intake.report.workbook import render_report_workbook
 from services.intake.search.commands import FilterText
 from shared.calendar.today import date_in_default_zone
@@ -36,7 +36,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["register"])
 async def get_register_report(
     request: Request, caller: RegisterReader, language: RequestLanguage, filters: Annotated[RegisterFilters, Query()]
 ) -> RegisterReportResponse:
-    """Takes the register's filters and selects the same cases. It names no applicant."""
+    """Return counts and sums of the cases that the register lists under the same filters. No applicant is named."""
     work = await begin_unit_of_work_for_reading(request, caller)
     return await build_report(work, await query_report_groups(work, caller, filters), language)
 
@@ -54,7 +54,7 @@ async def get_action_report(
     procedure: str,
     provider: Annotated[FilterText | None, Query(description="Only this provider's cases")] = None,
 ) -> ActionReportResponse:
-    """Covers the cases that the register lists for the caller. The medians are those of the last 90 days."""
+    """Report on the cases that the caller can list in the register. Median durations cover the last 90 days."""
     work = await begin_unit_of_work_for_reading(request, caller)
     return await build_action_report(work, caller, f"{act}/{procedure}", provider, language)
 
@@ -89,10 +89,13 @@ async def get_public_statistics(
     provider: Annotated[FilterText | None, Query(description="Only this provider's services")] = None,
     year: Annotated[OptionalYear, Query(description="By default the latest year with figures")] = None,
 ) -> PublicStatisticsResponse:
-    """The figures are counted once an hour. A service with fewer than ten decisions in the year is left out."""
+    """Return each service's statistics for a year. They are recalculated once an hour.
+
+    A service with fewer than ten decisions in the year is left out.
+    """
     node = get_service_node(request)
     now = await node.clock.now()
     counted = await request.app.state.statistics.load(node.store, now)
-    seconds_left = (STATISTICS_LIFETIME - abs(now - counted.at)).total_seconds()
+    seconds_left = (STATISTICS_CACHE_LIFETIME - abs(now - counted.at)).total_seconds()
     response.headers["Cache-Control"] = f"public, max-age={seconds_left:.0f}"
     return build_statistics_response(counted, provider or None, year, language)

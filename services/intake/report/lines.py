@@ -1,4 +1,4 @@
-"""Builds the report from the grouped rows: adds them up by each breakdown and gives every line its title."""
+"""Builds the report on cases from grouped SQL rows, with totals by provider, procedure, executor, step, week and so on."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -44,8 +44,8 @@ COUNT_NAMES = (
 )
 COMPLAINT_COUNT_NAMES = tuple(ComplaintTotals.model_fields)
 SUM_NAMES = ("sum", "proposed")
-CACHED_DATE_TITLES = 2048
-"""Ten years of weeks in three languages. Every report names the same weeks, and Babel formats them slowly."""
+MAX_CACHED_DATE_TITLES = 2048
+"""The cache size for formatted weeks and months: enough for ten years in three languages. Babel formats them slowly."""
 
 
 async def build_report(work: UnitOfWork, groups: ReportGroups, language: Language) -> RegisterReportResponse:
@@ -61,14 +61,14 @@ async def build_report(work: UnitOfWork, groups: ReportGroups, language: Languag
     month_titles = {str(row["month"]): _format_month(row["month"], locale) for row in dated}
     running = [row for row in rows if row["is_running"]]
     return RegisterReportResponse(
-        totals=RegisterTotals(**_add_up(rows)),
-        by_provider=_list_largest_first(
+        totals=RegisterTotals(**_sum_counts_and_amounts(rows)),
+        by_provider=_list_lines_largest_first(
             rows, lambda r: editions[r["edition"]].procedure.provider.code, titles["provider"]
         ),
-        by_procedure=_list_largest_first(rows, lambda row: editions[row["edition"]].code, titles["procedure"]),
-        by_unit=_list_largest_first(rows, lambda row: row["unit"], titles["unit"]),
-        by_executor=_list_largest_first(rows, lambda row: row["executor"], names),
-        by_step=_list_largest_first(running, lambda row: row["step"], titles["step"]),
+        by_procedure=_list_lines_largest_first(rows, lambda row: editions[row["edition"]].code, titles["procedure"]),
+        by_unit=_list_lines_largest_first(rows, lambda row: row["unit"], titles["unit"]),
+        by_executor=_list_lines_largest_first(rows, lambda row: row["executor"], names),
+        by_step=_list_lines_largest_first(running, lambda row: row["step"], titles["step"]),
         by_week=_list_lines(dated, lambda row: row["week"], week_titles),
         by_month=_list_lines(dated, lambda row: row["month"], month_titles),
         complaints=None if groups.complaints is None else _build_complaint_report(groups.complaints, titles),
@@ -92,18 +92,18 @@ def _count_complaints(rows: Sequence[EventRow], **columns: str) -> dict[str, int
     return {name: sum(row[name] for row in matching) for name in COMPLAINT_COUNT_NAMES}
 
 
-@lru_cache(maxsize=CACHED_DATE_TITLES)
+@lru_cache(maxsize=MAX_CACHED_DATE_TITLES)
 def _format_week(monday: date, locale: str) -> str:
     return format_interval(monday, monday + timedelta(days=6), "yMMMd", locale=locale)
 
 
-@lru_cache(maxsize=CACHED_DATE_TITLES)
+@lru_cache(maxsize=MAX_CACHED_DATE_TITLES)
 def _format_month(first_day: date, locale: str) -> str:
     return format_date(first_day, "LLLL y", locale=locale)
 
 
 def _collect_titles(editions: Iterable[RegulationEdition], language: Language) -> dict[str, dict[str, str]]:
-    """Return the titles of each filter's values. Where editions differ, the last one decides."""
+    """Return the titles of providers, procedures, settlements and steps, by code. A later edition overrides an earlier one."""
     titles: dict[str, dict[str, str]] = {"provider": {}, "procedure": {}}
     titles |= {
         name: {NO_VALUE: get_display_name_for_code("report", f"no-{name}", language)} for name in ("unit", "step")
@@ -122,24 +122,24 @@ def _collect_titles(editions: Iterable[RegulationEdition], language: Language) -
 def _list_lines(
     rows: Iterable[EventRow], get_key: Callable[[EventRow], str | UUID | date | None], titles: Mapping[str, str]
 ) -> list[RegisterReportLine]:
-    """Return one line for each key, ordered by key."""
+    """Group the rows by `get_key`, and return one report line with totals for each group, ordered by key."""
     rows_by_key = defaultdict[str, list[EventRow]](list)
     for row in rows:
         rows_by_key[str(get_key(row) or NO_VALUE)].append(row)
     return [
-        RegisterReportLine(key=key, title=titles.get(key, key), **_add_up(rows_by_key[key]))
+        RegisterReportLine(key=key, title=titles.get(key, key), **_sum_counts_and_amounts(rows_by_key[key]))
         for key in sorted(rows_by_key)
     ]
 
 
-def _list_largest_first(
+def _list_lines_largest_first(
     rows: Iterable[EventRow], get_key: Callable[[EventRow], str | UUID | None], titles: Mapping[str, str]
 ) -> list[RegisterReportLine]:
     return sorted(_list_lines(rows, get_key, titles), key=lambda line: (line.key == NO_VALUE, -line.all))
 
 
-def _add_up(rows: Sequence[EventRow]) -> dict[str, Any]:
-    """Add up the groups. The sums are None if the caller may not read those of every case among them."""
+def _sum_counts_and_amounts(rows: Sequence[EventRow]) -> dict[str, Any]:
+    """Add up the counts and money of grouped rows. Money totals are None unless the caller may read every case's sum."""
     are_sums_readable = all(row["are_sums_readable"] for row in rows)
     sums = {name: f"{sum(row[name] for row in rows):.2f}" if are_sums_readable else None for name in SUM_NAMES}
     return {name: sum(row[name] for row in rows) for name in COUNT_NAMES} | sums

@@ -1,4 +1,4 @@
-"""The queries that count and sum the register's rows. The report selects them with the register's own predicate."""
+"""The SQL queries that count and sum cases for reports. They use the same filters as the register of cases."""
 
 from datetime import date
 from typing import NamedTuple
@@ -39,15 +39,16 @@ from (
   group by outcome, late, overdue, grouping sets ((edition, step, executor, unit), (day))
 ) grouped
 group by edition, step, executor, unit, is_running, week, month"""
-PLAN_FOR_EACH_PERIOD_SQL = f"{ALLOW_SEQSCAN_SQL}; set local plan_cache_mode = force_custom_plan"
-"""A week is best read through an index and a year by a scan, so no stored plan suits every report."""
-MIN_PUBLISHED_DECISIONS = 10
-"""Smaller counts could identify people."""
+FORCE_CUSTOM_QUERY_PLAN_SQL = f"{ALLOW_SEQSCAN_SQL}; set local plan_cache_mode = force_custom_plan"
+"""Makes PostgreSQL plan each report query anew, because an index suits a short period and a table scan suits a long one."""
+MIN_DECISIONS_FOR_PUBLIC_STATISTICS = 10
+"""A service's yearly statistics are published only from this many decisions, because smaller counts could identify people."""
 YEARLY_DECISIONS_SQL = f"""select extract(year from ended_on)::int as year, provider, procedure, count(*) as decisions,
     count(*) filter (where outcome = 'granted') as grants, count(*) filter (where late_after is null) as on_time,
     percentile_cont(0.5) within group (order by working_days) as median_working_days
   from views.register where outcome in ('granted', 'refused')
-  group by year, provider, procedure having count(*) >= {MIN_PUBLISHED_DECISIONS} order by provider, decisions desc, procedure"""
+  group by year, provider, procedure having count(*) >= {MIN_DECISIONS_FOR_PUBLIC_STATISTICS}
+  order by provider, decisions desc, procedure"""
 
 WAITING_CASES_SQL = """select edition, step, count(*) as waiting, count(*) filter (where {overdue}) as overdue
 from views.register where {predicate} and outcome = 'running' group by edition, step"""
@@ -58,13 +59,14 @@ from (
   select done_actions, done_on, done_minutes from views.register where {predicate} and ended_on >= {first_day}
 ) recent, unnest(done_actions, done_on, done_minutes) done(action, day, minutes)
 where day between {first_day} and {last_day} group by action"""
-"""A case that ended before the period completed no action in it, so an index skips all older cases."""
+"""Selects the median duration of each action completed in a period. Cases that ended before the period are skipped."""
 
 
 class ReportGroups(NamedTuple):
-    """The matching cases, grouped in two ways. The second list lacks running cases if it goes by the date of the end.
+    """The grouped SQL rows from which a report is built.
 
-    `complaints` counts the complaints by edition. It is None if the filters say more than a complaint can match.
+    `by_week_and_month` omits running cases if the report is grouped by the date on which cases ended. `complaints`
+    counts the complaints by edition. It is None if the request uses a filter that does not apply to complaints.
     """
 
     by_edition_step_executor_and_unit: list[EventRow]
@@ -88,21 +90,21 @@ async def query_report_groups(work: UnitOfWork, caller: Caller, filters: Registe
         predicate=predicate.sql,
     )
     async with work.store.pool.acquire() as connection, connection.transaction():
-        await connection.execute(PLAN_FOR_EACH_PERIOD_SQL)
+        await connection.execute(FORCE_CUSTOM_QUERY_PLAN_SQL)
         rows = await connection.fetch(sql, *predicate.params)
     complaints = await count_complaints(work, caller, filters) if filters.selects_only_period_and_service else None
     return ReportGroups([row for row in rows if row["edition"]], [row for row in rows if row["week"]], complaints)
 
 
 async def query_yearly_decisions(store: EventStore) -> list[EventRow]:
-    """Return the figures of each service and year that has enough decisions to be published."""
+    """Return the statistics of each service and year that has enough decisions to be published."""
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(ALLOW_SEQSCAN_SQL)
         rows: list[EventRow] = await connection.fetch(YEARLY_DECISIONS_SQL)
     return rows
 
 
-async def query_action_groups(
+async def query_waiting_cases_and_median_durations(
     work: UnitOfWork, predicate: RegisterPredicate, first_day: date, last_day: date
 ) -> tuple[list[EventRow], list[EventRow]]:
     """Count the running cases by edition and step, and find the median time of the actions completed in a period."""
@@ -112,5 +114,5 @@ async def query_action_groups(
         predicate=days.sql, first_day=days.bind(first_day), last_day=days.bind(last_day)
     )
     async with work.store.pool.acquire() as connection, connection.transaction():
-        await connection.execute(PLAN_FOR_EACH_PERIOD_SQL)
+        await connection.execute(FORCE_CUSTOM_QUERY_PLAN_SQL)
         return await connection.fetch(waiting_sql, *now.params), await connection.fetch(medians_sql, *days.params)

@@ -6,7 +6,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 
 class RegisterTotals(BaseModel):
-    """Counts and sums of cases. Each count equals the register's `total` under the filter that its description names."""
+    """Counts and sums of cases. Each count's description is the register filter that lists exactly those cases."""
 
     all: int
     running: int = Field(description="`outcome=running`")
@@ -32,7 +32,7 @@ class RegisterReportLine(RegisterTotals):
 
 
 class ComplaintTotals(BaseModel):
-    """Counts of complaints. Each equals the `total` of the register of complaints under the filter that it names."""
+    """Counts of complaints. Each count's description is the filter that lists exactly those complaints."""
 
     all: int
     open: int = Field(description="`state=open`")
@@ -56,7 +56,7 @@ class ComplaintReport(BaseModel):
 
 
 class RegisterReportResponse(BaseModel):
-    """The cases that match the filters, in total and broken down. A list has no line without cases.
+    """Totals and breakdowns of the cases that match the filters. A breakdown omits groups that have no cases.
 
     `by_step` holds only running cases. `by_week` and `by_month` go by the date that `by` selects, earliest first.
     """
@@ -75,7 +75,7 @@ class RegisterReportResponse(BaseModel):
 
 
 class WaitingCasesLine(BaseModel):
-    """The running cases at one place in a procedure."""
+    """The number of running cases that wait at one step, or at any step of one action."""
 
     title: str = Field(examples=["Checking the documents"])
     step: str = Field(description="The value of the register's filter `step`", examples=["convene,sit,decide"])
@@ -118,7 +118,7 @@ class ServiceStatistics(BaseModel):
 
 
 class PublicStatisticsResponse(BaseModel):
-    """The services that have at least ten decisions in `year`."""
+    """Public statistics for each service that made at least ten decisions in `year`."""
 
     year: int
     years: list[int] = Field(description="The years in which a service has enough decisions to be shown")

@@ -1,6 +1,6 @@
 """The public statistics: how each service's cases ended, by year.
 
-Anybody may ask, so a process counts all years at once and at most once an hour, whatever the requests say.
+The statistics need no login. To limit the load, each process counts all years in one query, at most once an hour.
 """
 
 import asyncio
@@ -17,10 +17,10 @@ from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 
-STATISTICS_LIFETIME = timedelta(hours=1)
+STATISTICS_CACHE_LIFETIME = timedelta(hours=1)
 
 
-class CountedStatistics(NamedTuple):
+class StatisticsSnapshot(NamedTuple):
     at: datetime
     rows: list[EventRow]
     edition_by_procedure: dict[str, RegulationEdition]
@@ -28,24 +28,27 @@ class CountedStatistics(NamedTuple):
 
 @dataclass
 class StatisticsCache:
-    """Keeps the last count for an hour of the legal clock, so a demonstration that moves its clock gets a new one."""
+    """Caches the public statistics for an hour.
 
-    _counted: CountedStatistics | None = None
+    The hour is measured on the clock used for legal deadlines, so moving a demonstration's clock refreshes the cache.
+    """
+
+    _counted: StatisticsSnapshot | None = None
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
-    async def load(self, store: EventStore, now: datetime) -> CountedStatistics:
+    async def load(self, store: EventStore, now: datetime) -> StatisticsSnapshot:
         async with self._lock:
-            if self._counted is None or abs(now - self._counted.at) >= STATISTICS_LIFETIME:
+            if self._counted is None or abs(now - self._counted.at) >= STATISTICS_CACHE_LIFETIME:
                 rows = await query_yearly_decisions(store)
                 editions = {edition.code: edition for edition in await load_regulation_edition_contents(store)}
-                self._counted = CountedStatistics(now, rows, editions)
+                self._counted = StatisticsSnapshot(now, rows, editions)
             return self._counted
 
 
 def build_statistics_response(
-    counted: CountedStatistics, provider: str | None, year: int | None, language: Language
+    counted: StatisticsSnapshot, provider: str | None, year: int | None, language: Language
 ) -> PublicStatisticsResponse:
-    """Select one year, by default the latest that has figures."""
+    """Return the public statistics of one year, by default the latest year that has any."""
     rows = [row for row in counted.rows if not provider or row["provider"] == provider]
     years = sorted({row["year"] for row in rows})
     year = year or max(years, default=date_in_default_zone(counted.at).year)

@@ -92,7 +92,7 @@ def _write_line(sheet: Worksheet, title: str, totals: RegisterTotals, bold: bool
 
 
 def _describe_filters(report: RegisterReportResponse, filters: RegisterFilters, language: Language) -> list[str]:
-    """Say in words which cases were counted, because a printed report has no address to show it."""
+    """Describe the report's filters in words, so that a printed report shows which cases were counted."""
 
     def translate(name: str) -> str:
         return get_display_name_for_code("report", name, language)

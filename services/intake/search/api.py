@@ -86,6 +86,6 @@ async def search_applications(
 
 
 async def _visible_offices(work: UnitOfWork, caller: Caller, part: CasePart) -> list[str]:
-    """Return the offices of whose applications the caller may read this part."""
+    """Return the offices in whose applications the caller may read `part`, such as the progress or the summary."""
     providers = list_readable_offices(caller, part)
     return await projections.list_providers(work.store) if providers is None else providers

@@ -1,4 +1,4 @@
-"""Loads what intake's projections of cases need. They share one loader, so that each case is built once."""
+"""Loads the data that intake's read models need to build a case. They share this loader, so each case is built only once."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -19,30 +19,33 @@ from shared.procedure.figures import OperatorEnteredReferenceAmounts
 
 @dataclass(frozen=True, slots=True)
 class RegisterContext(ProjectionContext):
-    """Adds what the register needs beside a case's own events.
+    """The data, other than a case's own events, that is needed to build the case's row in the register.
 
     - `reference_amounts_by_act`: the amounts that the operator entered, which convert a proposed benefit to tenge.
-    - `earlier_events`: the events of the cases whose decisions were cancelled before a successor, by case.
+    - `earlier_events`: the events of the same application's earlier cases, whose decisions were cancelled, by case id.
     """
 
     reference_amounts_by_act: Mapping[str, OperatorEnteredReferenceAmounts] = field(default_factory=dict)
     earlier_events: Mapping[str, Sequence[EventRow]] = field(default_factory=dict)
 
     def list_predecessors(self, case: Case) -> list[Case]:
-        """Return the earlier cases of a successor's application, oldest first. Any other case has none."""
+        """Return the same application's earlier cases, whose decisions were cancelled, oldest first. Most cases have none."""
         subjects = (str(earlier.application) for earlier in case.registered.predecessors)
         return [self.get_case(case.service, subject, self.earlier_events[subject]) for subject in subjects]
 
 
 async def load_register_context(store: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> RegisterContext:
-    earlier = await _load_earlier_events(store, rows)
+    earlier = await _load_events_of_replaced_cases(store, rows)
     context = await load_projection_context(store, vault, [*rows, *(r for case in earlier.values() for r in case)])
     amounts = await _load_reference_amounts(store, rows, context)
     return RegisterContext(context.keys, context.editions, reference_amounts_by_act=amounts, earlier_events=earlier)
 
 
-async def _load_earlier_events(store: EventStore, rows: Sequence[EventRow]) -> dict[str, list[EventRow]]:
-    """Load the events of the successors' earlier cases, in a form that can be sent to a rebuild's worker process."""
+async def _load_events_of_replaced_cases(store: EventStore, rows: Sequence[EventRow]) -> dict[str, list[EventRow]]:
+    """Load the events of the earlier cases that the cases in `rows` replace.
+
+    The result can be pickled, because a rebuild of the read model sends it to a worker process.
+    """
     registrations = (from_json(row.data) for row in rows if row.type == AnyRegistered.name())
     subjects = {earlier["application"] for data in registrations for earlier in data.get("predecessors", ())}
     events: dict[str, list[EventRow]] = {subject: [] for subject in subjects}

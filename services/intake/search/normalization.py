@@ -14,25 +14,27 @@ APPLICATION_SERIAL_DIGIT_COUNT = 6
 """The number of digits at the end of an application number."""
 IIN_PATTERN = re.compile(r"\D*([0-9]{12})\D*")
 APPLICATION_NUMBER_PATTERN = re.compile(r"#?(.+)[-/\\]([0-9]{4})[-/\\]([0-9]+)\.?")
-_IYA_PATTERN = re.compile("(?<=[^аеиоуюя])и?я")
+_IYA_OR_YA_SPELLING_PATTERN = re.compile("(?<=[^аеиоуюя])и?я")
 """Matches «ия» or «я» after a consonant. Ілияс and Ильяс are one name, and so are Наталия and Наталья."""
-_DZH_PATTERN = re.compile(r"^д(?=ж)")
-"""Matches the letter that only some spellings have, as in Джумабаев for Жұмабаев."""
+_INITIAL_D_BEFORE_ZH_PATTERN = re.compile(r"^д(?=ж)")
+"""Matches the «д» of an initial «дж», which only some spellings of a name have, as in Джумабаев for Жұмабаев."""
 _FEMININE_ENDING_PATTERN = re.compile(r"(?<=н[ау]р)$")
 """Matches where Russian spelling adds «а» to a woman's name, as in Гульнара for Гүлнар."""
 
 
 def extract_search_words(texts: Iterable[str | None]) -> list[str]:
     """Split texts into words, normalise the words for searching, and return them without duplicates."""
-    return sorted({_DZH_PATTERN.sub("", word) for word in _split_texts(texts)})
+    return sorted({_INITIAL_D_BEFORE_ZH_PATTERN.sub("", word) for word in _split_texts(texts)})
 
 
 def extract_indexed_words(texts: Iterable[str | None]) -> list[str]:
-    """Return the words under which texts are found: their search words, in both spellings where there are two."""
+    """Return the words to store in the search index for these texts, including the alternative spellings of names."""
     words = _split_texts(texts)
-    words |= {_DZH_PATTERN.sub("", word) for word in words}
+    words |= {_INITIAL_D_BEFORE_ZH_PATTERN.sub("", word) for word in words}
     words |= {_FEMININE_ENDING_PATTERN.sub("а", word) for word in words}
-    return sorted({*words, *(_IYA_PATTERN.sub(spelling, word) for word in words for spelling in ("я", "ия"))})
+    return sorted(
+        {*words, *(_IYA_OR_YA_SPELLING_PATTERN.sub(spelling, word) for word in words for spelling in ("я", "ия"))}
+    )
 
 
 def _split_texts(texts: Iterable[str | None]) -> set[str]:

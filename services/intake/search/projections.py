@@ -149,7 +149,7 @@ class ApplicationListQuery:
 
 
 def list_open_steps_by_deadline(case: Case) -> list[tuple[datetime, str]]:
-    """Return the deadline and code of each open step that people do, most urgent first."""
+    """Return the deadline and code of each open step that is not automatic, earliest deadline first."""
     return sorted(
         (get_earliest_deadline(case, o) or NO_DEADLINE, o.step.code)
         for o in case.progress.open_steps

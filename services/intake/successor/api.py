@@ -20,5 +20,8 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applicatio
 async def cancel_refusal(
     application: UUID, by: HeadCommandRequest, command: commands.CancelRefusal
 ) -> CommandAcceptedResponse:
-    """The case stays ended. The response's `id` is its successor, a new case with the same application."""
+    """Cancel a refusal and register a new case for the same application. The response's `id` is the new case's id.
+
+    The refused case stays ended.
+    """
     return await by.execute(handlers.cancel_refusal, application, command)

@@ -1,4 +1,7 @@
-"""Cancels an ended case's decision and registers its successor, in one commit."""
+"""Cancels an ended case's decision and registers its successor: a new case that decides the same application again.
+
+Both happen in one transaction.
+"""
 
 from dataclasses import replace
 from datetime import datetime
@@ -34,7 +37,7 @@ from shared.web.commands import ActorContext
 
 
 async def cancel_refusal(work: UnitOfWork, acting: ActorContext, application: UUID, command: CancelRefusal) -> str:
-    """Cancel a refusal on the head's own motion, and return the successor's id."""
+    """Cancel a refusal on the initiative of the provider's head, and return the id of the new case that replaces it."""
     case = await load_current_case(work, acting, application)
     work.actor = build_event_actor(acting.caller, Role.HEAD, provider=case.registered.provider)
     at = command.at or work.now
@@ -46,8 +49,9 @@ async def cancel_refusal(work: UnitOfWork, acting: ActorContext, application: UU
 async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, complaint: UUID, at: datetime) -> None:
     """Cancel the decision of a loaded case because this complaint has succeeded. The caller has set `work.actor`.
 
-    A case that still runs in the commission service must end there first, because its contract may be signed at this
-    very moment. `finish_awaited_cancellation` then does the rest.
+    Do nothing yet if the case is still running in the commission service, because its contract may be signed at this
+    very moment. When that service has ended the case, `finish_awaited_cancellation` cancels the decision. Raises the
+    errors of `_require_cancellable_decision`, or StatedTimeInFuture.
 
     Raises the errors of `_require_cancellable_decision`, or StatedTimeInFuture.
     """
@@ -61,7 +65,7 @@ async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, c
 
 
 async def finish_awaited_cancellation(work: UnitOfWork, case: Case) -> None:
-    """Register the successor of a case whose complaint succeeded while it still ran, if it has ended by now."""
+    """Cancel the decision and register a new case, if a complaint succeeded while this case ran and the case has now ended."""
     ended = case.progress.ended
     if ended is None or ended.outcome == "withdrawn" or case.is_erased:
         return
@@ -73,10 +77,11 @@ async def finish_awaited_cancellation(work: UnitOfWork, case: Case) -> None:
 async def _cancel_and_register_again(
     work: UnitOfWork, case: Case, reason: str | None, complaint: UUID | None, at: datetime
 ) -> Case:
-    """Cancel an ended case's decision, register its successor and return that.
+    """Cancel an ended case's decision, register a new case for the same application, and return the new case.
 
-    Nothing that guards a new application is checked: the call may be closed, and the act repealed. Two concurrent
-    cancellations write to the same streams, so the second runs again and finds the first.
+    The checks for a new application are skipped, so this works even if the call for applications has closed or the act
+    was repealed. Two concurrent cancellations cause a version conflict, so the second is retried and finds the decision
+    already cancelled.
     """
     application = await work.load_aggregate(Application, Application.create_id(case.application))
     number = await issue_next_application_number(
@@ -93,7 +98,9 @@ async def _cancel_and_register_again(
 
 
 def _require_cancellable_decision(case: Case, *, on_complaint: bool) -> None:
-    """Raise NotFound after an erasure, or CaseNotEndedYet, NoDecisionToCancel, DecisionAlreadyCancelled or
+    """Raise a refusal unless the case has ended with a decision that can be cancelled.
+
+    Raises NotFound (the applicant's data was erased), CaseNotEndedYet, NoDecisionToCancel, DecisionAlreadyCancelled or
     GrantCancelledOnlyOnComplaint.
     """
     case.require_not_erased()
@@ -117,10 +124,14 @@ def _require_time_after_end(case: Case, at: datetime, now: datetime) -> None:
 async def _register_successor(
     work: UnitOfWork, case: Case, successor: Case, registration: StoredApplicationRegistration
 ) -> None:
-    """Save the successor in the system's name, because no clerk received anything and no official typed its account."""
+    """Save the new case that replaces `case`, with a copy of the applicant's address and payment details.
+
+    The system is recorded as the author, because no clerk received the application and no official entered the bank
+    account.
+    """
     official, work.actor = work.actor, replace(SYSTEM_ACTOR, provider=case.registered.provider, on_behalf=case.person)
     work.loaded_subjects[successor.subject] = successor
-    await _add_to_accounts(work, successor)
+    await _add_case_to_applicant_and_representative_accounts(work, successor)
     work.save_aggregate(Application(successor.application, registration, consent=True))
     address, payment = get_applicant_address(case), get_payment_details(case)
     if address or payment:
@@ -130,7 +141,7 @@ async def _register_successor(
     work.actor = official
 
 
-async def _add_to_accounts(work: UnitOfWork, successor: Case) -> None:
+async def _add_case_to_applicant_and_representative_accounts(work: UnitOfWork, successor: Case) -> None:
     """Add the case to the accounts of the applicant and of a representative who acts online.
 
     Writing to the accounts also makes a concurrent erasure conflict with this command.

@@ -4,7 +4,7 @@ from shared.refusal import Refused
 
 
 class CaseNotEndedYet(Refused):
-    """The case still runs, so its decision is corrected in the case itself."""
+    """Only an ended case's decision can be cancelled. While a case runs, its decision is corrected within the case."""
 
 
 class NoDecisionToCancel(Refused):
@@ -12,7 +12,7 @@ class NoDecisionToCancel(Refused):
 
 
 class DecisionAlreadyCancelled(Refused):
-    """The decision was cancelled before, and the case `number` succeeds it."""
+    """The decision was already cancelled, and the application is being decided again in the case `number`."""
 
     param_names = ("number",)
 

@@ -1,4 +1,4 @@
-"""Builds a successor's registration from the case whose decision is cancelled. Nothing is written here."""
+"""Builds the registration of the new case that replaces a case whose decision is cancelled. Nothing is written here."""
 
 from datetime import datetime
 
@@ -22,7 +22,7 @@ from shared.contracts.successors import Predecessor
 def build_successor_registration(
     case: Case, number: str, at: datetime, *, after_complaint: bool
 ) -> StoredApplicationRegistration:
-    """Return the case's registration with every later correction, as received again at the time `at`."""
+    """Return the registration for the case that replaces `case`: a copy with all corrections, received at the time `at`."""
     registered = case.registered
     inherited = registered.model_dump(
         include={"edition", "procedure", "provider", "channel", "received_by", "unit", "what"}
@@ -31,7 +31,7 @@ def build_successor_registration(
         {
             **inherited,
             "happened_at": at,
-            "moments": _build_moments(case, at),
+            "moments": _build_time_limit_start_times(case, at),
             "number": number,
             "applicant": _copy_applicant(case),
             "representative": _copy_representative(case),
@@ -49,8 +49,12 @@ def build_successor_registration(
     )
 
 
-def _build_moments(case: Case, at: datetime) -> dict[str, datetime]:
-    """Start the time limits at the cancellation, and keep when the person applied and was first answered."""
+def _build_time_limit_start_times(case: Case, at: datetime) -> dict[str, datetime]:
+    """Return the times from which the new case's time limits run.
+
+    The time limits restart at the cancellation (`at`). The times of the original application and of the first decision
+    are kept.
+    """
     earlier, decision = case.registered.moments, find_last_decision(case)
     first = {APPLIED_MOMENT: case.applied_at, FIRST_DECISION_MOMENT: decision.at if decision else at}
     return first | earlier | {name: at for name in ("receipt", "call-close") if name in earlier}

@@ -1,6 +1,7 @@
 """E-mails that tell an account's holder about a code or a change of password, name or address.
 
-An address may be one that a clerk typed. So each address gets its own e-mail, and the text names no office or case.
+A clerk may have typed an address, so it may belong to somebody else. Each address therefore gets a separate e-mail, and
+the text names no office or case.
 """
 
 from collections.abc import AsyncIterator
@@ -24,7 +25,7 @@ from shared.texts.texts import format_value_in_language, get_display_name_for_co
 
 
 async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[PendingMail]:
-    """Yield the notices that still need to be e-mailed and are not too old, by system time."""
+    """Yield the unsent e-mails about account changes, except those older than the maximum message age (in system time)."""
     last, since = FIRST_PAGE_KEY, now - load_mail_retry_settings().max_message_age
     while rows := await fetch_unsent_account_mail(node.store, since, last):
         for row in rows:

@@ -19,7 +19,7 @@ SummaryReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.SU
 
 
 def choose_readable_part(caller: Caller, row: ApplicationStateRow) -> CasePart:
-    """Return the widest of WAY_OF_PAYMENT, SUMMARY and PROGRESS that the official may read.
+    """Return the largest part of the case that the official may read: WAY_OF_PAYMENT, else SUMMARY, else PROGRESS.
 
     Raises CallerLacksRoleInGovernmentOffice.
     """

@@ -1,4 +1,4 @@
-"""The open complaint in an application's state, and the messages to the applicant about their complaints."""
+"""Builds what the applicant sees about their complaints: the summary of an open complaint, and the messages."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -31,7 +31,7 @@ class OpenComplaintResponse(BaseModel):
 
 
 def describe_open_complaint(case: Case) -> dict[str, str] | None:
-    """Return an `OpenComplaintResponse` as JSON data. Of several open complaints, it is the one that is due first."""
+    """Return the case's open complaint with the earliest deadline, as `OpenComplaintResponse` data, or None if none is open."""
     due_and_numbers = [(c.answer_deadline.at, c.number) for c in list_complaints(case) if c.is_open]
     if not due_and_numbers:
         return None
@@ -51,11 +51,11 @@ def select_complaint_message(case: Case, event: CaseEvent) -> tuple[str, Mapping
             return "complaint-registered", {**params, "answer_by": local(body.answer_by), **missed}
         case ComplaintPassedOn():
             to = {"to": body.to.text} if body.to else {}
-            return "complaint-passed-on", {**params, **_describe_answer_due(case, event, complaint), **to}
+            return "complaint-passed-on", {**params, **_build_answer_deadline_params(case, event, complaint), **to}
         case ComplaintExtended():
             return "complaint-extended", {**params, "answer_by": local(body.answer_by), "reason": body.reason.text}
         case ComplaintDecisionRetracted():
-            due = _describe_answer_due(case, event, complaint)
+            due = _build_answer_deadline_params(case, event, complaint)
             return "complaint-decision-retracted", {**params, **due, "reason": body.reason.text}
         case ComplaintDecided():
             texts = describe_complaint_decision(case, body)
@@ -65,8 +65,11 @@ def select_complaint_message(case: Case, event: CaseEvent) -> tuple[str, Mapping
             return "complaint-decided", {**params, "outcome": texts.pop("title"), **texts, **reasons}
 
 
-def _describe_answer_due(case: Case, event: CaseEvent, complaint: CaseComplaint) -> dict[str, str]:
-    """Return the parameter `answer_by` if the complaint was open after this event. No later event rewrites the message."""
+def _build_answer_deadline_params(case: Case, event: CaseEvent, complaint: CaseComplaint) -> dict[str, str]:
+    """Return the message parameter `answer_by`: the complaint's deadline just after this event, if it was still open.
+
+    Later events are ignored, so that a message does not change after it was sent.
+    """
     until_then = [e for e in case.events.values() if e.source != event.source or e.version <= event.version]
     then = find_complaint(case.copy_with_events(until_then), complaint.id)
     return {"answer_by": case.format_local_time(then.answer_deadline.at)} if then and then.is_open else {}

@@ -29,7 +29,8 @@ class ApplicationUpdatesSubscriber:
     """One WebSocket's subscription to all applications of an account, or to a single application.
 
     `reader` is the account of the applicant or representative who subscribes to a single application. That account's
-    access is checked again for every change. `counter_scope` limits a subscriber whose password came from a counter.
+    access is checked again for every change. `counter_scope` limits the visible cases if the subscriber's password was
+    set with a code from an office's counter.
     """
 
     mailbox: WebSocketOutgoingQueue
@@ -39,7 +40,7 @@ class ApplicationUpdatesSubscriber:
     counter_scope: CounterScope | None = None
 
     def enqueue_changes(self, rows: Iterable[ApplicationStateRow], position: EventStorePosition) -> None:
-        """Queue the changed rows that the subscriber's login reaches."""
+        """Queue the changed applications for sending, except those that the subscriber's `counter_scope` hides."""
         self.mailbox.enqueue_newer_application_states((r for r in rows if r.is_in_scope(self.counter_scope)), position)
 
     def select_relevant_changes(self, changes: "ChangedApplicationsIndex") -> list[ApplicationStateRow]:

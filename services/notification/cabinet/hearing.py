@@ -1,4 +1,4 @@
-"""The hearing in an application's state, and the messages that tell the applicant of it."""
+"""Builds what the applicant sees about the hearing before a refusal: its current state, and the messages about it."""
 
 from collections.abc import Mapping
 from typing import Any, Literal
@@ -30,7 +30,7 @@ class ObjectionResponse(BaseModel):
 
 
 class HearingResponse(BaseModel):
-    """The latest announcement of a refusal, and what followed it."""
+    """A hearing: the latest announcement that the office intends to refuse, with the applicant's objections or waiver."""
 
     announcement: UUID
     state: HearingState = Field(description="`lapsed` means that the case went on or ended without this decision")
@@ -46,7 +46,7 @@ class HearingResponse(BaseModel):
 
 
 def describe_hearing(case: Case) -> dict[str, Any] | None:
-    """Return the hearing as the stored state holds it, or None if no refusal was announced."""
+    """Return the case's hearing as JSON data for the read model, or None if no refusal was announced."""
     if (hearing := find_hearing(case)) is None:
         return None
     intent, waiver, removed = hearing.intent, hearing.waiver, list_removed_digests(case)
@@ -66,7 +66,7 @@ def describe_hearing(case: Case) -> dict[str, Any] | None:
 
 
 def find_awaited_objection_deadline(hearing: Mapping[str, Any] | None) -> str | None:
-    """Return the time to object from a stored hearing, unless it is over or the applicant has replied to it."""
+    """Return the deadline for objecting to an announced refusal, or None if the hearing is over or the applicant has replied."""
     if not hearing or hearing["state"] != "open" or hearing["waived_at"]:
         return None
     has_objected = any(objection["at"] >= hearing["announced_at"] for objection in hearing["objections"])
@@ -74,7 +74,11 @@ def find_awaited_objection_deadline(hearing: Mapping[str, Any] | None) -> str | 
 
 
 def _describe_objection(case: Case, objection: Objection, state: HearingState, removed: set[str]) -> dict[str, Any]:
-    """Describe an objection. Its answer is held back like the refusal itself, which can be corrected until it is told."""
+    """Return an applicant's objection as JSON data.
+
+    The office's answer is hidden until the case ends, because the refusal can be corrected until the applicant is
+    notified.
+    """
     body = objection.body
     return {
         "id": str(objection.id),

@@ -18,7 +18,7 @@ from services.notification.cabinet import projections
 from services.notification.cabinet.access import choose_readable_part
 from services.notification.cabinet.dispatch import ApplicationUpdatesDispatcher, ApplicationUpdatesSubscriber
 from services.notification.cabinet.mailbox import WebSocketOutgoingQueue, decode_cursor_text
-from services.notification.cabinet.progress_only import reduce_state
+from services.notification.cabinet.progress_only import hide_unreadable_state_fields
 from services.notification.cabinet.projections import SERVICE_NAME, ApplicationStateRow
 from services.notification.cabinet.schemas import ApplicationStateResponse, render_application_state
 from shared.case.read_access import READERS, CasePart
@@ -120,12 +120,12 @@ async def serve_application_updates_socket(websocket: WebSocket) -> None:
 
 @dataclass(slots=True)
 class SubscriptionAccess:
-    """What one WebSocket client may read. It is decided again for each new token, because roles can change."""
+    """What one WebSocket client may read. It is checked again for each new token, because the client's roles can change."""
 
     shared: SharedWebSocketResources
     application: UUID | None
     part: CasePart = CasePart.WAY_OF_PAYMENT
-    """The widest part of the case that the client may read. The default is the whole state."""
+    """The largest part of the case that the client may read. The default, WAY_OF_PAYMENT, includes the whole state."""
 
     async def authorise(self, caller: Caller) -> tuple[UUID | None, str | None, UUID | None]:
         """Check that the caller may subscribe. Raise NotFound or CallerLacksRoleInGovernmentOffice.
@@ -187,7 +187,7 @@ class ApplicationStateSender:
             )
         state = row.rendered_states[self.language]
         if self.access.part is not CasePart.WAY_OF_PAYMENT:
-            state = to_json(reduce_state(from_json(state), self.access.part)).decode()
+            state = to_json(hide_unreadable_state_fields(from_json(state), self.access.part)).decode()
         cursor = self.mailbox.get_cursor_after_sending(row).encode(self.store_id)
         frame = f'{{"application":"{row.application}","version":{row.version},"state":{state},"cursor":"{cursor}"}}'
         attributes = {"reglament.version": row.version}

@@ -16,7 +16,11 @@ from services.notification.cabinet.notice_params import (
     build_decision_notice_params,
     get_decision_maker_title,
 )
-from services.notification.cabinet.payment_messages import find_hold_message_trigger, format_sum, select_payment_message
+from services.notification.cabinet.payment_messages import (
+    find_bank_account_request_trigger,
+    format_sum,
+    select_payment_message,
+)
 from services.notification.cabinet.succession import select_succession_message
 from services.notification.cabinet.titles import get_action_title, get_benefit_stop_reason_title, join_document_titles
 from shared.case.annulment import is_about_annulment, is_disowned
@@ -81,7 +85,8 @@ def build_applicant_messages(case: Case) -> list[dict[str, Any]]:
 def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict[str, Any]]]:
     """Return all messages of the case in order, each paired with the event that triggers it.
 
-    A case under the wrong IIN has none, because they would reach the holder of that IIN.
+    A case that was registered under the wrong IIN has no messages, because they would go to the stranger who has that
+    IIN.
     """
     if is_disowned(case):
         return []
@@ -120,7 +125,7 @@ def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | Non
     Usually this is `event` itself. The message about a new contract waits until the contract can be signed.
     """
     if isinstance(event.body, PaymentHeld):
-        return find_hold_message_trigger(case, event)
+        return find_bank_account_request_trigger(case, event)
     if not isinstance(event.body, ContractDrawn):
         return event
     candidates, step = [event], case.get_current_step(SIGN_CONTRACT_STEP_KIND)
@@ -211,14 +216,17 @@ def _build_withdrawal_message(
 
 
 def _build_conversation_message(case: Case, body: CaseFact) -> tuple[str, MessageTemplateParams] | None:
-    """Announce the office's message without its text, because this announcement is also sent by e-mail."""
+    """Select the notification that the office has written to the applicant. It omits the text, because it is also e-mailed."""
     if isinstance(body, MessagePosted) and body.sender == "office":
         return "document-asked-again" if body.document else "message-posted", {"number": case.registered.number}
     return None
 
 
 def _build_unpaid_fee_message(case: Case, event: CaseEvent) -> tuple[str, MessageTemplateParams] | None:
-    """Tell the applicant of a refusal for an unpaid fee, which no notice follows, or that the fee is still owed."""
+    """Select the message that the application was refused for an unpaid fee, or that the fee is still owed.
+
+    Such a refusal ends the case at once, so the applicant gets no separate notice of it.
+    """
     if isinstance(event.body, ApplicationRefused) and event.body.ends:
         return "check-refused", build_decision_notice_params(case, event.body)
     if is_unpaid_fee_reported_after_admission(case, event):

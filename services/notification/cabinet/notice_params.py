@@ -61,7 +61,10 @@ def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]
 
 
 def _build_objection_answers_params(case: Case) -> dict[str, Any]:
-    """Return the parameter `answers`, which ends the message about a refusal even if the act has its own text."""
+    """Return the message parameter `answers`: the office's answers to the applicant's objections.
+
+    It is appended to every message about a refusal, even if the regulation defines its own text for that message.
+    """
     hearing, sentence = find_hearing(case), load_display_names("hearing")["our-answer"]
     answers = [
         {"day": f"{case.calendar.to_local_date(objection.body.happened_at):%d.%m.%Y}", "answer": objection.answer_text}
@@ -73,7 +76,10 @@ def _build_objection_answers_params(case: Case) -> dict[str, Any]:
 
 
 def build_complaint_note_params(case: Case, stop: GrantStopped) -> dict[str, Any]:
-    """Return the parameter `complaint_note`, which ends the message about a stop even if the act has its own text."""
+    """Return the message parameter `complaint_note`, which says how to complain about a stopped benefit.
+
+    It is appended to the message even if the regulation defines its own text for that message.
+    """
     if not stop.explains_complaint:
         return {}
     texts = describe_complaint_in_document(case, stop.happened_at, stop.happened_at).values()

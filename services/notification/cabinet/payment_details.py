@@ -1,4 +1,4 @@
-"""How a recipient is paid, as the cabinet and the case's page show it: never with the whole account number."""
+"""Describes how a recipient is paid: in cash or to a bank account. Only the end of an account number is ever shown."""
 
 from typing import Any
 
@@ -10,7 +10,7 @@ from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChang
 
 
 class PaymentDestinationResponse(BaseModel):
-    """Where money goes. If it names neither an account nor cash, nobody recorded the way of payment."""
+    """Where a payment is sent: to a bank account or in cash. If neither is set, the way of payment was not recorded."""
 
     account_ending: str | None = Field(description="The last characters of the bank account", examples=["0100"])
     cash: bool
@@ -26,16 +26,16 @@ class PaymentDetailsResponse(PaymentDestinationResponse):
     changes: list[PaymentDetailsChangeResponse]
 
 
-def describe_destination(details: PaymentDetails | None) -> dict[str, Any] | None:
+def describe_payment_destination(details: PaymentDetails | None) -> dict[str, Any] | None:
     return {"account_ending": details.account_ending, "cash": details.cash} if details else None
 
 
 def describe_payment_details(case: Case) -> dict[str, Any] | None:
     """Return the applicant's current payment details with their history, or None if the case has none."""
-    if (current := describe_destination(get_payment_details(case))) is None:
+    if (current := describe_payment_destination(get_payment_details(case))) is None:
         return None
     changes = [
-        {**(describe_destination(event.body.payment) or {}), "at": case.format_local_time(event.at)}
+        {**(describe_payment_destination(event.body.payment) or {}), "at": case.format_local_time(event.at)}
         for event in sorted(case.events.values(), key=lambda event: event.version)
         if isinstance(event.body, PaymentDetailsChanged)
     ]

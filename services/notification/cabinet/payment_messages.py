@@ -42,11 +42,12 @@ def format_sum(amount: str) -> str | None:
     return format_money(amount) if amount else None
 
 
-def find_hold_message_trigger(case: Case, held: CaseEvent) -> CaseEvent | None:
-    """Return the event at which the applicant is asked for an account, or None if there is no such message.
+def find_bank_account_request_trigger(case: Case, held: CaseEvent) -> CaseEvent | None:
+    """Return the event that triggers the message asking the applicant for a bank account, or None if none is sent.
 
-    The message waits for the end of the case, because it would give the decision away. It is dropped if the details
-    have come by then. After a returned payment, the message about that payment says what to do.
+    The message waits until the case ends, because it would reveal the decision early. It is not sent if the payment
+    details have arrived by then. Nor is it sent after the bank returned a payment, because the message about the return
+    already says what to do.
     """
     ended = case.progress.ended
     if not (ended and get_granted_benefit(case)) or is_granted_in_kind(case) or get_registered_payment_details(case):

@@ -1,6 +1,7 @@
 """What became of the applicant's money, as the cabinet shows it: sent, paid or returned.
 
-A payment is "paid" only while the treasury's confirmation stands. A later return takes the confirmation back.
+A payment is shown as paid once the treasury has confirmed it. If the money is returned later, it no longer counts as
+paid.
 """
 
 from datetime import date
@@ -8,14 +9,14 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
-from services.notification.cabinet.payment_details import describe_destination
+from services.notification.cabinet.payment_details import describe_payment_destination
 from shared.case.case import Case
 from shared.contracts.commission import PaymentMade, PaymentSentBack
 from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed
 
 
 class GrantPaymentResponse(BaseModel):
-    """The treasury's latest report on the grant under a contract. A returned grant stays due."""
+    """The treasury's latest report on the payment of a contract's grant. If the money was returned, the grant is still owed."""
 
     outcome: Literal["paid", "returned"]
     on: date
@@ -31,7 +32,11 @@ def list_benefit_payments(case: Case) -> list[dict[str, Any]]:
     for event in sorted(case.events.values(), key=lambda event: event.version):
         match body := event.body:
             case PaymentMade():
-                fields = {"back": False, "to": describe_destination(body.to), "months": [*map(str, body.months)]}
+                fields = {
+                    "back": False,
+                    "to": describe_payment_destination(body.to),
+                    "months": [*map(str, body.months)],
+                }
                 entries.append({"at": case.format_local_time(event.at), "sum": body.sum, **fields})
                 sent_by_month |= dict.fromkeys(body.months, entries[-1])
             case PaymentSentBack():
@@ -50,7 +55,10 @@ def find_confirmation_day_of_last_payment(case: Case) -> str | None:
 
 
 def describe_grant_payment(case: Case) -> dict[str, Any] | None:
-    """Return the treasury's latest report on the contract's grant. There is none for a benefit, or after an erasure."""
+    """Return the treasury's latest report on the payment of a contract's grant.
+
+    Return None if there is no report, if the case pays a benefit instead, or if the applicant's data was erased.
+    """
     reports = [
         (event.version, body)
         for event in case.events.values()

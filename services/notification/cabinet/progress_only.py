@@ -1,12 +1,12 @@
-"""Reduces an application's state for an operator, who reads only its progress, and for other offices."""
+"""Removes from an application's state the fields that a reader may not see. An operator, for example, sees only progress."""
 
 from typing import Any
 
 from shared.case.read_access import CasePart
 
-MESSAGES_WITH_ACCOUNT = ("payment-made", "account-changed")
+MESSAGES_WITH_BANK_ACCOUNT = ("payment-made", "account-changed")
 MESSAGES_WITH_COMPLAINT_REASONS = ("complaint-extended", "complaint-decided", "complaint-decision-retracted")
-EVENTS_THAT_TELL_A_DECISION = ("ApplicantNotified", "ResultIssued")
+DECISION_NOTICE_EVENT_NAMES = ("ApplicantNotified", "ResultIssued")
 
 PROGRESS_FIELDS = frozenset(
     {
@@ -15,20 +15,20 @@ PROGRESS_FIELDS = frozenset(
         *("offices", "reopened", "escalations", "deadlines", "decision_due", "contradictions", "path"),
     }
 )
-"""The fields that say nothing about a person. A new field of the state is withheld until it is added here."""
+"""The fields of an application's state that hold no personal data. An operator sees a new field only once it is listed here."""
 
 
-def reduce_state(state: dict[str, Any], part: CasePart) -> dict[str, Any]:
-    """Return the rendered state as a reader of this part gets it."""
+def hide_unreadable_state_fields(state: dict[str, Any], part: CasePart) -> dict[str, Any]:
+    """Return an application's rendered state without the data that is hidden from a reader who may see only `part`."""
     if part is CasePart.PROGRESS:
         return withhold_personal_data(state)
     if part is CasePart.SUMMARY:
-        return _withhold_complaint_reasons(_withhold_objections(_withhold_account(state)))
+        return _withhold_complaint_reasons(_withhold_objections(_withhold_payment_details(state)))
     return state
 
 
 def _withhold_complaint_reasons(state: dict[str, Any]) -> dict[str, Any]:
-    """Return the state with only the titles of the messages that quote a complaint, which not every office may read."""
+    """Return the application's state with the messages that quote a complaint's reasons cut down to their titles."""
     messages = [
         {**message, "text": message["title"]} if message["template"] in MESSAGES_WITH_COMPLAINT_REASONS else message
         for message in state["messages"]
@@ -37,10 +37,10 @@ def _withhold_complaint_reasons(state: dict[str, Any]) -> dict[str, Any]:
 
 
 def _withhold_objections(state: dict[str, Any]) -> dict[str, Any]:
-    """Return the state without the applicant's own words and files in a hearing. That they objected stays.
+    """Return the application's state without the texts, files and answers of objections. The fact of objecting stays visible.
 
-    The messages that tell of the refusal quote the answers, so they keep only their titles. That includes a
-    refusal whose notice crossed a second announcement, and so made that hearing lapse.
+    Messages about a refusal quote the answers to the objections, so they are cut down to their titles. This also
+    applies if the hearing lapsed because the notice of refusal was sent at the same time as a second announcement.
     """
     if not (hearing := state.get("hearing")):
         return state
@@ -48,29 +48,29 @@ def _withhold_objections(state: dict[str, Any]) -> dict[str, Any]:
     has_answers = objections and "refused" in (hearing["state"], state["status"]["code"])
     messages = [
         {**message, "text": message["title"]}
-        if has_answers and message["event"] in EVENTS_THAT_TELL_A_DECISION
+        if has_answers and message["event"] in DECISION_NOTICE_EVENT_NAMES
         else message
         for message in state["messages"]
     ]
     return {**state, "messages": messages, "hearing": {**hearing, "objections": objections, "waiver_scans": []}}
 
 
-def _withhold_account(state: dict[str, Any]) -> dict[str, Any]:
-    """Return the state without the way of payment. A message that names the account keeps only its title."""
+def _withhold_payment_details(state: dict[str, Any]) -> dict[str, Any]:
+    """Return the application's state without payment details. Messages that name the bank account keep only their titles."""
     given = state["given"]
     return {
         **state,
         "payment": None,
         "given": given and {**given, "payments": [{**payment, "to": None} for payment in given["payments"]]},
         "messages": [
-            {**message, "text": message["title"]} if message["template"] in MESSAGES_WITH_ACCOUNT else message
+            {**message, "text": message["title"]} if message["template"] in MESSAGES_WITH_BANK_ACCOUNT else message
             for message in state["messages"]
         ],
     }
 
 
 def withhold_personal_data(state: dict[str, Any]) -> dict[str, Any]:
-    """Return the rendered state with every other field emptied, so that it still matches the published schema."""
+    """Return the application's rendered state with its personal data set to null or empty, so it still matches the schema."""
     emptied: dict[str, Any] = {name: [] if isinstance(value, list) else None for name, value in state.items()}
     asked, result = state["corrections_asked"], state["result"]
     return {

@@ -29,7 +29,7 @@ from shared.texts.languages import Language
 
 SERVICE_NAME = "notification"
 NO_ACCOUNT = UUID(int=0)
-"""The owner of a case that was registered under the wrong IIN. Only officials still read it."""
+"""The placeholder account of a case that was registered under the wrong IIN, so that no applicant can see the case."""
 CREATE_TABLE_SQL = """
 create table {table}(
   subject text primary key,
@@ -109,7 +109,10 @@ class ApplicationStateRow:
         return account == self.account or bool(represents)
 
     def is_in_scope(self, scope: CounterScope | None) -> bool:
-        """Return whether a login with this scope reaches the application. A login without a scope is not limited."""
+        """Return whether a login limited to `scope` may see the application. None means that the login is not limited.
+
+        A login is limited if its password was set with a code from an office's counter.
+        """
         if scope is None or self.provider in scope.offices:
             return True
         state = from_json(self.state)

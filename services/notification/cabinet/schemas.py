@@ -199,7 +199,7 @@ class BenefitWithPaymentsResponse(BaseModel):
     overpaid: str = Field(examples=["92899.80"])
     returned: str = Field(examples=["50000.00"])
     owed: str = Field(examples=["42899.80"])
-    disputed: bool = Field(False, description="A complaint halts the stop, so what is owed is not asked for")
+    disputed: bool = Field(False, description="The debt is not claimed, because the stop is under complaint")
 
 
 @published_as("PeopleShown")

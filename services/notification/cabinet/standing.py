@@ -1,4 +1,4 @@
-"""An application's own points and place in a competition. Nothing here tells of another application."""
+"""An application's points and place in a competition. No data about competing applications is included."""
 
 from typing import Any, Literal
 
@@ -19,8 +19,8 @@ class StandingResponse(BaseModel):
     is_preliminary: bool = Field(description="True until the decision itself is told")
 
 
-def describe_standing(case: Case) -> dict[str, Any] | None:
-    """Return the fields of `StandingResponse`, or None until the applicant has been told."""
+def describe_competition_result(case: Case) -> dict[str, Any] | None:
+    """Return the application's points and place in a competition, or None until the applicant has been told the result."""
     announced, scores = find_announced_ranking(case), case.procedure.scores
     if announced is None or scores is None:
         return None

@@ -20,7 +20,7 @@ from services.notification.cabinet.placeholders import (
     build_deadline_reason_placeholders,
     build_display_name_placeholder,
 )
-from services.notification.cabinet.standing import describe_standing
+from services.notification.cabinet.standing import describe_competition_result
 from services.notification.cabinet.succession import describe_succession
 from services.notification.deadline.domain import is_step_escalated
 from shared.calendar.reason import DeadlineReason
@@ -89,7 +89,7 @@ def build_application_state(case: Case) -> JsonObject:
         "documents": list_filed_application_documents(case, build_display_name_placeholder),
         "reports": build_case_reports_json(case),
         "awarded": get_announced_sum(case),
-        "standing": describe_standing(case),
+        "standing": describe_competition_result(case),
         "grant_payment": describe_grant_payment(case),
         "given": build_granted_benefit(case),
         "payment": describe_payment_details(case),

@@ -1,4 +1,4 @@
-"""What the cabinet says about a cancelled decision and its successor: the links between the cases, and the messages."""
+"""Builds the links and messages that the applicant sees when a decision is cancelled and a new case replaces the old one."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -34,7 +34,7 @@ class CancellationResponse(BaseModel):
 
 
 class SuccessionResponse(BaseModel):
-    """A case's place among the cases of one application, of which each succeeds a cancelled decision."""
+    """The links between the cases of one application. Each cancelled decision leads to a new case, called its successor."""
 
     predecessors: list[LinkedCaseResponse] = Field(description="The earlier cases, oldest first")
     applied_at: AwareDatetime = Field(description="When the first case was received")
@@ -44,7 +44,7 @@ class SuccessionResponse(BaseModel):
 
 
 def describe_succession(case: Case) -> dict[str, Any] | None:
-    """Return a `SuccessionResponse` as JSON data, or None if the case neither is nor has a successor."""
+    """Return `SuccessionResponse` data for a case that replaces another or was replaced. Return None for any other case."""
     cancellation, held = find_cancellation(case), case.registered.held
     if not (cancellation or case.registered.anew_of):
         return None
@@ -66,7 +66,7 @@ def describe_succession(case: Case) -> dict[str, Any] | None:
 
 
 def select_succession_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str, Any]] | None:
-    """Return the template and parameters of the message about a cancellation, or about a successor's registration."""
+    """Return the template and parameters of the message about a cancelled decision, or about the case that replaces it."""
     match body:
         case DecisionCancelled(number=number, reason=reason):
             is_refusal = case.progress.ended is None or case.progress.ended.outcome == "refused"

@@ -48,8 +48,8 @@ async def _render_agenda(work: UnitOfWork, agenda: Sequence[UUID], language: Lan
 def _describe_agenda_item(case: Case, language: Language) -> str:
     """Return the application's number and service, with the title of a business's project.
 
-    An e-mail can be neither erased nor logged when it is read. So it names nobody and no sum, and leaves out a citizen's
-    title, which may be a diagnosis.
+    An e-mail cannot be erased later, and reading it leaves no entry in the access log. So the text names no person and
+    no sum. It also omits the title of a citizen's application, which may reveal a medical diagnosis.
     """
     parts = [case.registered.number, getattr(get_display_names(case.edition).short, language)]
     if not (case.data_owner.is_private or case.is_erased or is_disowned(case)):

@@ -97,7 +97,10 @@ def _get_announced_agenda(body: SittingScheduled) -> tuple[UUID, ...] | None:
 def _add_agenda_to_reminders(
     letters: Sequence[LetterToCommissionMember], scheduled: Sequence[SittingScheduled]
 ) -> Iterator[LetterToCommissionMember]:
-    """Yield the letters, each reminder with the agenda of its own time. Members are not reminded of an empty sitting."""
+    """Yield the letters, adding to each reminder the agenda as it is when the reminder is sent.
+
+    A reminder is dropped if the sitting's agenda is empty at that time.
+    """
     for letter in letters:
         if letter.template != SITTING_REMINDER_TEMPLATE:
             yield letter
@@ -111,10 +114,11 @@ def _build_agenda_change_letters(
     letters: Sequence[LetterToCommissionMember],
     agenda_by_version: Mapping[int, tuple[UUID, ...]],
 ) -> list[LetterToCommissionMember]:
-    """Return a letter for each member whose latest letter has another agenda than this event.
+    """Return a letter about the changed agenda for each member who was last sent a different agenda.
 
-    The letter waits until the agenda has settled, unless the sitting starts before that. None is sent once it has begun.
-    A letter of an earlier release lists no agenda, so the agenda of its event is compared.
+    The letter is delayed until the agenda has stopped changing for a while, unless the sitting would start first. No
+    letter is sent once the sitting has begun. Letters from earlier releases list no agenda, so for them the agenda of
+    the event that caused the letter is compared.
     """
     body = event.body
     if not (isinstance(body, SittingScheduled) and body.announces_agenda and body.happened_at < body.starts_at):

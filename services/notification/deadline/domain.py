@@ -8,11 +8,11 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
-from services.notification.deadline.beside_steps import (
-    DeadlineBesideSteps,
-    find_deadline_as_it_stood,
-    get_step_named_beside_deadline,
-    list_deadlines_beside_steps,
+from services.notification.deadline.non_step_deadlines import (
+    NonStepDeadline,
+    find_non_step_deadline_as_of,
+    get_step_code_for_non_step_deadline,
+    list_non_step_deadlines,
 )
 from services.notification.deadline.rules import EscalationRules
 from shared.case.case import Case
@@ -26,10 +26,10 @@ from shared.procedure.kinds import DEADLINE_BESIDE_STEPS_CODES
 def list_active_escalations(case: Case) -> list[ActionEscalated]:
     """Return the case's escalations that have not been withdrawn."""
     bodies = [f.body for f in case.events.values()]
-    withdrawn = Counter(_identify_escalation(b) for b in bodies if isinstance(b, EscalationWithdrawn))
+    withdrawn = Counter(_get_escalation_key(b) for b in bodies if isinstance(b, EscalationWithdrawn))
     active = []
     for escalation in sorted((b for b in bodies if isinstance(b, ActionEscalated)), key=lambda b: b.happened_at):
-        key = _identify_escalation(escalation)
+        key = _get_escalation_key(escalation)
         if withdrawn[key]:
             withdrawn[key] -= 1
         else:
@@ -37,7 +37,7 @@ def list_active_escalations(case: Case) -> list[ActionEscalated]:
     return active
 
 
-def _identify_escalation(event: ActionEscalated | EscalationWithdrawn) -> tuple[object, ...]:
+def _get_escalation_key(event: ActionEscalated | EscalationWithdrawn) -> tuple[object, ...]:
     return event.action, event.escalated_step, event.due, event.complaint
 
 
@@ -46,19 +46,23 @@ def is_action_escalated(case: Case, action: str, due: datetime, complaint: UUID 
     return any((e.action, e.due, e.complaint) == (action, due, complaint) for e in list_active_escalations(case))
 
 
-def is_escalated_beside_steps(case: Case, deadline: DeadlineBesideSteps) -> bool:
+def is_non_step_deadline_escalated(case: Case, deadline: NonStepDeadline) -> bool:
     return is_action_escalated(case, deadline.action, deadline.due, deadline.complaint_id)
 
 
 def find_new_escalations(case: Case, now: datetime, rules: EscalationRules) -> Iterator[ActionEscalated]:
     """Yield an escalation for each deadline that is past its grace period, at most once per action and deadline."""
     yield from _find_new_step_escalations(case, now, rules)
-    for beside in list_deadlines_beside_steps(case):
-        if beside.due + rules.grace_period < now and not beside.is_held and not is_escalated_beside_steps(case, beside):
+    for beside in list_non_step_deadlines(case):
+        if (
+            beside.due + rules.grace_period < now
+            and not beside.is_held
+            and not is_non_step_deadline_escalated(case, beside)
+        ):
             yield ActionEscalated(
                 happened_at=now,
                 action=beside.action,
-                escalated_step=get_step_named_beside_deadline(case),
+                escalated_step=get_step_code_for_non_step_deadline(case),
                 due=beside.due,
                 to=rules.to,
                 complaint=beside.complaint_id,
@@ -84,9 +88,10 @@ def _find_new_step_escalations(case: Case, now: datetime, rules: EscalationRules
 
 
 def find_limit_to_escalate(case: Case, limits_beyond_open_steps: Sequence[TimeLimit]) -> TimeLimit | None:
-    """Return the earliest of these limits, unless the case is in the head's queue for another delay already.
+    """Return the earliest time limit that belongs to no open step, or None if the case is already escalated for a delay.
 
-    A fixed day is left to its own step, because it may have passed before the application was received.
+    A time limit that ends on a fixed date is skipped, because that date may have passed before the application was
+    received. It is escalated only when its own step is open.
     """
     fixed_days = {action.code for action in case.procedure.actions if action.until}
     limits = [limit for limit in limits_beyond_open_steps if limit.action not in fixed_days]
@@ -148,7 +153,7 @@ def _get_reason_to_withdraw_escalation(
     case: Case, escalation: ActionEscalated, limits: Sequence[TimeLimit]
 ) -> Literal["done-in-time", "term-moved"] | None:
     if escalation.action in DEADLINE_BESIDE_STEPS_CODES:
-        stood = find_deadline_as_it_stood(case, escalation.action, escalation.complaint, escalation.due)
+        stood = find_non_step_deadline_as_of(case, escalation.action, escalation.complaint, escalation.due)
         if stood is None:
             return "done-in-time"
         return "term-moved" if stood.is_held or stood.due > escalation.due else None

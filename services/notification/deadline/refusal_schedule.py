@@ -1,7 +1,7 @@
-"""What the hearing means for an official's time: by when to announce a refusal, and from when it can be made.
+"""Calculates the dates of the hearing before a refusal: by when to announce the refusal, and from when it may be made.
 
-Read models store the schedule whatever the provider's policy is. The policy is applied when the schedule is read, so
-switching it changes every running case at once, and nothing is rebuilt.
+Read models store these dates even if the provider's `hearing` policy is off. The policy is applied when the dates are
+read, so switching it affects every running case at once and needs no rebuild.
 """
 
 from datetime import date, datetime, timedelta
@@ -22,12 +22,12 @@ from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.procedure.format import ProcedureStep
 from shared.procedure.general_law import find_hearing_rule
 
-LONGEST_CASE = timedelta(days=365)
-"""No deadline of a refusal is expected later than this after the registration."""
+MAX_EXPECTED_CASE_DURATION = timedelta(days=365)
+"""The longest time expected between an application's registration and the deadline for refusing it."""
 
 
 class RefusalScheduleResponse(BaseModel):
-    """The dates of the hearing that a refusal needs. The case's deadlines do not move for it.
+    """The dates of the hearing that must precede a refusal. The hearing does not extend the case's deadlines.
 
     Until a refusal is announced, `announce_by` and `refusal_due` are set. From then on the other fields are.
     """
@@ -42,7 +42,7 @@ class RefusalScheduleResponse(BaseModel):
 
 
 def build_refusal_schedule(case: Case) -> dict[str, Any] | None:
-    """Return the schedule as JSON, or None if no refusal with a hearing lies ahead."""
+    """Return the dates of the hearing before a refusal as JSON data, or None if the case needs no such hearing any more."""
     if case.progress.ended:
         return None
     if (hearing := find_hearing(case)) and hearing.is_open:
@@ -52,8 +52,8 @@ def build_refusal_schedule(case: Case) -> dict[str, Any] | None:
             "objections": len(hearing.objections),
             "waived": hearing.waiver is not None,
         }
-    # A case that was registered long before the law came needs no calculation.
-    if find_hearing_rule(case.calendar.to_local_date(case.registered.happened_at) + LONGEST_CASE) is None:
+    # Skip a case that was registered long before the law began to require hearings.
+    if find_hearing_rule(case.calendar.to_local_date(case.registered.happened_at) + MAX_EXPECTED_CASE_DURATION) is None:
         return None
     step = _find_next_refusing_step(case)
     due = _find_refusal_deadline(case, step) if step else None
@@ -63,7 +63,7 @@ def build_refusal_schedule(case: Case) -> dict[str, Any] | None:
 
 
 def _find_next_refusing_step(case: Case) -> ProcedureStep | None:
-    """Return the next step that can refuse. A body that has voted in favour no longer does."""
+    """Return the next step at which the application can be refused. Skip the commission's steps if it has voted in favour."""
     vote = case.standing_vote
     is_vote_in_favour = bool(vote and vote.step and vote.step.outcome == "granted")
     steps = (
@@ -77,14 +77,17 @@ def _find_next_refusing_step(case: Case) -> ProcedureStep | None:
 
 
 def _find_refusal_deadline(case: Case, step: ProcedureStep) -> datetime | None:
-    """Return the earlier of the step's deadline for a refusal and the total. Each counts once it has started."""
+    """Return the deadline for refusing: the step's own or that of the whole service, whichever is earlier.
+
+    A time limit that has not started yet is ignored.
+    """
     limits = list_time_limits(case) if case.procedure.total else []
     totals = [limit.due for limit in limits if limit.action == TOTAL_LIMIT_CODE]
     return min(filter(None, [find_outcome_deadline(case, step, "refused"), *totals]), default=None)
 
 
 def list_hearing_replies(case: Case) -> list[CaseEvent]:
-    """Return the objections and waivers, if a hearing is open. Each makes the case new work for its official."""
+    """Return the applicant's objections and waivers while a hearing is open. Each one marks the official's task as new again."""
     hearing = find_hearing(case)
     events = case.events.values() if hearing and hearing.is_open else ()
     return [event for event in events if isinstance(event.body, ApplicantObjected | HearingWaived)]
@@ -93,7 +96,7 @@ def list_hearing_replies(case: Case) -> list[CaseEvent]:
 def build_refusal_schedule_response(
     stored: dict[str, Any] | None, policies: PolicySettings, provider: str, now: datetime
 ) -> RefusalScheduleResponse | None:
-    """Return a stored schedule as it stands now, or None if the provider's policy `hearing` is off."""
+    """Return the response for a case's stored hearing dates, or None if the provider's `hearing` policy is off."""
     if stored is None or not policies.is_on(Policy.HEARING, provider):
         return None
     schedule = RefusalScheduleResponse.model_validate(stored)

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from datetime import datetime
 from uuid import UUID
 
-from services.notification.deadline.beside_steps import (
-    DeadlineBesideSteps,
-    get_step_named_beside_deadline,
-    list_deadlines_beside_steps,
+from services.notification.deadline.non_step_deadlines import (
+    NonStepDeadline,
+    get_step_code_for_non_step_deadline,
+    list_non_step_deadlines,
 )
 from services.notification.deadline.rules import load_reminder_rules
 from shared.case.case import Case
@@ -29,23 +29,26 @@ def find_due_reminders(case: Case, now: datetime) -> Iterator[ActionDueSoon]:
                 due=limit.at,
                 to=opened.step.role,
             )
-    for beside in list_deadlines_beside_steps(case):
-        if (at := get_reminder_time_beside_steps(case, beside)) and at <= now <= beside.due:
+    for beside in list_non_step_deadlines(case):
+        if (at := get_non_step_deadline_reminder_time(case, beside)) and at <= now <= beside.due:
             yield ActionDueSoon(
                 happened_at=now,
                 action=beside.action,
-                open_step=get_step_named_beside_deadline(case),
+                open_step=get_step_code_for_non_step_deadline(case),
                 due=beside.due,
                 to=beside.roles[0],
                 complaint=beside.complaint_id,
             )
 
 
-def get_reminder_time_beside_steps(case: Case, beside: DeadlineBesideSteps) -> datetime | None:
-    """Return when to remind officials of a deadline beside steps, or None if it is held or the reminder was sent."""
+def get_non_step_deadline_reminder_time(case: Case, beside: NonStepDeadline) -> datetime | None:
+    """Return when to remind officials of a complaint's or a payment's deadline.
+
+    Return None if the reminder was already sent, or if the office is waiting for the applicant.
+    """
     if beside.is_held or was_deadline_reminder_sent(case, beside.action, beside.due, beside.complaint_id):
         return None
-    return load_reminder_rules().calculate_reminder_time_beside_steps(beside.due, case.calendar)
+    return load_reminder_rules().calculate_non_step_reminder_time(beside.due, case.calendar)
 
 
 def get_step_reminder_time(case: Case, opened: OpenStep) -> datetime | None:

@@ -28,8 +28,10 @@ class EscalationRules(BaseModel):
 
 
 class ReminderRules(BaseModel):
-    """Reminder settings: for time limits of at least `from_working_days`, remind `days_before` days before the
-    deadline. A deadline beside steps gets its reminder `beside_steps_working_days_before` its last day.
+    """Settings for when officials are reminded of a deadline.
+
+    A step whose time limit is at least `from_working_days` gets a reminder `days_before` days before its deadline. The
+    deadline of a complaint or a payment gets one `beside_steps_working_days_before` working days before.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -44,8 +46,8 @@ class ReminderRules(BaseModel):
         is_long = term.working_days is not None and term.working_days >= self.from_working_days
         return due - timedelta(days=self.days_before) if is_long else None
 
-    def calculate_reminder_time_beside_steps(self, due: datetime, calendar: Calendar) -> datetime:
-        """Return the start of work on the day of the reminder."""
+    def calculate_non_step_reminder_time(self, due: datetime, calendar: Calendar) -> datetime:
+        """Return when to remind officials of a complaint's or a payment's deadline: at the start of an earlier working day."""
         day = calendar.to_local_date(due)
         for _ in range(self.beside_steps_working_days_before):
             day -= timedelta(days=1)

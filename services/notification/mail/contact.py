@@ -1,4 +1,4 @@
-"""Finds a person's e-mail address and language. What the person entered applies before what a clerk typed."""
+"""Finds a person's e-mail address and language. Details that the person entered take priority over those a clerk typed."""
 
 from datetime import datetime
 from typing import NamedTuple, cast
@@ -20,13 +20,17 @@ class EmailContact(NamedTuple):
 
 
 async def load_account_contact(work: UnitOfWork, account: UUID) -> ContactGiven | None:
-    """Return an account's newest contact details, except those that were entered with a password from a counter."""
+    """Return an account's newest contact details that the holder is known to have entered.
+
+    Details are skipped if they were entered with a password from an office's counter, because a clerk may know that
+    password.
+    """
     contacts = list_contacts_in_force(work, await work.load_events(str(account)))
     return next((contact for contact, _ in reversed(contacts) if contact.counter_scope is None), None)
 
 
 async def _load_own_contact(work: UnitOfWork, case: Case) -> ContactGiven | None:
-    """Return the newest contact details that the applicant entered in a login that opens this case."""
+    """Return the newest contact details that the applicant entered while logged in with access to this case."""
     contacts = list_contacts_in_force(work, await work.load_events(str(case.registered.applicant.account)))
     own = (contact for contact, by_holder in reversed(contacts) if by_holder)
     return next((contact for contact in own if is_case_in_scope(case, contact.counter_scope)), None)
@@ -37,8 +41,8 @@ async def load_applicant_contact(
 ) -> EmailContact:
     """Return the applicant's contact details: from their own account, or else from the application as corrected.
 
-    The account's address gives way only to a newer one that the applicant entered in an online application.
-    Corrections that a clerk made after `corrections_cutoff` are ignored.
+    The account's address is used unless the applicant entered a newer one in an online application. Corrections that a
+    clerk made after `corrections_cutoff` are ignored.
     """
     registered = case.registered
     from_account = await _load_own_contact(work, case)

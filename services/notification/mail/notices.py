@@ -1,4 +1,4 @@
-"""Sends the applicant e-mail copies of the messages in their cabinet (personal account page), and the result."""
+"""E-mails the applicant the messages from their cabinet (personal account page), and the result's documents on request."""
 
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
@@ -92,7 +92,10 @@ async def compose_email_to_applicant(
 async def _compose_result_email(
     work: UnitOfWork, settings: MailSettings, case: Case, message: UUID, order: ResultCopyOrdered
 ) -> EmailMessage | None:
-    """Compose the e-mail with the result's files. Raise EventDependencyMissing until their issuer has sent them."""
+    """Compose the e-mail that has the documents of the case's result attached.
+
+    Raise EventDependencyMissing if the service that issued the documents has not sent them yet.
+    """
     address, language = await load_applicant_contact(work, case)
     if not address or is_result_void(case) or (files := await load_copied_files(work, order)) is None:
         return None

@@ -1,4 +1,4 @@
-"""Rules for the result by e-mail: which service has the result, and how far a request has come."""
+"""Rules for e-mailing a case's result: which service holds the documents, and what state the applicant's request is in."""
 
 from datetime import datetime
 from typing import Literal
@@ -17,11 +17,11 @@ from shared.contracts.result_mail import ResultByEmailChosen, ResultCopyOrdered,
 from shared.procedure.kinds import DECISION_OUTCOMES
 
 ResultMailState = Literal["not-asked", "asked", "sending", "sent", "failed"]
-ENDS_WITHOUT_RESULT = ("withdrawn", "declined", "closed")
+OUTCOMES_WITHOUT_RESULT = ("withdrawn", "declined", "closed")
 
 
 def list_events(case: Case, event_type: type[CaseFact]) -> list[CaseEvent]:
-    """Return the events of a type that one service publishes, oldest first."""
+    """Return the case's events of one type, oldest first. All must come from one service, because they are sorted by version."""
     return sorted((e for e in case.events.values() if isinstance(e.body, event_type)), key=lambda e: e.version)
 
 
@@ -30,13 +30,13 @@ def find_decision_notice(case: Case) -> CaseEvent | None:
     return next((e for e in notices if e.step and e.step.outcome in DECISION_OUTCOMES), None)
 
 
-def find_result_issuer(case: Case) -> ResultIssuer | None:
-    """Return the service that has the documents of an ended case's result, or None if no result stands.
+def find_service_holding_result(case: Case) -> ResultIssuer | None:
+    """Return the service that holds the documents of an ended case's result, or None if the case has no valid result.
 
-    A body's decision that has no document of its own is given by the notice.
+    If a commission's decision has no document of its own, the notice to the applicant serves as the result.
     """
     ended = case.progress.ended
-    if ended is None or ended.outcome in ENDS_WITHOUT_RESULT or is_result_void(case):
+    if ended is None or ended.outcome in OUTCOMES_WITHOUT_RESULT or is_result_void(case):
         return None
     bodies = [event.body for event in case.progress.effective_events]
     if any(isinstance(body, ApplicationRefused) for body in (*bodies, ended.ending_event.body)):
@@ -46,8 +46,8 @@ def find_result_issuer(case: Case) -> ResultIssuer | None:
     return "notification" if find_decision_notice(case) else None
 
 
-def find_open_request(case: Case) -> CaseEvent | None:
-    """Return the applicant's request if it was neither taken back nor answered with an order."""
+def find_open_result_mail_request(case: Case) -> CaseEvent | None:
+    """Return the applicant's request for the result by e-mail, unless it was withdrawn or the documents were already ordered."""
     choice, order = case.get_latest_event(ResultByEmailChosen), case.get_latest_event(ResultCopyOrdered)
     if choice is None or not choice.wanted:
         return None
@@ -56,16 +56,17 @@ def find_open_request(case: Case) -> CaseEvent | None:
 
 
 def is_result_void(case: Case) -> bool:
-    """Return whether an ordered copy must stay unsent: the decision was cancelled, or the case is not this person's."""
+    """Return whether the result must not be e-mailed: its decision is cancelled, the data is erased, or the IIN was wrong."""
     return case.is_erased or is_disowned(case) or bool(find_cancellation(case) or find_awaited_cancellation(case))
 
 
 def get_result_mail_state(case: Case, now: datetime) -> ResultMailState:
-    """Return the state of the latest request. One for which no result stands counts as not made.
+    """Return the state of the applicant's latest request to get the result by e-mail.
 
-    An order that has grown too old to be e-mailed has failed, so the applicant can ask again.
+    A request counts as `not-asked` if the case ended without a valid result. It counts as `failed` if its e-mail is
+    still unsent after the maximum message age, so that the applicant can ask again.
     """
-    if find_open_request(case) and (case.progress.ended is None or find_result_issuer(case)):
+    if find_open_result_mail_request(case) and (case.progress.ended is None or find_service_holding_result(case)):
         return "asked"
     if not (orders := list_events(case, ResultCopyOrdered)):
         return "not-asked"

@@ -12,7 +12,11 @@ from services.notification.mail.pending import PendingMail
 from services.notification.mail.smtp import compose_email
 from services.notification.new_work.projections import NewTasksEmailRecipient, fetch_officials_with_new_tasks
 from services.notification.new_work.rules import load_new_tasks_email_settings
-from services.notification.queues.access import build_deputy_task_filter, build_work_queue_filter, load_party_keys
+from services.notification.queues.access import (
+    build_deputy_task_filter,
+    build_work_queue_filter,
+    load_official_party_identifiers,
+)
 from services.notification.queues.projections import FIRST_PAGE_KEY, fetch_new_tasks
 from services.notification.queues.schemas import WorkQueueTaskResponse, build_task_responses
 from services.notification.queues.sweep import have_other_services_events_arrived
@@ -86,7 +90,7 @@ async def _fetch_new_tasks(work: UnitOfWork, recipient: NewTasksEmailRecipient, 
 
     For a deputy, all tasks of a newly absent colleague are new.
     """
-    party_keys = await load_party_keys(work, recipient.account)
+    party_keys = await load_official_party_identifiers(work, recipient.account)
     scope = build_work_queue_filter(
         recipient.account,
         recipient.grants,

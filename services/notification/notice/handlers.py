@@ -89,7 +89,10 @@ async def record_notice_to_applicant(
 
 
 async def _will_notice_explain_complaint(work: UnitOfWork, case: Case, at: datetime) -> bool:
-    """Return whether a notice of this day says how to complain. A sample is used, because a notice needs its event."""
+    """Return whether a notice issued at the time `at` will print the text on how to complain.
+
+    A sample notice is checked, because the real one can be built only after its event has been recorded.
+    """
     decided = find_decision_event(case)
     remedies = describe_complaint_in_document(case, decided.at, at) if decided else {}
     if not remedies:

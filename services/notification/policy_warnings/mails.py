@@ -25,7 +25,7 @@ from shared.texts.texts import get_display_name_for_code, load_display_names
 
 
 async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[PendingMail]:
-    """Yield one e-mail for each recent switch-off and each account that it names. The sender skips delivered ones."""
+    """Yield an e-mail for each account to be warned of a recently disabled policy. The mail loop skips those already sent."""
     oldest = now - load_mail_retry_settings().max_message_age
     for row in await node.store.read_integration_events_for_subjects({POLICIES_SUBJECT}):
         event = PolicySet.model_validate_json(row.data)

@@ -28,8 +28,12 @@ ROLES_WITH_WORK_QUEUE = (
 )
 
 
-async def load_party_keys(work: UnitOfWork, account: UUID) -> list[str]:
-    """Return the values by which the column `parties` of a task can name this official."""
+async def load_official_party_identifiers(work: UnitOfWork, account: UUID) -> list[str]:
+    """Return the identifiers that can mark this official as a party to a case, so that its tasks are hidden from them.
+
+    These are the account id, the IIN, and the ids of the lists of recipients that name the official. They are compared
+    with the column `parties` of the work queue.
+    """
     numbers = await load_official_numbers(work, [account])
     return [str(account), *numbers.values(), *await find_lists_naming_person(work.store, account)]
 

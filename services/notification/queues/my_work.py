@@ -6,7 +6,11 @@ from typing import Literal
 from pydantic import AwareDatetime
 
 from services.notification.deputies.projections import fetch_absent_colleagues
-from services.notification.queues.access import build_deputy_task_filter, build_work_queue_filter, load_party_keys
+from services.notification.queues.access import (
+    build_deputy_task_filter,
+    build_work_queue_filter,
+    load_official_party_identifiers,
+)
 from services.notification.queues.projections import (
     FIRST_PAGE_KEY,
     DeadlineColumn,
@@ -46,7 +50,7 @@ async def load_open_tasks_page(
     """
     now, day_ends = work.now, end_of_day(work.now)
     colleagues = await fetch_absent_colleagues(work.store, caller.account, now)
-    party_keys = await load_party_keys(work, caller.account)
+    party_keys = await load_official_party_identifiers(work, caller.account)
     scope = build_work_queue_filter(caller.account, caller.grants, colleagues, party_keys, include_sittings=False)
     deputy_scope = build_deputy_task_filter(caller.grants, colleagues, party_keys)
     requested_scope = deputy_scope if part == "colleagues" else scope

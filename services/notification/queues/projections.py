@@ -1,7 +1,7 @@
-"""The read model of the work queues: one row per open step of a case, and per open deadline beside its steps.
+"""The read model of the work queues: one row per open step of a case, and per open deadline of a complaint or payment.
 
-If several participants must act in a step, each has a row. Nobody's data is erased while their case is open, so only
-the rows beside steps, which outlast the case, name a `person`.
+If several participants must act in a step, each has a row. The column `person`, by which rows are erased, is set only
+for complaints and payments. Those rows can outlast the case, and nobody's data is erased while their case is open.
 
 The deadline columns:
 
@@ -84,11 +84,11 @@ SELECT_TASKS_SQL_TEMPLATE = (
 )
 ALL_TASKS_FILTER_SQL = "true"
 OVERDUE_FILTER_SQL = "first < $8"
-LATE_FILTER_SQL = "earliest < $8"
+ANY_CASE_DEADLINE_PASSED_FILTER_SQL = "earliest < $8"
 DUE_TODAY_FILTER_SQL = "first >= $8 and first < $9"
 COUNT_TASKS_SQL = "select " + ",\n".join(
     f"(select count(*) from {VISIBLE_TASKS_SQL_TEMPLATE.format(own=tab, escalated=f'{tab} and missed < $8')} counted)"
-    for tab in (ALL_TASKS_FILTER_SQL, OVERDUE_FILTER_SQL, LATE_FILTER_SQL, DUE_TODAY_FILTER_SQL)
+    for tab in (ALL_TASKS_FILTER_SQL, OVERDUE_FILTER_SQL, ANY_CASE_DEADLINE_PASSED_FILTER_SQL, DUE_TODAY_FILTER_SQL)
 )
 NEWLY_ESCALATED_FILTER_SQL = "alarmed > $8 and alarmed <= $9"
 NEW_TASK_FILTER_SQL = f"(came > $8 and came <= $9 or provider = any($6::text[]) and {NEWLY_ESCALATED_FILTER_SQL})"
@@ -141,7 +141,8 @@ class WorkQueueFilter:
     """Selects the tasks in one official's work queue.
 
     `escalation_providers` are the service providers whose escalated tasks the official also sees. `include_sittings`
-    includes tasks that are done at commission sittings. `party_keys` hides the official's own cases.
+    includes tasks that are done at commission sittings. `party_keys` identifies the official, so that cases to which
+    they are a party are hidden.
     """
 
     lanes: Sequence[OfficeRoleTaskSelector]

@@ -25,7 +25,7 @@ from shared.web.codes import RoleCode, TaskKindCode
 
 
 class OtherCaseDeadline(BaseModel):
-    """A time limit that runs beside a task's own, such as that of the decision or of the whole service."""
+    """A time limit of the case other than the task's own, such as that of the decision or of the whole service."""
 
     action: str = Field(description="The action's code, or `total` for the whole service", examples=["decision"])
     title: str
@@ -41,7 +41,7 @@ class TaskComplaintReference(BaseModel):
 
 @published_as("Work")
 class WorkQueueTaskResponse(BaseModel):
-    """A task in an official's work queue: one open step of an application, or a deadline beside its steps.
+    """A task in an official's work queue: one open step of an application, or the deadline of a complaint or a payment.
 
     If several participants must act in the step, each has their own task. For the deadline of a complaint or of a payment,
     `action`, `step` and `kind` are all `pass_on_complaint`, `answer_complaint`, `resume_benefit` or `carry_out`, and

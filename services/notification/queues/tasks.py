@@ -7,18 +7,18 @@ from typing import Any
 from uuid import UUID
 
 from services.notification.cabinet.projections import SERVICE_NAME
-from services.notification.deadline.beside_steps import DeadlineBesideSteps, list_deadlines_beside_steps
 from services.notification.deadline.domain import (
     find_limit_to_escalate,
     is_any_limit_escalated,
-    is_escalated_beside_steps,
+    is_non_step_deadline_escalated,
     is_step_escalated,
     list_active_escalations,
     list_unescalated_deadlines,
 )
+from services.notification.deadline.non_step_deadlines import NonStepDeadline, list_non_step_deadlines
 from services.notification.deadline.refusal_schedule import build_refusal_schedule, list_hearing_replies
 from services.notification.deadline.reminders import (
-    get_reminder_time_beside_steps,
+    get_non_step_deadline_reminder_time,
     get_step_reminder_time,
     was_deadline_reminder_sent,
 )
@@ -66,7 +66,7 @@ def build_task_read_model_rows(subject: str, rows: list[EventRow], context: Proj
         for o in case.progress.open_steps
         for part in list_task_participants(case, o)
     ]
-    return [*step_rows, *_iter_rows_beside_steps(case, recorded)]
+    return [*step_rows, *_iter_non_step_task_rows(case, recorded)]
 
 
 def _build_task_row(
@@ -86,7 +86,10 @@ def _build_task_row(
     first = get_earliest_deadline(case, opened, part or None) or NO_DEADLINE
     assignments = _filter_case_events_by_type(case, *TASK_ASSIGNMENT_EVENT_TYPES) if holder else []
     replies = list_hearing_replies(case) if refusal_schedule and not part else []
-    case_dates = {"case_deadline": _build_limit_json(case, other_limits), "refusal_schedule": refusal_schedule}
+    case_dates = {
+        "case_deadline": _build_earliest_time_limit_json(case, other_limits),
+        "refusal_schedule": refusal_schedule,
+    }
     return {
         **_build_case_columns(case),
         "step": opened.step.code,
@@ -135,7 +138,7 @@ def _build_escalation_columns(
     }
 
 
-def _build_limit_json(case: Case, limits: Sequence[TimeLimit]) -> dict[str, Any] | None:
+def _build_earliest_time_limit_json(case: Case, limits: Sequence[TimeLimit]) -> dict[str, Any] | None:
     if not limits:
         return None
     title = get_time_limit_title(case.procedure, limits[0].action).text_by_language
@@ -175,11 +178,13 @@ def _build_case_json(case: Case) -> dict[str, Any]:
     }
 
 
-def _iter_rows_beside_steps(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
-    """Yield the tasks of the payment and of each complaint. A complaint's first deadline is its task, and the later one
-    runs beside that task, like the total beside a step.
+def _iter_non_step_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
+    """Yield the work queue rows for the case's pending payment and for each complaint that needs work.
+
+    If a complaint has two open deadlines, the earlier one becomes the task. The later one is shown as its
+    `case_deadline`.
     """
-    for _, group in groupby(list_deadlines_beside_steps(case), key=lambda beside: beside.complaint_id):
+    for _, group in groupby(list_non_step_deadlines(case), key=lambda beside: beside.complaint_id):
         deadlines = list(group)
         task = deadlines[0]
         for role in task.roles:
@@ -192,21 +197,21 @@ def _iter_rows_beside_steps(case: Case, recorded: Mapping[UUID, datetime]) -> It
                 "holder": UNASSIGNED_ACCOUNT_ID,
                 "due": None if task.is_held else task.due,
                 **dict.fromkeys(("first", "earliest"), NO_DEADLINE if task.is_held else task.due),
-                **_build_escalation_columns_beside_steps(case, deadlines, role, recorded),
+                **_build_non_step_escalation_columns(case, deadlines, role, recorded),
                 "reminded": was_deadline_reminder_sent(case, task.action, task.due, task.complaint_id),
-                "remind_at": get_reminder_time_beside_steps(case, task),
+                "remind_at": get_non_step_deadline_reminder_time(case, task),
                 "at_sitting": False,
                 "came": _get_latest_recording_time(recorded, task.causes),
                 "person": case.person,
-                "shown": _build_task_json_beside_steps(case, deadlines, role),
+                "shown": _build_non_step_task_json(case, deadlines, role),
             }
 
 
-def _build_escalation_columns_beside_steps(
-    case: Case, deadlines: Sequence[DeadlineBesideSteps], role: Role, recorded: Mapping[UUID, datetime]
+def _build_non_step_escalation_columns(
+    case: Case, deadlines: Sequence[NonStepDeadline], role: Role, recorded: Mapping[UUID, datetime]
 ) -> dict[str, object]:
     running = [beside for beside in deadlines if not beside.is_held]
-    missed = {(d.action, d.due, d.complaint_id): d.due for d in running if is_escalated_beside_steps(case, d)}
+    missed = {(d.action, d.due, d.complaint_id): d.due for d in running if is_non_step_deadline_escalated(case, d)}
     escalations = [
         event
         for event in case.events.values()
@@ -216,14 +221,14 @@ def _build_escalation_columns_beside_steps(
     head = load_escalation_rules().to
     is_shown_to_head = bool(missed) and (role == head or head not in deadlines[0].roles)
     return {
-        "untold": min((d.due for d in running if not is_escalated_beside_steps(case, d)), default=None),
+        "untold": min((d.due for d in running if not is_non_step_deadline_escalated(case, d)), default=None),
         "escalated": bool(missed),
         "alarmed": _get_latest_recording_time(recorded, escalations) if is_shown_to_head else None,
         "missed": min(missed.values()) if is_shown_to_head else None,
     }
 
 
-def _build_task_json_beside_steps(case: Case, deadlines: Sequence[DeadlineBesideSteps], role: Role) -> dict[str, Any]:
+def _build_non_step_task_json(case: Case, deadlines: Sequence[NonStepDeadline], role: Role) -> dict[str, Any]:
     task, *later = deadlines
     title = get_time_limit_title(case.procedure, task.action).text_by_language
     return {
@@ -241,7 +246,9 @@ def _build_task_json_beside_steps(case: Case, deadlines: Sequence[DeadlineBeside
         "why": serialize_deadline_reasons(shorten_deadline_explanation(task.deadline.because, task.paragraph)),
         "zone": case.edition.act.zone,
         "by_outcome": [],
-        "case_deadline": _build_limit_json(case, [TimeLimit(beside.action, beside.due) for beside in later]),
+        "case_deadline": _build_earliest_time_limit_json(
+            case, [TimeLimit(beside.action, beside.due) for beside in later]
+        ),
         "complaint": task.complaint and {"id": str(task.complaint.id), "number": task.complaint.number},
         "held": task.is_held,
     }

@@ -1,11 +1,11 @@
-"""Where the money of a received benefit goes. Accounts are decrypted for each request, and no read model holds them."""
+"""Describes where a benefit is paid to. Bank accounts are decrypted for each request and are not kept in a read model."""
 
 from collections.abc import Iterable
 from datetime import date
 from typing import Any
 from uuid import UUID
 
-from services.notification.cabinet.payment_details import describe_destination, describe_payment_details
+from services.notification.cabinet.payment_details import describe_payment_destination, describe_payment_details
 from services.notification.cabinet.payments import find_confirmation_day_of_last_payment
 from shared.case.case import Case
 from shared.case.payment_details import PaymentHoldReason, find_payment_hold_reason
@@ -24,13 +24,16 @@ def describe_applicant_payment(case: Case) -> dict[str, Any]:
     return {
         "payment": describe_payment_details(case),
         "paid_on": find_confirmation_day_of_last_payment(case),
-        "paid_to": describe_destination(paid.to if paid else None),
+        "paid_to": describe_payment_destination(paid.to if paid else None),
         "held": find_payment_hold_reason(case),
     }
 
 
 async def describe_listed_person_payment(work: UnitOfWork, case: Case, benefit: EventRow) -> dict[str, Any]:
-    """Return the same fields for a person on a list, given their row of the read model."""
+    """Return the response fields `payment`, `paid_on`, `paid_to` and `held` for a person on a list of recipients.
+
+    `benefit` is that person's row in the read model of received benefits.
+    """
     rows = sorted(await work.load_events(benefit["subject"]), key=lambda row: row.version)
     listed = next(work.parse_event(PeopleListed, row) for row in rows if row.type == PeopleListed.name())
     account = next(person.account for person in listed.people if person.person == benefit["person"])
@@ -45,14 +48,16 @@ async def describe_listed_person_payment(work: UnitOfWork, case: Case, benefit: 
             details, paid_to = share.payment or details, share.paid_to or paid_to
             held = ("returned" if share.sent_back or share.payment else "no-account") if share.held else None
             if at := share.payment_changed_at:
-                change = {**(describe_destination(details) or {}), "at": case.format_local_time(at)}
+                change = {**(describe_payment_destination(details) or {}), "at": case.format_local_time(at)}
                 changes += [] if changes[-1:] == [change] else [change]
-    current = {**(describe_destination(details) or {}), "changes": changes} if details.iban or details.cash else None
-    paid_on = _find_confirmation_day(work, rows, benefit["person"])
-    return {"payment": current, "paid_on": paid_on, "paid_to": describe_destination(paid_to), "held": held}
+    current = (
+        {**(describe_payment_destination(details) or {}), "changes": changes} if details.iban or details.cash else None
+    )
+    paid_on = _find_treasury_payment_day(work, rows, benefit["person"])
+    return {"payment": current, "paid_on": paid_on, "paid_to": describe_payment_destination(paid_to), "held": held}
 
 
-def _find_confirmation_day(work: UnitOfWork, batch_rows: Iterable[EventRow], person: UUID) -> date | None:
+def _find_treasury_payment_day(work: UnitOfWork, batch_rows: Iterable[EventRow], person: UUID) -> date | None:
     """Return the day on which the treasury paid the person's share, unless the payment came back afterwards."""
     day = None
     for row in batch_rows:

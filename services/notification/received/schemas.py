@@ -77,7 +77,7 @@ class ReceivedBenefitResponse(BaseModel):
     overpaid: str
     returned: str
     owed: str
-    disputed: bool = Field(False, description="A complaint halts the stop, so what is owed is not asked for")
+    disputed: bool = Field(False, description="The debt is not claimed, because the stop is under complaint")
 
 
 def build_benefit_from_recipient_list(

@@ -25,6 +25,6 @@ async def choose_result_by_email(
     command: ChooseResultByEmail,
     by: Annotated[CommandRequest, command_request_for_roles(Role.APPLICANT, Role.CHANCELLERY)],
 ) -> CommandAcceptedResponse:
-    """The e-mail is sent when the case ends, or at once if it has ended. It goes to the address that gets the notices."""
+    """Ask for the result by e-mail. It is sent to the address used for notices, as soon as the case has ended."""
     has_mail_server = "mail" in get_service_node(request).loops
     return await by.execute(handlers.choose_result_by_email, application, command, has_mail_server)

@@ -10,7 +10,10 @@ from shared.web.available_commands.offer import CandidateCommand
 
 
 async def build_result_mail_command(work: UnitOfWork, case: Case) -> CandidateCommand:
-    """Return the command that fits the request's state. Without an address it is offered too, and says how to add one."""
+    """Return the command that asks for the result by e-mail or, if such a request is pending, the one that withdraws it.
+
+    The command is offered even if the applicant has no e-mail address. Its error then explains how to add one.
+    """
     path_params = {"application": case.application}
     if get_result_mail_state(case, work.now) == "asked":
         return CandidateCommand(
@@ -28,7 +31,10 @@ async def build_result_mail_command(work: UnitOfWork, case: Case) -> CandidateCo
 
 
 def _mask_account_address(case: Case, address: str) -> str:
-    """Return the application's own address in full, so that a typo is noticed. Clerks do not know that of an account."""
+    """Mask an e-mail address that comes from the applicant's account, because clerks must not learn it.
+
+    An address from the application itself is returned in full, so that a typo can be noticed.
+    """
     if address == (case.corrected_fields.get("applicant.email") or case.registered.applicant.email.text):
         return address
     return f"{address[0]}•••@{address.rpartition('@')[2]}"

@@ -5,8 +5,8 @@ from uuid import UUID, uuid4
 
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.result_rules import (
-    find_open_request,
-    find_result_issuer,
+    find_open_result_mail_request,
+    find_service_holding_result,
     get_result_mail_state,
     list_events,
 )
@@ -23,13 +23,13 @@ from shared.web.command_execution import build_event_actor
 from shared.web.commands import ActorContext
 
 MAX_MAILINGS_PER_CASE = 3
-"""Each mailing stores the files again as events."""
+"""How often one case's result may be e-mailed. It is limited, because each mailing stores the files again as events."""
 
 
 async def choose_result_by_email(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: ChooseResultByEmail, has_mail_server: bool
 ) -> str:
-    """Record the request, or that it is taken back. A request that is already under way changes nothing."""
+    """Record that the applicant asks for the result by e-mail, or withdraws that request. A repeated request changes nothing."""
     case = await load_case(work, application)
     _authorize_applicant_or_clerk(work, acting.caller, case)
     state = get_result_mail_state(case, work.now)
@@ -57,7 +57,7 @@ def _authorize_applicant_or_clerk(work: UnitOfWork, caller: Caller, case: Case) 
 async def _require_mailing_possible(work: UnitOfWork, case: Case, has_mail_server: bool) -> None:
     if not has_mail_server:
         raise refusals.NoMailServer
-    if case.progress.ended and find_result_issuer(case) is None:
+    if case.progress.ended and find_service_holding_result(case) is None:
         raise refusals.NoResultToMail
     if len(list_events(case, ResultCopyOrdered)) >= MAX_MAILINGS_PER_CASE:
         raise refusals.ResultMailedTooOften(times=MAX_MAILINGS_PER_CASE)
@@ -66,7 +66,11 @@ async def _require_mailing_possible(work: UnitOfWork, case: Case, has_mail_serve
 
 
 def order_result_copy_if_due(work: UnitOfWork, case: Case) -> None:
-    """Ask the issuer for the files, once the case has ended with a result that the applicant wants by e-mail."""
-    if case.progress.ended and (request := find_open_request(case)) and (issuer := find_result_issuer(case)):
+    """Ask the service that holds the result for its files, if the case has ended and the applicant wants them by e-mail."""
+    if (
+        case.progress.ended
+        and (request := find_open_result_mail_request(case))
+        and (issuer := find_service_holding_result(case))
+    ):
         order = ResultCopyOrdered(happened_at=work.now, choice=request.id, issuer=issuer, files=uuid4())
         work.record_integration_event(case.subject, order)

@@ -1,7 +1,8 @@
-"""Deadlines beside steps: those of complaints, of a cancelled stop and of a granted payment.
+"""Lists a case's open deadlines that belong to no step of its procedure.
 
-They belong to no step of the procedure and also run after the case has ended. This module lists the open ones. The rules
-for reminders and escalations treat them like the deadlines of open steps.
+These are the deadlines for handling a complaint, for resuming a benefit after a successful complaint, and for paying a
+grant. They can run after the case has ended. Reminders and escalations treat them like the deadlines of open steps. The
+event contracts and settings call them "deadlines beside steps".
 """
 
 from collections.abc import Iterator
@@ -22,10 +23,10 @@ from shared.procedure.kinds import DeadlineBesideStepsCode
 
 
 @dataclass(frozen=True, slots=True)
-class DeadlineBesideSteps:
-    """An open deadline that belongs to no step.
+class NonStepDeadline:
+    """An open deadline that belongs to no step of the procedure, such as the deadline for answering a complaint.
 
-    - `action`: stands in place of an action's code.
+    - `action`: the code that events and tasks use where they would otherwise name an action of the procedure.
     - `roles`: the provider's officials who can do what is due. Each of these roles gets a task.
     - `causes`: the events that made it a task.
     - `is_held`: the office waits for the applicant, so the deadline cannot be missed.
@@ -49,33 +50,35 @@ class DeadlineBesideSteps:
         return self.complaint.id if self.complaint else None
 
 
-def list_deadlines_beside_steps(case: Case) -> list[DeadlineBesideSteps]:
-    """Return the case's open deadlines beside steps. Those of one complaint follow each other, earliest first."""
+def list_non_step_deadlines(case: Case) -> list[NonStepDeadline]:
+    """Return the case's open deadlines for complaints and payments. One complaint's deadlines are adjacent, earliest first."""
     deadlines = [d for complaint in list_complaints(case) for d in _iter_complaint_deadlines(case, complaint)]
-    deadlines += filter(None, (_find_resumption_deadline(case, complaint) for complaint in list_complaints(case)))
+    deadlines += filter(
+        None, (_find_benefit_resumption_deadline(case, complaint) for complaint in list_complaints(case))
+    )
     if (payment := find_payment_deadline(case)) and payment.is_escalating:
         roles, causes = (Role.EXECUTOR,), (payment.payable_since_event,)
         deadlines.append(
-            DeadlineBesideSteps(
+            NonStepDeadline(
                 "carry_out", roles, payment.since, payment.deadline, payment.paragraph, causes, is_held=payment.is_held
             )
         )
     return deadlines
 
 
-def _iter_complaint_deadlines(case: Case, complaint: CaseComplaint) -> Iterator[DeadlineBesideSteps]:
+def _iter_complaint_deadlines(case: Case, complaint: CaseComplaint) -> Iterator[NonStepDeadline]:
     if not complaint.is_open:
         return
     since, rule = complaint.registered.received_at, complaint.rule
     causes = tuple(e for e in case.events.values() if e.body is complaint.registered or e.body is complaint.passed_on)
-    build = partial(DeadlineBesideSteps, since=since, paragraph=rule.paragraph, causes=causes, complaint=complaint)
+    build = partial(NonStepDeadline, since=since, paragraph=rule.paragraph, causes=causes, complaint=complaint)
     if complaint.state == "registered":
         yield build("pass_on_complaint", (Role.CHANCELLERY, Role.HEAD), deadline=complaint.pass_on_deadline)
     yield build("answer_complaint", (Role.CHANCELLERY,), deadline=complaint.answer_deadline)
 
 
-def _find_resumption_deadline(case: Case, complaint: CaseComplaint) -> DeadlineBesideSteps | None:
-    """Return the deadline for resuming a benefit whose stop was cancelled. Usually the system does that at once."""
+def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> NonStepDeadline | None:
+    """Return the deadline for resuming a stopped benefit after a successful complaint. Usually it is resumed automatically."""
     if case.is_erased or not is_resumption_awaited(case, complaint):
         return None
     decided = complaint.decisions[-1]
@@ -83,15 +86,15 @@ def _find_resumption_deadline(case: Case, complaint: CaseComplaint) -> DeadlineB
         return None
     since, causes = decided.happened_at, tuple(e for e in case.events.values() if e.body is decided)
     deadline = compute_deadline(since, rule.term, case.calendar)
-    return DeadlineBesideSteps("resume_benefit", (Role.EXECUTOR,), since, deadline, rule.paragraph, causes, complaint)
+    return NonStepDeadline("resume_benefit", (Role.EXECUTOR,), since, deadline, rule.paragraph, causes, complaint)
 
 
-def find_deadline_as_it_stood(
+def find_non_step_deadline_as_of(
     case: Case, action: str, complaint: UUID | None, at: datetime
-) -> DeadlineBesideSteps | None:
-    """Return a deadline without the work that was done after `at`, or None if nothing was left to do by then."""
+) -> NonStepDeadline | None:
+    """Return the deadline for `action` as it was at the time `at`, or None if the work was already done by then."""
     events = [event for event in case.events.values() if event.at <= at or _sets_deadline(event)]
-    deadlines = list_deadlines_beside_steps(case.copy_with_events(events))
+    deadlines = list_non_step_deadlines(case.copy_with_events(events))
     return next((d for d in deadlines if (d.action, d.complaint_id) == (action, complaint)), None)
 
 
@@ -101,6 +104,9 @@ def _sets_deadline(event: CaseEvent) -> bool:
     return event.step is not None or isinstance(event.body, kinds)
 
 
-def get_step_named_beside_deadline(case: Case) -> str:
-    """Return the step that an escalation or a reminder names, because their readers expect a step of the procedure."""
+def get_step_code_for_non_step_deadline(case: Case) -> str:
+    """Return the code of the case's last completed step, for an escalation or reminder whose deadline has no step of its own.
+
+    Consumers of those events expect every one to name a step of the procedure.
+    """
     return case.progress.done[-1].step.code
