@@ -16,7 +16,7 @@ from shared.validation_messages import ErrorDescriber, describe_validation_error
 
 ContentT = TypeVar("ContentT")
 _NO_BREAK_SPACE_PATTERN = re.compile(r"^ *(-|(- )?[\w-]+:)?[\u00a0\u2000-\u200b\u202f]", re.MULTILINE)
-"""Matches the space of a word processor or web page in an indent or after a key, where YAML takes it for text."""
+"""Matches a no-break or other unusual space in an indent or after a key, which YAML would read as text."""
 
 
 class RegulationFileFault(NamedTuple):
@@ -56,14 +56,16 @@ def read_operator_text(path: Path) -> str:
         message = translate_message(
             "this file can't be read ({problem}); check its path and its permissions", problem=error.strerror
         )
-        raise InvalidRegulation([RegulationFileFault(path, None, _find_variable_naming(path), message)]) from None
+        raise InvalidRegulation(
+            [RegulationFileFault(path, None, _find_environment_variable_with_path(path), message)]
+        ) from None
     if "\0" in text[:2]:  # UTF-16 without a byte order mark
         raise InvalidRegulation([RegulationFileFault(path, None, "", not_utf8)])
     return text
 
 
-def _find_variable_naming(path: Path) -> str:
-    """Return the name of the setting that holds this path, which is where a wrong path must be corrected, or ""."""
+def _find_environment_variable_with_path(path: Path) -> str:
+    """Return the name of the environment variable that holds this path, so that an error can say where to correct it, or ""."""
     settings = (name for name, value in os.environ.items() if name.startswith("REGLAMENT_") and Path(value) == path)
     return next(settings, "")
 
@@ -95,7 +97,10 @@ def parse_operator_yaml(
 
 
 def _find_no_break_space(path: Path, text: str) -> list[RegulationFileFault]:
-    """Return the first line with such a space. It is the cause of the other faults, which would only mislead."""
+    """Return a fault for the first line with a no-break space in its indent or after a key.
+
+    It explains any other faults.
+    """
     if not (match := _NO_BREAK_SPACE_PATTERN.search(text)):
         return []
     message = translate_message("this line has a no-break space; type ordinary spaces instead")

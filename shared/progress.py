@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from typing import Any, TextIO, cast
 
 TERMINAL_DELAY_SECONDS = 2.0
-"""How long work may be silent before its line appears."""
+"""The progress line appears in a terminal once the command has printed nothing for this long."""
 LOG_INTERVAL_SECONDS = 15.0
 REDRAW_INTERVAL_SECONDS = 0.2
 BAR_WIDTH_COLUMNS = 12
@@ -29,7 +29,7 @@ class Progress:
 
     - `total`: None if it is not known. The line then has no bar.
     - `unit`: what `done` and `total` count, in the plural.
-    - `is_logged`: also report it if standard error is a file or a pipe. Programs read most commands' messages there.
+    - `is_logged`: also report progress if standard error is a file or a pipe. It is off by default, as programs parse it.
     """
 
     title: str
@@ -40,7 +40,7 @@ class Progress:
 
 
 def format_progress(progress: Progress, seconds: float, columns: int | None = None) -> str:
-    """Return the line for a terminal of this width, or without `columns` the line for a log."""
+    """Return the progress line for a terminal that is `columns` wide or, without `columns`, for a log."""
     count = f"{progress.done:,} of {progress.total:,}" if progress.total else f"{progress.done:,}"
     figures = "{}:{:02}".format(*divmod(int(seconds), 60))
     if progress.total or progress.done:
@@ -57,7 +57,7 @@ def format_progress(progress: Progress, seconds: float, columns: int | None = No
 
 @dataclass
 class ProgressDisplay:
-    """Draws the innermost work that is under way. Its thread runs only while there is such work."""
+    """Draws the progress line of the most recently started work, from a thread that runs only while work is under way."""
 
     stream: TextIO
     is_terminal: bool
@@ -70,7 +70,7 @@ class ProgressDisplay:
     _is_line_unfinished: bool = False
 
     def add(self, progress: Progress) -> None:
-        """Begin to show the work. If it directly follows other work, the clock runs on."""
+        """Start showing this work's progress. If it directly follows other work, the elapsed time is not reset."""
         with self.lock:
             self._under_way.append(progress)
             if self._thread is None and (self.is_terminal or progress.is_logged):
@@ -85,7 +85,7 @@ class ProgressDisplay:
                 self._erase()
 
     def write_output(self, stream: TextIO, text: str) -> int:
-        """Write the command's own output in place of the line. The line returns after the next silence."""
+        """Erase the progress line and write the command's own output. The line returns once the output pauses."""
         with self.lock:
             if text:
                 self._erase()
@@ -134,7 +134,7 @@ _display: ProgressDisplay | None = None
 
 @dataclass(eq=False)
 class _OutputBesideProgress:
-    """Stands in for standard output or standard error, so that nothing is printed into the line of progress."""
+    """Wraps standard output or standard error, and erases the progress line before anything is printed."""
 
     stream: TextIO
 
@@ -165,7 +165,7 @@ def track_progress(
 
 @contextmanager
 def show_progress() -> Iterator[None]:
-    """Show the work that is tracked while the block runs."""
+    """Display the progress of any `track_progress` block that runs inside this block."""
     global _display
     with ExitStack() as restore:
         if sys.stdout and sys.stderr:  # Either may be closed.
@@ -183,7 +183,10 @@ def _forget_display() -> None:
 
 
 def _pause_display() -> None:
-    """Wait until the thread has finished writing. A forked child would inherit the stream's lock and never get it."""
+    """Take the display's lock before a fork.
+
+    If its thread were writing, the child would inherit a stream lock that is never freed.
+    """
     if _display:
         _display.lock.acquire()
 

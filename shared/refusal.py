@@ -234,7 +234,7 @@ class DatabaseUnavailable(Refused, code="unavailable"):
 
 
 class DiskFull(DatabaseUnavailable, code="unavailable"):
-    """A disk is full. It keeps the code by which released clients know that they may retry."""
+    """A disk is full. The error code stays `unavailable`, so that existing clients know that they may retry."""
 
     @classmethod
     def text_key(cls) -> str:

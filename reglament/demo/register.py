@@ -10,7 +10,7 @@ from services.intake.question.commands import AnswerQuestion
 from services.intake.question.handlers import record_answer
 from services.intake.question.rules import select_answering_agencies
 from shared.case.loading import load_case, load_regulation_edition_contents
-from shared.case.questions import takes_answers
+from shared.case.questions import accepts_agency_answers
 from shared.contracts.questions import AnswerCode, QuestionAsked
 from shared.identity.agencies import AgencyRight
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
@@ -60,7 +60,12 @@ async def when_question_is_asked_then_answer_as_demo_register(work: UnitOfWork, 
     question = work.parse_event(QuestionAsked, row).question
     asked = [a for a in await list_agencies(work, include_ended=True) if not a.ended_at or a.ended_at > row.at]
     agencies = select_answering_agencies(asked, case, question)
-    if question in ANSWER_BY_QUESTION and takes_answers(case) and agencies and all(map(_is_untouched_mock, agencies)):
+    if (
+        question in ANSWER_BY_QUESTION
+        and accepts_agency_answers(case)
+        and agencies
+        and all(map(_is_untouched_mock, agencies))
+    ):
         today, reference = case.calendar.to_local_date(work.now), f"DEMO-{row.id.hex[:8].upper()}"
         command = AnswerQuestion(answer=ANSWER_BY_QUESTION[question], as_of=today, reference=reference)
         actor = work.actor

@@ -90,7 +90,10 @@ def compute_deadline(
 def _compute_office_deadline(
     moment: datetime, term: Term, calendar: Calendar, pauses: tuple[TimeLimitPause, ...]
 ) -> CalculatedDeadline:
-    """The result is cached, because every read model asks for a case's deadlines again after each of its events."""
+    """Compute the deadline of an office's time limit that starts at `moment`.
+
+    The result is cached, because every read model asks for a case's deadlines again after each of its events.
+    """
     start = _find_next_working_instant(moment, calendar)
     first = calendar.to_local_date(moment)
     if pauses or term.minutes or term.hours:
@@ -110,7 +113,7 @@ def compute_applicant_deadline(
     """Return the deadline of a period that the law gives to an applicant.
 
     An office's time limit starts when the office next works. An applicant's days, working days and months are counted
-    from the real day of the event, even a day off (Civil Code, article 173). A last day that is a day off still moves
+    from the date of the event, even if it is a day off (Civil Code, article 173). A last day that is a day off still moves
     to the next working day (article 175).
     """
     if term.minutes or term.hours:

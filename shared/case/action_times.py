@@ -10,7 +10,7 @@ from shared.case.progress import StepCompletion
 from shared.case.timeline import get_timeline_action_state
 
 
-class ActionTime(NamedTuple):
+class ActionDuration(NamedTuple):
     """A completed action, and the provider's working time during which one of its steps was open."""
 
     action: str
@@ -18,8 +18,8 @@ class ActionTime(NamedTuple):
     working_time: timedelta
 
 
-def list_action_times(case: Case) -> list[ActionTime]:
-    """Return the time at each completed action, in the order of the act.
+def list_action_durations(case: Case) -> list[ActionDuration]:
+    """Return how much working time each completed action of the case took, in the order in which the act lists them.
 
     Pauses of the time limits do not count. A step that was repeated counts until its last completion. The registration
     is left out, because no case waits for it.
@@ -30,7 +30,7 @@ def list_action_times(case: Case) -> list[ActionTime]:
         periods = sorted((opened_at, c.at) for c in done if (opened_at := _find_opening_time(case, c)))
         if periods and get_timeline_action_state(case, action) == "done":
             spans = (measure_working_time(*p, case.calendar, case.progress.pauses) for p in _remove_overlaps(periods))
-            times.append(ActionTime(action.code, max(c.at for c in done), sum(spans, timedelta())))
+            times.append(ActionDuration(action.code, max(c.at for c in done), sum(spans, timedelta())))
     return times
 
 

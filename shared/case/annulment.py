@@ -1,7 +1,7 @@
-"""Annulment of a case that was registered under another person's IIN.
+"""Annulment of a case that was registered under another person's IIN (individual identification number).
 
 An annulment is a withdrawal request with `mistake` set. The case is *disowned* from the moment of that request: the
-holder of the IIN no longer sees it. It is *annulled* once the service with custody has ended it.
+holder of the IIN no longer sees it. It is *annulled* once the service that is responsible for the case has ended it.
 """
 
 from shared.case.case import Case
@@ -25,7 +25,10 @@ def is_annulled(case: Case) -> bool:
 
 
 def is_about_annulment(case: Case, body: CaseFact) -> bool:
-    """Return whether the event requests an annulment or declines one. The applicant asked for neither."""
+    """Return whether the event requests an annulment or declines one.
+
+    Such an event has the type of a withdrawal event, but the request came from an official and not from the applicant.
+    """
     request = case.events.get(body.request) if isinstance(body, WithdrawalDeclined) else None
     asked = request.body if request else body
     return isinstance(asked, WithdrawalRequested) and asked.mistake

@@ -1,4 +1,4 @@
-"""Derives from a case's events whether the sum that a commission granted still stands, and who knows of it."""
+"""Derives from a case's events whether a commission's grant is still in force, and whether the applicant has been told."""
 
 from shared.case.case import Case
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
@@ -10,11 +10,14 @@ ANNOUNCING_STEP_KINDS = ("notify", "issue", "sign-contract")
 
 
 def is_sum_granted(case: Case) -> bool:
-    return case.procedure.awards_sum and is_grant_standing(case)
+    return case.procedure.awards_sum and is_grant_in_force(case)
 
 
-def is_grant_standing(case: Case) -> bool:
-    """Return whether a body's grant stands. An official who decides after the body has the last word."""
+def is_grant_in_force(case: Case) -> bool:
+    """Return whether a commission's or council's grant is still in force.
+
+    If an official decides the case after the vote, the official's decision counts.
+    """
     progress = case.progress
     if progress.ended and progress.ended.outcome in OUTCOMES_WITHOUT_GRANT:
         return False
@@ -28,9 +31,9 @@ def is_protocol_final(case: Case) -> bool:
 
 
 def get_announced_sum(case: Case) -> str | None:
-    """Return the granted sum once the applicant has been told of the decision.
+    """Return the sum that a commission granted, or None until the applicant has been told of the decision.
 
-    A vote of an earlier release names no sum, and neither does this function.
+    Also return None for a vote that an earlier release recorded, because such a vote names no sum.
     """
     if not is_sum_granted(case) or (vote := case.standing_vote) is None or vote.step is None:
         return None
@@ -38,10 +41,10 @@ def get_announced_sum(case: Case) -> str | None:
 
 
 def find_announced_ranking(case: Case) -> tuple[ApplicationDecided, bool] | None:
-    """Return a competition's result once the applicant has been told of it, and whether it is only preliminary.
+    """Return the case's result in a competition and whether it is preliminary, or None until the applicant has been told.
 
-    The preliminary decision is the announcement of a hearing. After one, a corrected result shows at once, so that
-    nobody objects to points that no longer stand.
+    A result is preliminary if the applicant knows it only from the announcement of an intended refusal. If the result
+    is corrected after that announcement, the correction is returned at once, so that nobody objects to outdated points.
     """
     vote = case.standing_vote if case.procedure.scores else None
     if vote is None or vote.step is None or vote.points is None:

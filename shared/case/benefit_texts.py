@@ -68,7 +68,7 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
 
 
 def _add_earlier_payments(sums: TextByLanguage, benefit: Giving) -> TextByLanguage:
-    """Add to a successor's sum how much of it had been paid under the cancelled decision, and how much was left."""
+    """Extend the text of a benefit's sum by how much was paid under an earlier, cancelled decision, and how much is left."""
     if not benefit.paid_before:
         return sums
     rest = Decimal(benefit.total) - Decimal(benefit.paid_before)
@@ -169,5 +169,5 @@ def _format_benefit_text(code: str, language: Language, **values: object) -> str
 
 
 def _add_paragraph(text: str, definition: BenefitDefinition, language: Language) -> str:
-    """Return the text followed by the benefit's paragraph. An assumed benefit has none."""
+    """Return the text followed by the paragraph of the act that defines the benefit, if the act has such a paragraph."""
     return f"{text}, {format_paragraph_reference(definition.paragraph, language)}" if definition.paragraph else text

@@ -27,7 +27,7 @@ from shared.procedure.benefits import PaymentTimeLimit
 from shared.procedure.general_law import CarryOutRule, find_carry_out_rule
 
 HOLD_EVENT_TYPES = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
-"""The latest of these events says whether the money is held."""
+"""The latest event of these types says whether a payment is held because the recipient has no usable bank account."""
 PAYMENT_EVENT_TYPES = (*HOLD_EVENT_TYPES, PaymentSentBack, GrantStopped, GrantResumed)
 
 
@@ -73,9 +73,10 @@ def describe_payment_deadline(
 
 
 async def is_late_payment_escalated(work: UnitOfWork, case: Case, at: datetime) -> bool:
-    """Return whether the payment of what is granted at `at` goes into the work queues. The decision records the answer.
+    """Return whether officials' work queues will track the payment deadline of a benefit that is granted at `at`.
 
-    Switching the policy on therefore never escalates the payments of earlier decisions.
+    They do if the provider has the policy `hearing` on. The decision's event stores the result, so switching the policy
+    on never affects the payments of earlier decisions.
     """
     rule = _find_payment_rule(case, case.calendar.to_local_date(at))
     return rule is not None and (await load_policies(work)).is_on(Policy.HEARING, case.registered.provider)
@@ -88,10 +89,10 @@ def _find_payment_rule(case: Case, day: date) -> PaymentTimeLimit | CarryOutRule
 
 
 def find_payment_deadline(case: Case) -> PaymentDeadline | None:
-    """Return the deadline of the case's payment.
+    """Return the deadline for paying the benefit that was granted in the case.
 
-    Return None if nothing is left to pay of what was payable at once, or if the decision was cancelled. A benefit can be
-    paid only after the case has ended with the notice, so there is no deadline before that.
+    Return None if every month that was payable on the day of the decision has been paid, or if the decision was
+    cancelled. Also return None while the case runs, because a benefit can be paid only after the case has ended.
     """
     gives, decision = get_granted_benefit(case), case.get_latest_event(ApplicationDetermined)
     if gives is None or decision is None or (ended := case.progress.ended) is None:
@@ -100,7 +101,7 @@ def find_payment_deadline(case: Case) -> PaymentDeadline | None:
     rule = _find_payment_rule(case, day)
     if rule is None or not _is_payment_outstanding(case, gives, day) or find_cancellation(case):
         return None
-    release, is_held = _trace_obstacles(case, gives, day)
+    release, is_held = _find_payment_release_and_hold(case, gives, day)
     since = max(decision.happened_at, release.at) if release else decision.happened_at
     cause = release if release and release.at > ended.at else ended.ending_event
     deadline = compute_deadline(since, rule.term, case.calendar)
@@ -111,7 +112,7 @@ def _is_payment_outstanding(case: Case, gives: Giving, decided_on: date) -> bool
     return any(month <= decided_on for month in calculate_payment_status(case, gives).due)
 
 
-def _trace_obstacles(case: Case, gives: Giving, decided_on: date) -> tuple[CaseEvent | None, bool]:
+def _find_payment_release_and_hold(case: Case, gives: Giving, decided_on: date) -> tuple[CaseEvent | None, bool]:
     """Return the last event that made the payment possible again, if any, and whether the payment is held now.
 
     A change of account restarts the time limit only if the money was held. Otherwise an office could move its own deadline.

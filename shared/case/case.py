@@ -73,7 +73,11 @@ class Case:
 
     @property
     def data_owner(self) -> DataOwner:
-        """The owner of the case's sensitive fields. The benefit of a list of recipients is not its applicant's secret."""
+        """The person whose key encrypts the case's sensitive fields.
+
+        A case with a list of benefit recipients does not count as private, because its benefit says nothing about the
+        applicant.
+        """
         return DataOwner(self.person, self.registered.get_data_owner().is_private and not self.procedure.people)
 
     @property
@@ -83,7 +87,10 @@ class Case:
 
     @property
     def applied_at(self) -> datetime:
-        """When the person applied. Their rights count from then, even in a successor, whose time limits start later."""
+        """When the person first applied.
+
+        Their rights count from then, even if the case was opened again after a cancelled decision.
+        """
         return self.registered.moments.get(APPLIED_MOMENT) or self.registered.moments["receipt"]
 
     @property
@@ -116,7 +123,7 @@ class Case:
 
     @property
     def awarded(self) -> str:
-        """The sum in tenge that the standing vote grants or, if it names none, the requested amount.
+        """The sum in tenge that the commission's current vote grants or, if no vote names a sum, the requested amount.
 
         Like `requested_amount`, it is empty if no money is asked for, and after an erasure.
         """

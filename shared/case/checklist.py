@@ -1,4 +1,4 @@
-"""The answers to a case's checklist, as intake and the commission show them."""
+"""Builds the API response with the yes-or-no questions that an official answered when checking an application."""
 
 from typing import Any
 
@@ -27,7 +27,10 @@ class ChecklistResponse(BaseModel):
 
 
 def collect_checklist(case: Case) -> dict[str, Any] | None:
-    """Return the questions in all languages with their answers, as JSON. Return None if there are no answers."""
+    """Return the case's checklist as JSON data: each question in all languages, with the official's answer.
+
+    Return None if no official has answered it, or if the applicant's data was erased.
+    """
     answered = case.get_latest_event(ChecklistAnswered)
     if answered is None or case.is_erased:
         return None

@@ -1,4 +1,4 @@
-"""Reads a case's part in a competition: its call, its lot, and the grounds on which a ranking refuses it."""
+"""Reads a case's part in a competition: its call for applications, its lot, and the grounds for refusing it by rank."""
 
 from enum import StrEnum
 
@@ -10,7 +10,10 @@ from shared.texts.texts import load_display_names
 
 
 class RankingGround(StrEnum):
-    """Why a ranked application does not win. An act's own ground with the same code replaces the built-in wording."""
+    """Why an application does not win a competition.
+
+    If the act has a ground for refusal with the same code, the act's wording replaces the built-in one.
+    """
 
     BELOW_THRESHOLD = "below-threshold"
     MONEY_RAN_OUT = "money-ran-out"
@@ -19,7 +22,7 @@ class RankingGround(StrEnum):
 
 
 def find_call(case: Case) -> Call | None:
-    """Return the call in which the person applied, as the case's own edition states it. A successor keeps its call."""
+    """Return the call for applications that was open when the person first applied, as the case's edition states it."""
     calls = case.procedure.calls
     return calls.find_open_application_period(case.applied_at, case.edition.act.zone) if calls else None
 
@@ -35,7 +38,10 @@ def find_lot(case: Case) -> str | None:
 
 
 def list_ranking_grounds(procedure: Procedure) -> list[LegalGroundForRefusal]:
-    """Return the grounds that follow from a competition's rules. They apply only after its ranking has refused."""
+    """Return the grounds for refusal that follow from a competition's rules, such as too few points.
+
+    They apply only to an application that has lost in the ranking.
+    """
     if (scores := procedure.scores) is None:
         return []
     ranking = next(step.code for _, step in procedure.steps.values() if step.kind == "decide")

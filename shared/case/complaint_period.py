@@ -19,7 +19,7 @@ DECIDING_DOCUMENT_KINDS = frozenset({"refusal", "decision", "notice", "extract"}
 
 
 class ContestableDecision(NamedTuple):
-    """A grant, a refusal or a stop.
+    """A decision that the applicant can complain of: a grant, a refusal, or a stop of their benefit.
 
     - `at`: when it was decided. The law of that day applies.
     - `told_at`: when the applicant was told, or None if they have not been told yet.
@@ -32,11 +32,14 @@ class ContestableDecision(NamedTuple):
 
 
 def find_decision_event(case: Case) -> CaseEvent | None:
-    """Return the event of the case's standing grant or refusal. An official's decision follows a body's vote."""
+    """Return the event of the grant or refusal that is in force in the case.
+
+    If a commission voted and an official then decided, the official's decision is returned.
+    """
     ended = case.progress.ended
     if ended and isinstance(ended.ending_event.body, ApplicationRefused):
         return ended.ending_event
-    events = _list_standing_step_events(case)
+    events = _list_events_of_completed_steps(case)
     for kind in (ApplicationDetermined, ApplicationRefused, ApplicationDecided):
         if event := max((e for e in events if isinstance(e.body, kind)), key=lambda e: e.version, default=None):
             return event
@@ -44,13 +47,16 @@ def find_decision_event(case: Case) -> CaseEvent | None:
 
 
 def find_contestable_decision(case: Case) -> ContestableDecision | None:
-    """Return the case's grant or refusal, or None if it has none. A body's advice to an official is not a decision."""
+    """Return the case's grant or refusal, or None if it has none.
+
+    A commission's vote that only advises an official does not count as a decision.
+    """
     decided, ended = find_decision_event(case), case.progress.ended
     if decided is None:
         return None
     later = [
         event
-        for event in _list_standing_step_events(case)
+        for event in _list_events_of_completed_steps(case)
         if event.at >= decided.at and event.step and event.step.outcome in DECISION_OUTCOMES
     ]
     told = [event.at for event in later if isinstance(event.body, ApplicantNotified | ResultIssued)]
@@ -65,13 +71,16 @@ def find_contestable_decision(case: Case) -> ContestableDecision | None:
 
 
 def find_contestable_stop(case: Case) -> ContestableDecision | None:
-    """Return the latest stop of the case's benefit, or None if there was none. Its message is sent at once."""
+    """Return the latest stop of the case's benefit, or None if there was none.
+
+    The applicant counts as told at the time of the stop, because the message about it is sent at once.
+    """
     stop = case.get_latest_event(GrantStopped)
     return ContestableDecision(stop.happened_at, stop.happened_at, stop.explains_complaint) if stop else None
 
 
 def find_complaint_time_limit(case: Case, decision: ContestableDecision) -> Term | None:
-    """Return the time to complain, or None if the law of the decision's day is not known."""
+    """Return the time limit for complaining of a decision, or None if no rule on complaints is known for the decision's date."""
     rule = find_complaint_rule(case.calendar.to_local_date(decision.at))
     if rule is None:
         return None
@@ -79,12 +88,15 @@ def find_complaint_time_limit(case: Case, decision: ContestableDecision) -> Term
 
 
 def calculate_complaint_deadline(case: Case, decision: ContestableDecision) -> datetime | None:
-    """Return the end of the time to complain, or None if that time has not begun or the law of its day is not known."""
+    """Return the deadline for complaining of a decision.
+
+    Return None if the applicant has not been told of the decision, or if no rule on complaints is known for its date.
+    """
     term = find_complaint_time_limit(case, decision)
     return compute_applicant_deadline(decision.told_at, term, case.calendar).at if term and decision.told_at else None
 
 
-def _list_standing_step_events(case: Case) -> list[CaseEvent]:
+def _list_events_of_completed_steps(case: Case) -> list[CaseEvent]:
     return [event for done in case.progress.done for event in done.events]
 
 

@@ -37,11 +37,11 @@ COMPLAINT_EVENT_TYPES = (
 
 @dataclass(frozen=True, slots=True)
 class CaseComplaint:
-    """One complaint, as the events about it.
+    """One complaint in a case, built from its events.
 
-    - `calendar`: today's, by which the deadlines are counted like those of open steps.
-    - `recorded_decisions`: in order, so a court's comes after the higher body's.
-    - `retracted_ordinals`: the places among them, counted from 1, of those that were recorded by mistake.
+    `calendar` is the current working-day calendar, by which the complaint's deadlines are counted. `recorded_decisions`
+    holds the decisions on the complaint, oldest first. `retracted_ordinals` holds the positions, counted from 1, of the
+    decisions that were recorded by mistake.
     """
 
     registered: ComplaintRegistered
@@ -53,7 +53,10 @@ class CaseComplaint:
 
     @property
     def decisions_by_ordinal(self) -> dict[int, ComplaintDecided]:
-        """The decisions that stand, oldest first. The ordinal identifies a decision's notice."""
+        """The decisions on the complaint that were not retracted, by position from 1.
+
+        The position identifies a decision's notice.
+        """
         numbered = enumerate(self.recorded_decisions, 1)
         return {ordinal: decision for ordinal, decision in numbered if ordinal not in self.retracted_ordinals}
 
@@ -97,12 +100,18 @@ class CaseComplaint:
 
     @property
     def pass_on_deadline(self) -> CalculatedDeadline:
-        """The deadline for satisfying the complaint or passing it on. It matters while the state is `registered`."""
+        """The deadline by which the provider must satisfy the complaint or pass it to the higher body.
+
+        It applies only while the complaint's state is `registered`.
+        """
         return compute_deadline(self.registered.received_at, self.rule.pass_on, self.calendar)
 
     @property
     def answer_deadline(self) -> CalculatedDeadline:
-        """The deadline for the answer. It matters while the complaint is open. An extension keeps the day it names."""
+        """The deadline for answering the complaint. It applies only while the complaint is open.
+
+        After an extension, it is the date that the extension names, and is not calculated again.
+        """
         if self.extended is None:
             return compute_deadline(self.registered.received_at, self.rule.answer, self.calendar)
         because = tuple(decode_deadline_reasons(self.extended.answer_because))
@@ -148,9 +157,9 @@ def describe_complaint_decision(case: Case, decision: ComplaintDecided) -> dict[
 
 
 def list_complaint_scans(case: Case) -> list[str]:
-    """Return the digests of the files that came with the complaints, and with the decisions on them.
+    """Return the digests of the files that came with the case's complaints, and with the decisions on them.
 
-    Those of a retracted decision are left out, because they may be about somebody else.
+    The files of a retracted decision are left out, because they may be about somebody else.
     """
     complaints = list_complaints(case)
     return [
@@ -159,7 +168,7 @@ def list_complaint_scans(case: Case) -> list[str]:
     ]
 
 
-def find_standing_stop(case: Case) -> CaseEvent | None:
+def find_benefit_stop_in_force(case: Case) -> CaseEvent | None:
     """Return the latest event about a stop of the case's benefit, unless the benefit has been resumed since."""
     events = (event for event in case.events.values() if isinstance(event.body, GrantStopped | GrantResumed))
     latest = max(events, key=lambda event: event.version, default=None)
@@ -172,7 +181,10 @@ def find_contested_stop(case: Case, complaint: CaseComplaint) -> GrantStopped | 
 
 
 def is_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
-    """Return whether the complaint has cancelled a stop that has been in force ever since it was complained of."""
+    """Return whether a complaint against the stop of a benefit has succeeded, but the benefit has not been resumed yet.
+
+    Return False if a different stop has replaced the contested one.
+    """
     stop = find_contested_stop(case, complaint) if complaint.outcome == "cancelled" else None
     if stop is None or complaint.registered.contested is None:
         return False
@@ -185,9 +197,10 @@ def is_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
 
 
 def is_debt_disputed(case: Case) -> bool:
-    """Return whether the overpaid sum must not be asked for, because a complaint halts the stop (Code, article 96).
+    """Return whether a complaint against the stop of a benefit forbids asking for the overpaid money back.
 
-    That lasts while the complaint is open and, if it succeeds, until the benefit has been resumed.
+    That lasts while the complaint is open and, if it succeeds, until the benefit has been resumed (Administrative
+    Procedural and Process-Related Code, article 96).
     """
     stop_complaints = (complaint for complaint in list_complaints(case) if complaint.about == "stop")
     return any(complaint.is_open or is_resumption_awaited(case, complaint) for complaint in stop_complaints)

@@ -20,8 +20,8 @@ class AccountContact(NamedTuple):
 def list_contacts_in_force(work: UnitOfWork, rows: Iterable[EventRow]) -> list[AccountContact]:
     """Return the contact details among an account's events, oldest first.
 
-    Details that were entered with a password from a counter are left out once that password has been voided, because
-    the clerk may have entered them.
+    A password that was set with a counter clerk's code may be known to that clerk. Once such a password has been
+    voided, the details that were entered with it are therefore left out.
     """
     contacts: list[AccountContact] = []
     for row in sorted(rows, key=lambda row: row.version):

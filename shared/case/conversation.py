@@ -13,7 +13,10 @@ def list_messages(case: Case) -> list[tuple[CaseEvent, MessagePosted]]:
 
 
 def is_unanswered(case: Case) -> bool:
-    """Return whether the last message is the applicant's. After an erasure, nobody can read or answer it."""
+    """Return whether the last message in the case is the applicant's, so that the office owes an answer.
+
+    Return False if the applicant's data was erased, because nobody can read the message any more.
+    """
     last = case.get_latest_event(MessagePosted)
     return last is not None and last.sender == "applicant" and not case.is_erased
 

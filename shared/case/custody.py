@@ -54,7 +54,8 @@ def _find_next_responsible_service(
 def _is_prerequisite_met(procedure: Procedure, events: CaseEventSet, after: StepPrecondition, event: CaseEvent) -> bool:
     """Return whether the prerequisite step `after` was done or skipped when `event` was written.
 
-    A notice is not waited for. The notification service cannot hold a case, so nobody would be responsible meanwhile.
+    A step that sends a notice always counts as done. The notification service cannot be responsible for a case, so
+    waiting for the notice would leave the case without a responsible service.
     """
     step = procedure.steps[after.step][1]
     if get_service_responsible_for_step_kind(step.kind) is None:
@@ -73,9 +74,10 @@ def _is_step_skipped(procedure: Procedure, events: CaseEventSet, step: Procedure
 
 
 def _find_step_outcome(procedure: Procedure, events: CaseEventSet, code: str, event: CaseEvent) -> str | None:
-    """Return the outcome that a step had when `event` was written, or None if the step or a part was not done.
+    """Return the outcome that a step had when `event` was written, or None if the step was not complete.
 
-    Parts count only together with those of the same round: a new protocol must be signed again by everybody.
+    A step with several parts, such as signatures, is complete only if all parts belong to the same round. For example,
+    a new protocol must be signed again by everybody.
     """
     step_events = _list_known_step_events(events, code, event)
     newest = step_events[-1] if step_events else None

@@ -12,16 +12,21 @@ FeeState = Literal["paid", "unpaid", "unconfirmed"]
 
 
 class FeeStatus(NamedTuple):
-    """`amount` is in tenge. It is None if the fee depends on an MCI that was not entered when the gateway was asked."""
+    """The amount of a case's fee in tenge, and whether it was paid.
+
+    `amount` is None if the fee depends on a monthly calculation index (MCI) that had not been entered when the payment
+    gateway was asked.
+    """
 
     amount: str | None
     state: FeeState
 
 
 def find_fee_status(case: Case) -> FeeStatus | None:
-    """Return the status of the case's fee, or None if it has no fee or its answers were erased. A successor has no fee.
+    """Return the status of the case's fee, or None if there is no fee or the applicant's data was erased.
 
-    One `yes` outweighs any `no`, because the applicant may have paid later, or through another gateway.
+    A case that repeats a cancelled decision has no fee. One `yes` from a payment gateway outweighs any `no`, because
+    the applicant may have paid later, or through another gateway.
     """
     if case.procedure.fee is None or case.is_erased or case.registered.anew_of:
         return None

@@ -1,4 +1,4 @@
-"""The decision and the stop that an applicant can complain of, and until when."""
+"""Lists what an applicant can complain of in a case (the decision, or a stop of their benefit), and until when."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -12,13 +12,16 @@ from shared.case.complaint_period import (
     find_contestable_stop,
     find_decision_event,
 )
-from shared.case.complaints import find_standing_stop
+from shared.case.complaints import find_benefit_stop_in_force
 from shared.case.successors import find_cancellation, find_grant_replacement
 from shared.contracts.complaints import ComplaintSubject
 
 
 class Grievance(NamedTuple):
-    """Something that can be complained of: its event, if it has one, and the end of the time to complain, if known."""
+    """A subject of a possible complaint.
+
+    `contested` is the id of its event, and `complain_by` the deadline, if known.
+    """
 
     about: ComplaintSubject
     contested: UUID | None = None
@@ -26,12 +29,15 @@ class Grievance(NamedTuple):
 
 
 def list_contestable_acts(case: Case) -> list[Grievance]:
-    """Return the stop and the decision that are in force, and that the applicant has been told of."""
+    """Return what the applicant can complain of now: a stop of their benefit, and the decision on their application.
+
+    Each is included only if it is in force and the applicant has been told of it.
+    """
     if case.is_erased or is_disowned(case):
         return []
     acts = []
     if (
-        (stopped := find_standing_stop(case))
+        (stopped := find_benefit_stop_in_force(case))
         and (stop := find_contestable_stop(case))
         and not find_grant_replacement(case)
     ):

@@ -22,16 +22,19 @@ from shared.contracts.hearing import (
 )
 
 MAX_OBJECTIONS = 20
-"""The most objections that one step's refusal has to answer."""
+"""The maximum number of objections that an applicant can make to the intended refusal in one step."""
 HearingState = Literal["open", "refused", "granted", "lapsed"]
 """`granted` includes an admission after a check. A hearing has `lapsed` if the case went on or ended otherwise."""
 VOTE_STEP_KINDS = ("convene", "sit", "decide")
-"""Undoing a step of these kinds takes away the vote on which an announcement rests."""
+"""Undoing a step of these kinds cancels a commission's vote, so a refusal that was announced after that vote lapses."""
 
 
 @dataclass(frozen=True, slots=True)
 class Objection:
-    """An objection, with the id of its event. `answer` is None unless a refusal saw the objection."""
+    """An applicant's objection to an intended refusal, with the id of its event.
+
+    `answer` is None until a refusal is recorded that takes the objection into account.
+    """
 
     id: UUID
     body: ApplicantObjected
@@ -49,7 +52,7 @@ class Hearing:
     - `announcement`: the event, whose payload is `intent`.
     - `told_at`, `object_until`, `refuse_from`: the announced instants, or the later ones of a delivery on paper.
     - `is_delivery_stated`: whether an official stated `told_at`. Otherwise it is the time of the announcement.
-    - `objections`: those to every announcement of the same step, oldest first. Another ground does not silence them.
+    - `objections`: those to every announcement for the same step, oldest first, even if the ground has changed since.
     - `waiver`: the waiver of this announcement, if any.
     """
 
@@ -69,12 +72,15 @@ class Hearing:
 
     @property
     def heard_at(self) -> datetime:
-        """The first instant at which the refusal is possible: `refuse_from`, or the time of an earlier waiver."""
+        """The first instant at which the office may refuse: `refuse_from`, or the earlier time at which the applicant waived."""
         return min(self.refuse_from, self.waiver.happened_at) if self.waiver else self.refuse_from
 
 
 def list_announcements(case: Case) -> list[tuple[CaseEvent, RefusalIntended]]:
-    """Return the case's announcements of a refusal, oldest first. Intake's check precedes every other decision."""
+    """Return the case's announcements of an intended refusal, oldest first.
+
+    The intake service's announcements come first, because its check of the application precedes every other decision.
+    """
     found = [(e, e.body) for e in case.events.values() if isinstance(e.body, RefusalIntended)]
     timely = (pair for pair in found if pair[0] not in case.progress.late_events)
     return sorted(timely, key=lambda pair: (pair[0].source != "intake", pair[0].version))
@@ -134,6 +140,9 @@ def _find_hearing_state(case: Case, intent: RefusalIntended, later: Sequence[Cas
 
 
 def _collect_answers(events: Sequence[CaseEvent]) -> dict[UUID, ObjectionAnswer]:
-    """Return the answers by objection. Those of a corrected refusal replace the earlier ones."""
+    """Return the officials' answers by the id of the objection.
+
+    A corrected refusal's answers replace the earlier ones.
+    """
     refusals = (event.body for event in events if isinstance(event.body, AnswersObjections))
     return {answer.objection: answer for refusal in refusals for answer in refusal.answers}

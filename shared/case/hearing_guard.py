@@ -1,4 +1,4 @@
-"""The rule that nobody is refused unheard: when it applies, the announcement that it needs, and the guard itself."""
+"""Enforces the applicant's right to be heard: a refusal must be announced first, and must answer every objection."""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
@@ -15,7 +15,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import HearingRule, find_hearing_rule
 
 MAX_DELIVERY_DAYS = 60
-"""A later day of delivery is taken for a typing error. It could not be corrected, because periods never shrink."""
+"""The maximum time from announcing a refusal to its delivery. A later date is rejected, as a typo could not be undone."""
 
 
 def is_hearing_required(case: Case, policies: PolicySettings, at: datetime) -> bool:
@@ -24,12 +24,18 @@ def is_hearing_required(case: Case, policies: PolicySettings, at: datetime) -> b
 
 
 async def load_is_hearing_required(work: UnitOfWork, case: Case, at: datetime) -> bool:
-    """Answer as `is_hearing_required` does. The policies are read only if the law gives the case a hearing."""
+    """Return whether a refusal that is dated `at` needs a hearing.
+
+    Load the policies only if the law provides for one.
+    """
     return _is_hearing_owed_by_law(case, at) and is_hearing_required(case, await load_policies(work), at)
 
 
 def _is_hearing_owed_by_law(case: Case, at: datetime) -> bool:
-    """Apply the law of the day `at`. A hearing that has begun is owed on any day, so no stated date avoids it."""
+    """Return whether the law in force at `at` gives the applicant a hearing before a refusal.
+
+    Always return True if a hearing is open, so that an official cannot avoid it by stating another date.
+    """
     if find_applicable_hearing_rule(case.procedure, case.calendar.to_local_date(at)):
         return True
     hearing = find_hearing(case)
@@ -46,10 +52,10 @@ def build_refusal_intent(
     told_at: datetime | None = None,
     sitting: UUID | None = None,
 ) -> RefusalIntended:
-    """Build the announcement that `step` is going to refuse the application. Its document's code is added later.
+    """Build the event that announces to the applicant that `step` is going to refuse the application.
 
-    It is always dated now, because an earlier date would shorten the applicant's periods. After a vote, record it
-    behind the ApplicationDecided event.
+    The event is always dated now, because an earlier date would shorten the time to object. The caller adds the code of
+    the announcement's document. After a vote, the caller must record the ApplicationDecided event first.
     """
     told_at = _resolve_delivery_time(case, now, told_at or now)
     periods = calculate_hearing_periods(_get_rule_of_announcement(case, now), case.calendar, told_at)
@@ -67,7 +73,7 @@ def build_refusal_intent(
 
 
 def build_announcement_delivery(case: Case, told_at: datetime, now: datetime) -> AnnouncementDelivered:
-    """Build the event that counts the periods of the open hearing from a later day."""
+    """Build the event that records when an announced refusal reached the applicant, and recounts the time to object from then."""
     hearing = require_open_hearing(case)
     announced_at = hearing.intent.happened_at
     told_at = _resolve_delivery_time(case, announced_at, told_at)
@@ -91,7 +97,10 @@ def _get_rule_of_announcement(case: Case, announced_at: datetime) -> HearingRule
 
 
 def _resolve_delivery_time(case: Case, announced_at: datetime, told_at: datetime) -> datetime:
-    """Check a stated time of delivery. An earlier hour of the announcement's own day changes no period, and passes."""
+    """Validate and return the time at which, according to an official, an announced refusal reached the applicant.
+
+    A time on the day of the announcement but before it is accepted, and is replaced by the time of the announcement.
+    """
     if case.calendar.to_local_date(told_at) < case.calendar.to_local_date(announced_at):
         raise refusals.DeliveryTooEarly(earliest=case.format_local_time(announced_at))
     if told_at > announced_at + timedelta(days=MAX_DELIVERY_DAYS):
@@ -110,7 +119,7 @@ def require_open_hearing(case: Case) -> Hearing:
 
 
 async def require_no_correction_heard(work: UnitOfWork, case: Case, step: str) -> None:
-    """Raise CorrectionBeingHeard if `step` would make a decision final that an official is about to correct to a refusal."""
+    """Raise CorrectionBeingHeard if `step` would make a decision final while a hearing about changing it to a refusal is open."""
     hearing = find_hearing(case)
     if hearing is None or not hearing.is_open or hearing.intent.sitting:
         return
@@ -121,7 +130,10 @@ async def require_no_correction_heard(work: UnitOfWork, case: Case, step: str) -
 
 
 def find_hearing_of_refusal(case: Case, step: str) -> Hearing | None:
-    """Return the hearing on which a refusal in this step would rest. One that ended in a refusal serves its correction."""
+    """Return the hearing that applies to a refusal in this step, or None.
+
+    A hearing that has ended in a refusal still applies, so that correcting the refusal needs no new hearing.
+    """
     hearing = find_hearing(case)
     return (
         hearing if hearing and hearing.intent.refusing_step == step and hearing.state in ("open", "refused") else None
@@ -131,10 +143,10 @@ def find_hearing_of_refusal(case: Case, step: str) -> Hearing | None:
 def require_applicant_heard(
     case: Case, step: str, ground: str, at: datetime, answers: Mapping[UUID, str], *, is_required: bool
 ) -> tuple[ObjectionAnswer, ...]:
-    """Check that `step` may refuse on this ground at the time `at`, and return the answers that its event must keep.
+    """Check that `step` may refuse on this ground at the time `at`, and return the answers to store in the refusal's event.
 
-    `answers` holds the official's texts by the id of the objection. If no hearing is required, nothing is held back,
-    but the result still names the objections that the refusal saw.
+    `answers` holds the official's texts by the id of the objection. If no hearing is required, neither the waiting time
+    nor the answers are enforced, but the result still lists every known objection.
     """
     hearing = find_hearing_of_refusal(case, step)
     objections = hearing.objections if hearing else ()

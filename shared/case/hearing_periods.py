@@ -1,6 +1,6 @@
-"""Which procedures the general law gives a hearing, and the periods of a hearing.
+"""Decides whether the law requires a hearing before a refusal, and calculates the time to object and the earliest refusal.
 
-The periods are the applicant's, so they are counted from the real day of the announcement, even a day off.
+Both periods are counted from the date on which the applicant was told, even if it is a day off.
 """
 
 from datetime import date, datetime, time, timedelta
@@ -14,7 +14,7 @@ from shared.procedure.format import Procedure
 from shared.procedure.general_law import HearingRule, find_hearing_rule
 
 NOMINAL_DAYS_BY_UNIT = {"minutes": 1 / 480, "hours": 1 / 8, "working_days": 1, "days": 1, "months": 30}
-"""Compares a procedure's total with the law's `not_under`, which may use another unit (assumed)."""
+"""Rough lengths in days (assumed), for comparing two time limits that are stated in different units."""
 
 
 class HearingPeriods(NamedTuple):
@@ -23,9 +23,10 @@ class HearingPeriods(NamedTuple):
 
 
 def find_applicable_hearing_rule(procedure: Procedure, day: date) -> HearingRule | None:
-    """Return the rule by which a refusal of this day needs a hearing, whatever the provider's policy is.
+    """Return the legal rule that requires a hearing before a refusal on this day, ignoring the provider's policy.
 
-    There is none before the law came into force, for a list of people, or for a procedure with a short total.
+    Return None if the law was not yet in force, if the procedure handles a list of recipients, or if its total time
+    limit is shorter than the rule's `not_under`.
     """
     rule = find_hearing_rule(day)
     if rule is None or procedure.people:
@@ -35,9 +36,10 @@ def find_applicable_hearing_rule(procedure: Procedure, day: date) -> HearingRule
 
 
 def calculate_hearing_periods(rule: HearingRule, calendar: Calendar, told_at: datetime) -> HearingPeriods:
-    """Return the periods of an announcement that reached the applicant at `told_at`.
+    """Return until when an applicant who was told at `told_at` may object, and from when the office may refuse.
 
-    The refusal is possible from the start of work on the last day of `before`, but never while one may still object.
+    The office may refuse from the start of work on the last day of the period `rule.before`, but never while the
+    applicant may still object.
     """
     object_until = compute_applicant_deadline(told_at, rule.object, calendar).at
     last_day = calendar.to_local_date(compute_applicant_deadline(told_at, rule.before, calendar).at)

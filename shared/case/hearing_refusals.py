@@ -4,7 +4,7 @@ from shared.refusal import Refused
 
 
 class NotHeardYet(Refused):
-    """The refusal was announced, but the applicant's time is not over, and the applicant has not waived it."""
+    """The refusal was announced, but the waiting time for objections is not over, and the applicant has not waived it."""
 
     param_names = ("refuse_from",)
     is_temporary = True

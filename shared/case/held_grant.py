@@ -1,4 +1,8 @@
-"""Keeps a successor from leaving the applicant with less than they had before their complaint (Code, article 98(6))."""
+"""Ensures that a decision made again after a complaint gives the applicant no less than the cancelled decision did.
+
+The new decision is made in a new case, the *successor*. The rule is article 98(6) of the Administrative Procedural and
+Process-Related Code.
+"""
 
 from decimal import Decimal
 
@@ -32,10 +36,10 @@ class ShorterThanBefore(Refused):
 
 
 def find_held_grant(case: Case) -> HeldGrant | None:
-    """Return what the chain of this ended case has granted so far, or None if the applicant holds nothing.
+    """Return what this ended case and its predecessors have granted the applicant, or None if they granted nothing.
 
-    A grant whose contract was never signed still is the least that the successor may give. The exception is a grant
-    that was declined or has lapsed where applicants compete, because it may have gone to another applicant since.
+    A successor case may not give less. That also holds for a grant whose contract was never signed, unless applicants
+    compete for the money, which may then have gone to another applicant.
     """
     earlier, decision, ended = case.registered.held, find_last_decision(case), case.progress.ended
     if ended is None:
@@ -58,21 +62,24 @@ def _do_applicants_compete(case: Case) -> bool:
     return bool(case.procedure.scores or ((call := find_call(case)) and call.tenge))
 
 
-def require_refusable(case: Case) -> None:
-    """Raise RefusalAfterOwnComplaint if an earlier case of the chain has granted the application."""
+def require_no_earlier_grant(case: Case) -> None:
+    """Raise RefusalAfterOwnComplaint if this case repeats a cancelled decision that had granted the application."""
     if case.registered.held:
         raise RefusalAfterOwnComplaint(number=case.registered.predecessors[-1].number)
 
 
 def require_sum_not_less(case: Case, granted: str) -> None:
-    """Raise LessThanBefore if an earlier case of the chain has granted more tenge."""
+    """Raise LessThanBefore if this case repeats a cancelled decision that had granted more than `granted` tenge."""
     held = case.registered.held
     if held and held.sum and Decimal(granted) < Decimal(held.sum):
         raise LessThanBefore(least=held.sum)
 
 
 def require_benefit_not_less(case: Case, benefit: Giving) -> None:
-    """Raise LessThanBefore or ShorterThanBefore. Money and a right cannot be compared, so neither replaces the other."""
+    """Raise LessThanBefore or ShorterThanBefore if the benefit is smaller or ends sooner than under the cancelled decision.
+
+    Money and a non-cash right cannot be compared, so neither may replace the other.
+    """
     require_sum_not_less(case, benefit.total)
     held = case.registered.held
     if held and held.last and (benefit.last is None or benefit.last < held.last):
@@ -80,13 +87,14 @@ def require_benefit_not_less(case: Case, benefit: Giving) -> None:
 
 
 def require_vote_not_worse(case: Case) -> None:
-    """Raise RefusalAfterOwnComplaint or LessThanBefore for a body's vote.
+    """Raise RefusalAfterOwnComplaint or LessThanBefore if a commission's vote gives less than the cancelled decision did.
 
-    An official may grant a sum against a body's advice, but not a benefit, so only such advice may be negative.
+    A negative vote is allowed only if it is advice on a sum of money, because the deciding official can still grant the
+    sum. An official cannot grant a benefit against the commission's advice.
     """
     if not case.registered.held or (vote := case.standing_vote) is None or vote.step is None:
         return
     if vote.step.outcome == "granted" and vote.sum:
         require_sum_not_less(case, vote.sum)
     elif vote.step.outcome == "refused" and (case.procedure.gives or not case.get_steps_of_kind("determine")):
-        require_refusable(case)
+        require_no_earlier_grant(case)

@@ -44,7 +44,7 @@ class TimeLimit:
 
     @property
     def is_kept(self) -> bool:
-        """Whether the limit stopped in time, so that it can no longer be missed."""
+        """Whether the time limit stopped running by its deadline, so that it can no longer be missed."""
         return self.stopped_at is not None and self.stopped_at <= self.due
 
 
@@ -88,7 +88,7 @@ def find_outcome_deadline(case: Case, step: ProcedureStep, outcome: str) -> date
 
 
 def list_limits_beyond_open_steps(case: Case, limits: Iterable[TimeLimit]) -> list[TimeLimit]:
-    """Return the running limits that are not the deadline of an open step, such as the total or a later decision's."""
+    """Return the running time limits that belong to no open step, such as the limit for the whole service or for a later step."""
     step_deadlines = {(o.action.code, case.get_step_deadline(o.step.code)) for o in case.progress.open_steps}
     return [limit for limit in limits if limit.is_running and (limit.action, limit.due) not in step_deadlines]
 
@@ -177,7 +177,7 @@ def _find_deadline_missed_before_replacement(
 def _iter_superseded_limits(
     case: Case, evaluator: StepEvaluator, started: OpenStep, completions: list[CaseEvent]
 ) -> Iterator[TimeLimit]:
-    """Yield the missed limits of earlier rounds, for a limit that starts anew whenever another step is repeated."""
+    """Yield the deadlines that an action missed before its time limit was restarted by the repetition of an earlier step."""
     action = started.action
     if action.runs_from is None or (start_step := action.runs_from.latest) is None:
         return

@@ -11,7 +11,7 @@ from shared.texts.languages import Language
 
 
 async def can_reach_through_cabinet(work: UnitOfWork, case: Case) -> bool:
-    """Return whether the applicant, or a representative whose power is valid, can log in and read this case."""
+    """Return whether the applicant, or a representative with a valid power of attorney, can log in and read this case."""
     if case.registered.channel == "portal":
         return True
     readers = [case.registered.applicant.account]
@@ -27,13 +27,13 @@ async def can_reach_through_cabinet(work: UnitOfWork, case: Case) -> bool:
 
 
 async def load_cabinet_access(work: UnitOfWork, account: UUID) -> CabinetAccessChanged | None:
-    """Return the latest event that says what the account's cabinet shows, or None if it was never opened."""
+    """Return the latest event that says which cases an account can read online, or None if its holder could never log in."""
     rows = [row for row in await work.load_events(str(account)) if row.type == CabinetAccessChanged.name()]
     return work.parse_event(CabinetAccessChanged, max(rows, key=lambda row: row.version)) if rows else None
 
 
 async def build_notice_channel_choices(work: UnitOfWork, case: Case, language: Language) -> dict[str, str]:
-    """Return the options of a form's `channel` field. Paper is always possible."""
+    """Return the channels that a form offers for sending a notice: paper, and the cabinet if the applicant can log in."""
     return get_choice_titles(
         ["cabinet", "paper"] if await can_reach_through_cabinet(work, case) else ["paper"], language
     )

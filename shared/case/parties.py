@@ -29,7 +29,10 @@ COUNT_LIST_BATCHES_SQL = "select count(*) from events where subject = any($1::te
 
 @dataclass(frozen=True, slots=True)
 class CallerIdentity:
-    """Recognises the caller's own IIN by the digest in their access token, which needs no query."""
+    """Checks whether an IIN (identification number) is the caller's own.
+
+    It uses the digest in their access token, not a query.
+    """
 
     caller: Caller
     secret: bytes = field(repr=False)
@@ -67,7 +70,7 @@ async def require_caller_not_party(work: UnitOfWork, identity: CallerIdentity, c
 
 
 async def filter_parties(work: UnitOfWork, case: Case, officials: Collection[UUID]) -> set[UUID]:
-    """Return those of these officials' accounts that belong to parties to the case."""
+    """Return the accounts among `officials` whose holders are parties to the case, such as the applicant or a relative."""
     parties = get_party_accounts(case).intersection(officials) | await _filter_listed_accounts(work, case, officials)
     if party_numbers := get_party_numbers(case):
         numbers = await load_official_numbers(work, officials)

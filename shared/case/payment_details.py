@@ -24,9 +24,9 @@ def get_registered_payment_details(case: Case) -> PaymentDetails | None:
 
 
 def get_payment_details(case: Case) -> PaymentDetails | None:
-    """Return how the applicant is paid now.
+    """Return the applicant's current bank account or choice of cash, or None if the case's events name neither.
 
-    Earlier releases published no accounts, so for their cases the commission service may know more.
+    Earlier releases did not publish bank accounts, so for their cases only the commission service may know the account.
     """
     change = case.get_latest_event(PaymentDetailsChanged)
     return change.payment if change else get_registered_payment_details(case)

@@ -19,11 +19,13 @@ class CaseOrder(NamedTuple):
 
 
 def find_case_order(case: Case) -> CaseOrder | None:
-    """Return the order of a contract in force or of a paid list of recipients. Goods need no order, nor does
-    a contract without money, or a successor's that adds nothing.
+    """Return the payment order for the case's signed contract or for its paid list of recipients.
 
-    The sum of an erased applicant's contract is None. A corrected sum is erased with them, and the registered one must
-    never take its place.
+    Return None if no money is to be paid: the grant is in goods, the contract has no sum, or earlier contracts cover
+    the whole sum.
+
+    The order's `sum` is None if the applicant's data was erased. The registered sum cannot be used then, because an
+    erased correction may have changed it.
     """
     if case.get_latest_event(ContractSigned) and case.procedure.asks_for_amount:
         amount = None if case.is_erased else get_contract_sum(case)

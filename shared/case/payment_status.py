@@ -61,7 +61,10 @@ def calculate_payment_status(case: Case, gives: Giving) -> Standing:
 
 
 def calculate_unpaid_sums(case: Case, gives: Giving) -> dict[date, Decimal]:
-    """Return what is still open of each month's payment, even if the benefit is stopped. A replaced benefit has none."""
+    """Return the unpaid part of each month's payment, even if the benefit is stopped.
+
+    The result is empty if the benefit of a later case has replaced this one.
+    """
     if find_grant_replacement(case):
         return {}
     paid, counted = calculate_paid_sums(case, gives), case.get_latest_event(EarlierPaymentsCounted)
@@ -72,7 +75,10 @@ def calculate_unpaid_sums(case: Case, gives: Giving) -> dict[date, Decimal]:
 
 
 def calculate_paid_sums(case: Case, gives: Giving) -> dict[date, Decimal]:
-    """Return what reached the applicant in this case for each month. A payment settles all that is open of its months."""
+    """Return how much was paid to the applicant in this case for each month, less what the bank returned.
+
+    A payment always covers the whole remaining amount of the months that it names.
+    """
     paid, counted = dict[date, Decimal](), None
     for event in sorted(case.events.values(), key=lambda e: e.version):
         match change := event.body:

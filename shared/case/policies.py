@@ -40,7 +40,10 @@ class PolicySettings:
         return event is not None and event.on
 
     def is_on_anywhere(self, policy: Policy) -> bool:
-        """Return whether any provider has the policy on. This governs roles that belong to no provider."""
+        """Return whether any provider has the policy on.
+
+        Roles that belong to no provider, such as the operator, follow this result.
+        """
         return any(event.on for event in self.latest_events.values() if event.policy == policy)
 
 
@@ -51,6 +54,6 @@ async def load_policies(work: UnitOfWork) -> PolicySettings:
 
 
 class SelfGrantForbidden(Refused, code="self-grant"):
-    """Under the policy `separate-duties`, nobody grants themselves a role or a seat."""
+    """Under the policy `separate-duties`, nobody may give themselves a role or a seat on a commission."""
 
     status = 422

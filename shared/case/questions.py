@@ -17,7 +17,10 @@ class CaseQuestion(NamedTuple):
     answers: list[QuestionAnswered]
 
     def get_answer_of(self, agency: str) -> QuestionAnswered | None:
-        """Return the agency's latest answer. It has two if it first answered `unknown`."""
+        """Return the agency's latest answer to this question.
+
+        An agency that first answered `unknown` may have answered again.
+        """
         return next((answer for answer in reversed(self.answers) if answer.agency == agency), None)
 
 
@@ -33,14 +36,14 @@ def list_questions(case: Case) -> list[CaseQuestion]:
     return list(questions.values())
 
 
-def takes_answers(case: Case) -> bool:
-    """Return whether answers are still of use: the case is running, and is about the person whom it names."""
+def accepts_agency_answers(case: Case) -> bool:
+    """Return whether agencies may still answer the case's questions: it has not ended, been erased or been annulled."""
     return not (case.progress.ended or case.is_erased or is_disowned(case))
 
 
 def has_open_question(case: Case, agency: str, answered_codes: Collection[str]) -> bool:
     """Return whether the case waits for an answer from this agency, which answers the questions `answered_codes`."""
-    return takes_answers(case) and any(
+    return accepts_agency_answers(case) and any(
         question.asked.question in answered_codes and not question.get_answer_of(agency)
         for question in list_questions(case)
     )

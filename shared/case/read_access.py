@@ -43,7 +43,7 @@ class CasePart(Enum):
     EXAMINATION = auto()
     """The experts' opinions and conclusions."""
     SITTINGS = auto()
-    """The agendas, votes and protocols. A seat in the body opens them too, which the commission service checks."""
+    """The agendas, votes and protocols. The commission service also lets the commission's members read them."""
     DECISION = auto()
     """The document by which one official grants or refuses."""
     RESULT_DOCUMENTS = auto()
@@ -54,7 +54,7 @@ class CasePart(Enum):
     BANK_ACCOUNTS = auto()
     """The recipients' account numbers, and the pay lists that hold them."""
     PAYMENT_REVIEW = auto()
-    """Changed and shared accounts and repeated payments. It checks those who pay, so they do not read it."""
+    """The report of changed or shared bank accounts and repeated payments. The officials who pay may not read it."""
     EVENTS = auto()
     """The stored events with all their fields."""
 
@@ -146,7 +146,10 @@ class CaseScope:
 
     @classmethod
     def from_case(cls, case: Case) -> "CaseScope":
-        """Return the scope of a case without its invited members, who take a query, and its contract's state."""
+        """Build the scope from a case's events.
+
+        The caller sets `invited_members` and `is_contract_open` if it needs them.
+        """
         steps = case.procedure.steps.values()
         return cls(
             case.registered.provider,
@@ -158,13 +161,13 @@ class CaseScope:
 
 
 def can_read(caller: Caller, part: CasePart, scope: CaseScope) -> bool:
-    """Return whether one of the caller's roles opens this part of the case."""
+    """Return whether one of the caller's roles allows reading this part of the case."""
     readers = READERS[part]
     return any(g.role in readers and _is_related(caller.account, g, readers[g.role], scope) for g in caller.grants)
 
 
 def require_reader(caller: Caller, part: CasePart, scope: CaseScope) -> None:
-    """Check that one of the caller's roles opens this part of the case.
+    """Check that one of the caller's roles allows reading this part of the case.
 
     Raises CallerLacksRoleInGovernmentOffice for an official of another office, BankAccountsWithheld for an official of
     the provider who does not pay, and otherwise UnknownApplication.
@@ -206,7 +209,7 @@ def list_readable_offices(caller: Caller, part: CasePart) -> list[str] | None:
 
 
 def list_register_roles(part: CasePart) -> list[Role]:
-    """Return the roles that open this part of all an office's cases, and may therefore list and search them."""
+    """Return the roles that may read this part of every case of an office, and may therefore list and search those cases."""
     whole_office = (Relation.ANY_CASE, Relation.PROVIDER, Relation.INVOLVED_OFFICE)
     return [role for role, relation in READERS[part].items() if relation in whole_office]
 

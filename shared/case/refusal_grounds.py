@@ -21,7 +21,10 @@ from shared.texts.languages import Language
 
 
 def list_refusal_grounds(procedure: Procedure, day: date) -> list[LegalGroundForRefusal]:
-    """Return the act's own grounds, and then those of its ranking and of this day's general law with other codes."""
+    """Return all grounds for refusal on this day: the act's own, then those of a competition's ranking, then the general law's.
+
+    An act's own ground replaces any other ground with the same code.
+    """
     own_codes = {ground.code for ground in procedure.refusal_grounds}
     return [
         *procedure.refusal_grounds,
@@ -84,6 +87,9 @@ def _explain_why_ground_does_not_apply(case: Case, shown_by: StepPrecondition, p
 
 
 def _get_outcome_title(case: Case, outcome: str | None) -> object:
-    """Return the title of the office that is a registration's outcome. Any other outcome has a display name."""
+    """Return the office's title if a step's outcome is an office code.
+
+    Otherwise return the outcome, to be translated later.
+    """
     office = case.edition.act.offices.get(outcome or "")
     return office.title if office else outcome

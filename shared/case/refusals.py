@@ -171,9 +171,9 @@ class IncomeNotAboveThreshold(Refused):
 
 
 class OfficialBarredFromCase(Forbidden):
-    """The base class of refusals for an official who has the right role but may not do this in this case.
+    """The base class of errors for an official who has the right role but may not take this action in this case.
 
-    Other refusals with status 403 hide a command. These are explained on the page.
+    The portal explains these errors on the case's page. For any other error with status 403, it hides the command.
     """
 
 

@@ -1,11 +1,15 @@
-"""Finds the steps of a procedure that make a refusal, and that a hearing therefore holds back."""
+"""Finds the steps of a procedure that can refuse an application, and must therefore wait for the applicant's hearing."""
 
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.procedure.format import Procedure, ProcedureStep
 
 
 def list_refusing_steps(procedure: Procedure) -> list[ProcedureStep]:
-    """Return the checks, the determinations and, where a body has the last word, the last step of its protocol."""
+    """Return the steps that can make a refusal final, in the order of the procedure.
+
+    These are the checks and the decisions of single officials. If a commission's vote is the final decision, the last
+    step of its protocol is included too.
+    """
     steps = [step for _, step in procedure.steps.values()]
     refusing = [step for step in steps if step.kind in ("check", "determine")]
     advising = {code for s in steps if s.kind == "determine" for code in procedure.preceding_steps[s.code]}

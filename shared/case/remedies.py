@@ -24,7 +24,7 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import load_display_names
 
 REMEDY_NAMES = ("basis", "complaint", "how", "higher_body", "term", "last_day", "again")
-"""The names of all texts, in the order in which they are read."""
+"""The keys of the texts that tell an applicant how to contest a decision, in the order in which they are displayed."""
 
 
 class Refusal(NamedTuple):
@@ -36,7 +36,7 @@ class Refusal(NamedTuple):
 
 
 def find_refusal(case: Case) -> Refusal | None:
-    """Return the case's last decision if it is a refusal. An official's decision follows a body's vote."""
+    """Return the refusal that is in force in the case, or None if the case is undecided or was granted."""
     event = find_decision_event(case)
     if event is None or (event.step and event.step.outcome != "refused"):
         return None
@@ -45,7 +45,11 @@ def find_refusal(case: Case) -> Refusal | None:
 
 
 def describe_remedies(case: Case, refusal: Refusal) -> dict[str, TextByLanguage]:
-    """Return the texts `basis`, `complaint`, `again` and, if the law of the refusal's day is known, `term`."""
+    """Return the texts for a refused applicant: the legal basis, where to complain, by when, and whether to apply again.
+
+    The keys are `basis`, `complaint`, `term` and `again`. `term` is missing if no rule on complaints is known for the
+    refusal's date.
+    """
     texts = {"basis": _describe_legal_basis(case, refusal)}
     if rule := find_complaint_rule(case.calendar.to_local_date(refusal.at)):
         pass_on, within = (format_time_limit(term).text_by_language for term in (rule.pass_on, rule.within))
@@ -59,9 +63,10 @@ def describe_remedies(case: Case, refusal: Refusal) -> dict[str, TextByLanguage]
 
 
 def describe_complaint(case: Case, decision: ContestableDecision) -> dict[str, TextByLanguage]:
-    """Return the texts `complaint`, `how`, `term` and `last_day`, or none if the law of the decision's day is not known.
+    """Return the texts that explain how to complain of a decision, under the keys `complaint`, `how`, `term` and `last_day`.
 
-    They apply to any decision, and replace those of `describe_remedies`. `last_day` needs the day of telling.
+    They replace the texts of `describe_remedies` that have the same keys. `last_day` is missing until the applicant has
+    been told of the decision. The result is empty if no rule on complaints is known for the decision's date.
     """
     rule, term = (
         find_complaint_rule(case.calendar.to_local_date(decision.at)),
@@ -81,14 +86,17 @@ def describe_complaint(case: Case, decision: ContestableDecision) -> dict[str, T
 
 
 def describe_complaint_in_document(case: Case, decided_at: datetime, dated: datetime) -> dict[str, TextByLanguage]:
-    """Return `describe_complaint` for a document that is written before anyone knows when the applicant will get it."""
+    """Return the texts on how to complain, for a decision's document.
+
+    The time to complain is counted from the document's date, because the date of delivery is not known yet.
+    """
     return describe_complaint(case, ContestableDecision(decided_at, dated, explains_complaint=True))
 
 
 def add_higher_body(
     texts: Mapping[str, TextByLanguage], name: TrilingualName | None, address: str | None
 ) -> dict[str, TextByLanguage]:
-    """Return the texts in reading order, with `higher_body` if its name or address is known."""
+    """Add the name and address of the body that hears complaints, if known, and return the texts in reading order."""
     sentences = [
         *([_format_text("higher-body", name=name.text_by_language)] if name else ()),
         *([_format_text("higher-body-address", address=address.rstrip("."))] if address else ()),

@@ -72,7 +72,10 @@ def get_power_of_attorney_end(case: Case, representative: Representative) -> dat
 
 
 def is_case_in_scope(case: Case, scope: CounterScope | None) -> bool:
-    """Return whether a login with this scope reaches the case. A login without a scope is not limited."""
+    """Return whether a login may open the case.
+
+    Only a password that was set with a counter clerk's code has a limiting `scope`.
+    """
     return scope is None or scope.covers_application(get_first_application(case), iter_reading_offices(case))
 
 

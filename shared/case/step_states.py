@@ -68,6 +68,7 @@ def _get_step_state(
 
 
 def _find_stopped_steps(case: Case) -> set[str]:
+    """Return the codes of the steps that were open when the case ended early, for example by a withdrawal."""
     ended = case.progress.ended
     if ended is None or not ended.ending_event.body.ends:
         return set()

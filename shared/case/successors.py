@@ -20,14 +20,17 @@ DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDe
 
 
 def find_cancellation(case: Case) -> DecisionCancelled | None:
-    """Return the cancellation of the case's decision, which names the successor. A case has at most one."""
+    """Return the event that cancelled the case's decision and names the new case that repeats it.
+
+    A case has at most one.
+    """
     return case.get_latest_event(DecisionCancelled)
 
 
 def find_awaited_cancellation(case: Case) -> ComplaintDecided | None:
-    """Return the decision on a complaint that has cancelled the case's decision, if the case has no successor yet.
+    """Return the decision on a complaint that cancels the case's decision, as long as no new case has been opened to repeat it.
 
-    That lasts until the case ends, which only the service with custody can make it do.
+    The new case has to wait until the responsible service has ended this one.
     """
     decisions = (e.body for e in case.events.values() if isinstance(e.body, ComplaintDecided))
     decided = next((d for d in decisions if (d.about, d.outcome) == ("decision", "cancelled")), None)
@@ -41,7 +44,10 @@ def is_closed_for_successor(case: Case) -> bool:
 
 
 def get_first_application(case: Case) -> UUID:
-    """Return the id of the first case of the chain. For a case that is no successor, that is its own id."""
+    """Return the id of the application's original case.
+
+    It differs from this case's id only after a cancelled decision.
+    """
     predecessors = case.registered.predecessors
     return predecessors[0].application if predecessors else case.application
 
@@ -60,8 +66,8 @@ def find_last_decision(case: Case) -> CaseEvent | None:
 def get_claim_year(case: Case, decided_at: datetime) -> int:
     """Return the year for which a grant that is decided at this time counts.
 
-    A successor's grant counts for the year of the chain's first decision, so that nobody loses a year by being right.
-    No text says so; it is assumed.
+    If the case repeats a cancelled decision, that is the year of the first decision, so that a successful complaint
+    does not use up the next year's claim. No legal text says so; it is assumed.
     """
     return case.calendar.to_local_date(case.registered.moments.get(FIRST_DECISION_MOMENT, decided_at)).year
 
@@ -74,14 +80,14 @@ def find_grant_replacement(case: Case) -> GrantReplaced | None:
 
 
 def get_contract_sum(case: Case) -> str:
-    """Return the sum of the case's own contract in tenge: the grant, without what earlier contracts of the chain cover."""
+    """Return the sum of the case's contract in tenge: the grant, less what contracts under cancelled decisions already cover."""
     return case.awarded and calculate_added_sum(case, case.awarded)
 
 
 def calculate_added_sum(case: Case, granted: str) -> str:
-    """Return the part of the case's granted sum that no predecessor had granted already, in tenge.
+    """Return by how many tenge `granted` exceeds what the application's earlier, cancelled decisions had granted.
 
-    Adding this up over the granted cases of a chain counts the chain's money once.
+    Totals use this value, so that money that was granted again after a complaint is counted once.
     """
     held = case.registered.held
     earlier = held and (held.contracted if case.procedure.awards_sum else held.sum)

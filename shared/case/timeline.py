@@ -137,7 +137,10 @@ def list_filed_application_documents(
 
 
 def _get_scans_sent_to_experts(case: Case, documents: tuple[Document, ...]) -> dict[str, tuple[str, ...]]:
-    """Return the files that were sent, by document code. An older event has one file per document, in their order."""
+    """Return the digests of the scans that were sent to the experts, by document code.
+
+    Events of earlier releases list one digest per document, in the order of the documents.
+    """
     sent = case.get_latest_event(MaterialsSent)
     if sent is None:
         return {}

@@ -36,5 +36,6 @@ class CounterScope(Contract):
         return self._mark_id(uuid4())
 
     def _mark_id(self, application: UUID) -> UUID:
+        """Return the id with its last bytes replaced by a digest of its first bytes and this password's `key`."""
         prefix = application.bytes[:RANDOM_ID_PREFIX_BYTES]
         return UUID(bytes=prefix + hashlib.blake2b(prefix, key=self.key.bytes, digest_size=16 - len(prefix)).digest())

@@ -1,7 +1,7 @@
-"""Describes what Reglament sends, responses and events, so that a later release can add values and fields to it.
+"""Relaxes the published JSON Schemas of responses and events, so that a later release can add values and fields.
 
-A client that checks what it receives rejects any value outside an `enum`. A list of values is therefore described as
-a string with its known values in `x-extensible-enum`, unless it is in `CLOSED_LISTS`. The models stay strict.
+A client that validates what it receives rejects any value outside an `enum`. An `enum` is therefore published as a
+string with its known values in `x-extensible-enum`, unless it is in `CLOSED_LISTS`. The pydantic models stay strict.
 """
 
 from collections.abc import Callable
@@ -45,10 +45,10 @@ def map_schema(schema: Schema, change: Callable[[Schema], Schema]) -> Schema:
 
 
 def open_schema(schema: Schema, tags: frozenset[str] = frozenset()) -> Schema:
-    """Return a copy of a schema that also allows unknown fields, and unknown values in the lists that may grow.
+    """Return a copy of a JSON Schema that also allows unknown fields, and unknown values in enumerations that may grow.
 
-    A constant is a list of one value so far. It stays fixed only if it is in `tags`: the values that tell the
-    alternatives of a union apart.
+    A `const` is treated as an enumeration with one value. It stays fixed only if it is in `tags`, the values that tell
+    the alternatives of a union apart.
     """
 
     def open_node(node: Schema) -> Schema:

@@ -74,7 +74,11 @@ class EncryptionContext:
 
     @classmethod
     def for_event(cls, event: BaseModel, keys: PaddingKeys, owner: DataOwner | None) -> Self:
-        """Build the context that also pads a private person's reasons and findings: the event's own personal values."""
+        """Build the context for storing an event.
+
+        For a private person, the event's top-level personal texts, such as reasons and findings, are padded to hide
+        their length.
+        """
         if not (owner and owner.is_private):
             return cls(keys, owner)
         return cls(keys, owner, {value.text for value in vars(event).values() if isinstance(value, Personal)})

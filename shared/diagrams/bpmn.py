@@ -1,7 +1,8 @@
-"""Writes a diagram as BPMN 2.0, with the geometry of the wide SVG.
+"""Writes a diagram as BPMN 2.0, with the same coordinates as the wide SVG.
 
-The directory is one pool with a lane per actor. The interaction has a pool per system, because only pools exchange
-messages. Its conditions are tasks with conditional flows, because BPMN allows no message to or from a gateway.
+The diagram of actions (`directory`) becomes one pool with a lane per actor. The diagram of information systems
+(`interaction`) gets a pool per system, because only pools exchange messages. Its conditions become tasks with
+conditional flows, because BPMN allows no message to or from a gateway.
 """
 
 from collections.abc import Sequence
@@ -10,7 +11,7 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 from shared.diagrams.content import TextLine
 from shared.diagrams.layout import Layout, PlacedEdge, PlacedNode, Rectangle, lay_out_diagram
 from shared.diagrams.model import Diagram, NodeKind
-from shared.diagrams.outline import list_facts
+from shared.diagrams.outline import list_node_facts
 from shared.diagrams.shapes import add_element
 from shared.diagrams.text import clean_text
 
@@ -22,7 +23,7 @@ NAMESPACES = {
 }
 POOL_TITLE_PX = 30
 LABEL_SLACK_PX = 8
-"""Other programs wrap a label again in their own font, which may be wider."""
+"""Extra width on each side of a label, because BPMN editors wrap it again in their own font, which may be wider."""
 TAGS_BY_KIND: dict[NodeKind, tuple[str, ...]] = {
     "start": ("startEvent",),
     "message-start": ("startEvent", "messageEventDefinition"),
@@ -70,7 +71,7 @@ def _add_pool(code: str, name: str, bounds: Rectangle, collaboration: Element, p
 
 
 def _add_pool_with_lanes(diagram: Diagram, layout: Layout, collaboration: Element, plane: Element) -> list[Element]:
-    """Return the process of each column, which is the same for all."""
+    """Add one BPMN pool with a lane per actor. Return the pool's `process` element once for each lane."""
     bounds = Rectangle(0, -POOL_TITLE_PX, layout.width, layout.height + POOL_TITLE_PX)
     process = _add_pool("service", diagram.service, bounds, collaboration, plane)
     lane_set = add_element(process, "laneSet", id="lanes")
@@ -97,7 +98,7 @@ def _add_node(diagram: Diagram, placed: PlacedNode, process: Element, plane: Ele
     tag, *definitions = TAGS_BY_KIND[node.kind]
     name = "\n".join(clean_text(line) for line in (node.full_title, *node.time_limits, node.source) if line)
     element = add_element(process, tag, id=f"node_{node.code}", name=name or None)
-    _add_documentation(element, list_facts(diagram, node))
+    _add_documentation(element, list_node_facts(diagram, node))
     element.extend([Element(definition, id=f"event_{node.code}") for definition in definitions])
     shape = _add_shape(plane, f"node_{node.code}", placed.bounds)
     if tag != "task":

@@ -1,10 +1,10 @@
-"""Builds a diagram from the edition that the services run, so that the picture cannot differ from the practice."""
+"""Builds a procedure's diagram from the regulation data that the services run, so that it always shows the real process."""
 
 from shared.diagrams.contradictions import mark_contradictions
 from shared.diagrams.directory import DirectoryBuilder
 from shared.diagrams.interaction import build_interaction_graph
 from shared.diagrams.model import DIAGRAM_KINDS, Diagram, DiagramKind, translate
-from shared.diagrams.order import sort_for_reading
+from shared.diagrams.order import sort_nodes_for_reading
 from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
@@ -23,7 +23,7 @@ def build_diagram(edition: RegulationEdition, kind: DiagramKind, language: Langu
         (lanes, nodes, edges), total = builder.build_graph(), builder.describe_total()
     else:
         (lanes, nodes, edges), total = build_interaction_graph(procedure, language), ""
-    nodes, contradictions = mark_contradictions(procedure, kind, sort_for_reading(nodes, edges), language)
+    nodes, contradictions = mark_contradictions(procedure, kind, sort_nodes_for_reading(nodes, edges), language)
     return Diagram(
         kind=kind,
         language=language,

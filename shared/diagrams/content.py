@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from shared.diagrams.marks import Mark
-from shared.diagrams.model import BOX_KINDS, Diagram, Node, format_numbers, translate
+from shared.diagrams.model import BOX_KINDS, Diagram, Node, format_number_list, translate
 from shared.diagrams.text import PLAIN, QUIET, STRONG, TITLE, TextStyle, measure_longest_word, measure_text, wrap_text
 
 ICON_INDENT_PX = 16
@@ -14,7 +14,10 @@ BADGE_GAP_PX = 6
 
 @dataclass(frozen=True, slots=True)
 class Paragraph:
-    """A text with an optional icon. A badge stands at the right end of the line before it, if there is room."""
+    """A piece of text in a diagram's node, with an optional icon.
+
+    With `is_badge`, it is placed at the right end of the previous line if there is room.
+    """
 
     text: str
     style: TextStyle
@@ -42,7 +45,7 @@ class TextLine:
         return self.y + self.style.line_height
 
 
-def list_paragraphs(diagram: Diagram, node: Node, mark: Mark, *, names_lane: bool) -> Iterator[Paragraph]:
+def iter_node_paragraphs(diagram: Diagram, node: Node, mark: Mark, *, names_lane: bool) -> Iterator[Paragraph]:
     if names_lane and node.steps:
         yield Paragraph(diagram.get_lane_title(node), replace(STRONG, is_quiet=True))
     if node.number:
@@ -54,18 +57,18 @@ def list_paragraphs(diagram: Diagram, node: Node, mark: Mark, *, names_lane: boo
     if node.source:
         yield Paragraph(node.source, QUIET)
     if node.contradictions:
-        yield Paragraph(format_numbers(node.contradictions), STRONG, "contradiction", is_badge=True)
+        yield Paragraph(format_number_list(node.contradictions), STRONG, "contradiction", is_badge=True)
     if mark.state:
         yield Paragraph(translate(f"state-{mark.state}", diagram.language), STRONG, mark.state)
     yield from (Paragraph(note, PLAIN) for note in mark.notes)
 
 
-def measure_least_width(paragraphs: Sequence[Paragraph]) -> float:
+def measure_min_text_width(paragraphs: Sequence[Paragraph]) -> float:
     """Return the width that the paragraphs need if no word is to be cut."""
     return max((p.indent + measure_longest_word(p.text, p.style) for p in paragraphs), default=0)
 
 
-def set_paragraphs(paragraphs: Sequence[Paragraph], width: float, *, is_centred: bool = False) -> list[TextLine]:
+def wrap_paragraphs(paragraphs: Sequence[Paragraph], width: float, *, is_centred: bool = False) -> list[TextLine]:
     """Wrap the paragraphs into a block of this width whose top left corner is the origin."""
     lines: list[TextLine] = []
     y = 0

@@ -13,13 +13,13 @@ from shared.texts.paragraphs import format_paragraph_reference
 def mark_contradictions(
     procedure: Procedure, kind: DiagramKind, nodes: Sequence[Node], language: Language
 ) -> tuple[list[Node], list[Contradiction]]:
-    """Number the contradictions that concern this kind of diagram, and put the numbers on the nodes where they occur.
+    """Number the legal text's contradictions that concern this kind of diagram, and put each number on the nodes it affects.
 
-    Those that occur at a node come first, in reading order. The others concern the procedure as a whole,
-    and are marked at its start.
+    Contradictions that affect a node are numbered first, in reading order. The others concern the whole procedure, and
+    are shown on the start node.
     """
     found = [
-        (_find_places(procedure, contradiction, nodes), contradiction)
+        (_find_affected_node_indexes(procedure, contradiction, nodes), contradiction)
         for contradiction in procedure.contradictions
         if _concerns_portal(procedure, contradiction) == (kind == "interaction")
     ]
@@ -28,7 +28,7 @@ def mark_contradictions(
         replace(node, contradictions=tuple(n for n, (places, _) in enumerate(found, 1) if index in (places or {0})))
         for index, node in enumerate(nodes)
     ]
-    return marked, [Contradiction(n, c.code, _describe(c, language)) for n, (_, c) in enumerate(found, 1)]
+    return marked, [Contradiction(n, c.code, _describe_contradiction(c, language)) for n, (_, c) in enumerate(found, 1)]
 
 
 def _concerns_portal(procedure: Procedure, contradiction: LegalTextContradiction) -> bool:
@@ -38,11 +38,13 @@ def _concerns_portal(procedure: Procedure, contradiction: LegalTextContradiction
     )
 
 
-def _find_places(procedure: Procedure, contradiction: LegalTextContradiction, nodes: Sequence[Node]) -> set[int]:
+def _find_affected_node_indexes(
+    procedure: Procedure, contradiction: LegalTextContradiction, nodes: Sequence[Node]
+) -> set[int]:
     """Return the first box for each subject of the contradiction's lint findings, or else for each cited paragraph."""
     subjects = [finding.partition(":")[2].partition("=")[0] for finding in contradiction.shows]
     paragraphs = [reading.paragraph for reading in contradiction.readings if reading.paragraph]
-    boxes = [(index, _list_names(procedure, node)) for index, node in enumerate(nodes) if node.steps]
+    boxes = [(index, _collect_node_references(procedure, node)) for index, node in enumerate(nodes) if node.steps]
 
     def find_boxes(names: Sequence[str]) -> set[int]:
         return {min(hits) for name in names if (hits := [index for index, known in boxes if name in known])}
@@ -50,7 +52,7 @@ def _find_places(procedure: Procedure, contradiction: LegalTextContradiction, no
     return find_boxes(subjects) or find_boxes(paragraphs)
 
 
-def _list_names(procedure: Procedure, node: Node) -> set[str | None]:
+def _collect_node_references(procedure: Procedure, node: Node) -> set[str | None]:
     """Return everything by which a contradiction can refer to this box: codes, actors and paragraphs."""
     if node.action is None:
         return {node.code, *(step.paragraph for step in procedure.portal if step.code == node.code)}
@@ -61,14 +63,14 @@ def _list_names(procedure: Procedure, node: Node) -> set[str | None]:
     return names
 
 
-def _describe(contradiction: LegalTextContradiction, language: Language) -> str:
-    in_use = [_quote(r, language) for r in contradiction.readings if r.value == contradiction.in_use]
-    others = [_quote(r, language) for r in contradiction.readings if r.value != contradiction.in_use]
+def _describe_contradiction(contradiction: LegalTextContradiction, language: Language) -> str:
+    in_use = [_quote_interpretation(r, language) for r in contradiction.readings if r.value == contradiction.in_use]
+    others = [_quote_interpretation(r, language) for r in contradiction.readings if r.value != contradiction.in_use]
     about = contradiction.about.text_by_language[language].rstrip(".")
     return translate("contradiction", language, about=about, in_use="; ".join(in_use), others="; ".join(others))
 
 
-def _quote(reading: LegalTextInterpretation, language: Language) -> str:
+def _quote_interpretation(reading: LegalTextInterpretation, language: Language) -> str:
     paragraph = reading.paragraph
     source = format_paragraph_reference(paragraph, language) if paragraph else translate("assumed", language)
     return translate("reading", language, says=reading.says.text_by_language[language].rstrip("."), source=source)

@@ -1,4 +1,7 @@
-"""The directory of business processes: a lane per actor, and the actions with their time limits and paragraphs."""
+"""Builds the diagram that acts call the "directory of business processes".
+
+It has a lane per actor, and shows each action with its time limit and its paragraph of the act.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -26,7 +29,7 @@ SYSTEM_LANE = Role.SYSTEM.value
 
 @dataclass(frozen=True)
 class DirectoryBuilder:
-    """Words the nodes and lanes of one procedure in one language."""
+    """Builds the lanes, nodes and edges of one procedure's diagram of actions, with their texts in one language."""
 
     edition: RegulationEdition
     language: Language
@@ -36,9 +39,9 @@ class DirectoryBuilder:
         groups = group_steps(procedure)
         boxes = [self._build_box(group, groups) for group in groups]
         first = next(box for box in boxes if not procedure.steps[box.code][1].after)
-        start = Node("start_1", "start", first.lane, self._say("start-list" if procedure.people else "start"))
+        start = Node("start_1", "start", first.lane, self._translate("start-list" if procedure.people else "start"))
         ends = [self._build_end(number, end) for number, end in enumerate(procedure.ends, 1)]
-        flow = FlowBuilder(procedure, self._word_question, {node.code: node for node in (start, *boxes, *ends)})
+        flow = FlowBuilder(procedure, self._format_question, {node.code: node for node in (start, *boxes, *ends)})
         nodes, edges = flow.connect_nodes(start.code, [end.code for end in ends])
         actors = sorted(dict.fromkeys(box.lane for box in boxes if box.lane), key=lambda actor: actor == SYSTEM_LANE)
         return [Lane(actor, capitalise(self._name_actor(actor))) for actor in actors], nodes, edges
@@ -47,22 +50,22 @@ class DirectoryBuilder:
         if (total := self.edition.procedure.total) is None:
             return ""
         limit = self._add_start_point(format_time_limit_in_language(total.term, self.language), total.runs_from)
-        return self._say("total", limit=limit, source=self._cite(total.paragraph))
+        return self._translate("total", limit=limit, source=self._format_paragraph(total.paragraph))
 
-    def _say(self, key: str, **params: object) -> str:
+    def _translate(self, key: str, **params: object) -> str:
         return translate(key, self.language, **params)
 
-    def _cite(self, paragraph: str | None) -> str:
-        return format_paragraph_reference(paragraph, self.language) if paragraph else self._say("assumed")
+    def _format_paragraph(self, paragraph: str | None) -> str:
+        return format_paragraph_reference(paragraph, self.language) if paragraph else self._translate("assumed")
 
     def _name_actor(self, actor: str) -> str:
         if actor == SYSTEM_LANE:
-            return self._say("lane-system")
+            return self._translate("lane-system")
         return format_value_in_language(get_participant_title(self.edition, actor), self.language)
 
     def _name_step(self, step: ProcedureStep) -> str:
         if step.kind == "notify" and get_possible_step_outcomes(self.edition.procedure, step) == {"refused"}:
-            return self._say("refusal-notice")
+            return self._translate("refusal-notice")
         titles = load_display_names("steps")
         return (titles.get(step.code) or titles[step.kind]).render(self.language, {})
 
@@ -78,11 +81,11 @@ class DirectoryBuilder:
         if is_first:
             title = f"{number}. {format_value_in_language(action.title, self.language)}"
             continues = any(not part.automatic for part in parts[1:])
-            details = [self._say("begins-with", step=self._name_step(step).lower())] if continues else []
+            details = [self._translate("begins-with", step=self._name_step(step).lower())] if continues else []
         else:
-            title, details = self._name_step(step), [self._say("part-of-action", number=number)]
+            title, details = self._name_step(step), [self._translate("part-of-action", number=number)]
         if any(later.automatic for later in group[1:]):
-            details.append(self._say("applicant-is-told"))
+            details.append(self._translate("applicant-is-told"))
         is_assumed = not is_first and step.assumed
         return Node(
             step.code,
@@ -93,12 +96,14 @@ class DirectoryBuilder:
             action=action.code,
             details=tuple(details),
             time_limits=tuple(self._describe_time_limits(action)) if is_first else (),
-            source=self._cite(None if is_assumed else (not is_first and step.paragraph) or action.paragraph),
+            source=self._format_paragraph(
+                None if is_assumed else (not is_first and step.paragraph) or action.paragraph
+            ),
         )
 
     def _describe_time_limits(self, action: PrescribedAction) -> Iterator[str]:
         if action.until:
-            yield self._say("until-day")
+            yield self._translate("until-day")
         limits = [(action.term_for, action.term, action.runs_from)]
         limits += [(other.outcome, other.term, other.runs_from or action.runs_from) for other in action.other_terms]
         for after, term, start in limits:
@@ -112,7 +117,10 @@ class DirectoryBuilder:
         return self._name_actor(outcome) if is_office else format_value_in_language(outcome, self.language, "outcomes")
 
     def _is_usual_start(self, action: PrescribedAction, start: TimeLimitStartPoint) -> bool:
-        """Return whether the time limit runs from the arrow that leads to the action, which needs no words."""
+        """Return whether an action's time limit starts when the previous action ends.
+
+        The diagram then omits the start.
+        """
         awaited = reduce_preconditions(self.edition.procedure, action.steps[0].after)
         if step := start.first or start.latest:
             return self._get_action_number(step) in {self._get_action_number(after.step) for after in awaited}
@@ -122,15 +130,19 @@ class DirectoryBuilder:
         if step := start.first or start.latest:
             action = self.edition.procedure.steps[step][0]
             if action.steps[-1].code != step and not action.steps[-1].automatic:
-                return self._say("from-step", limit=limit, step=self._name_step(self.edition.procedure.steps[step][1]))
-            return self._say("from-action", limit=limit, number=self._get_action_number(step))
-        return self._say(f"from-{start.moment}", limit=limit)
+                return self._translate(
+                    "from-step", limit=limit, step=self._name_step(self.edition.procedure.steps[step][1])
+                )
+            return self._translate("from-action", limit=limit, number=self._get_action_number(step))
+        return self._translate(f"from-{start.moment}", limit=limit)
 
-    def _word_question(self, after: StepPrecondition) -> str:
+    def _format_question(self, after: StepPrecondition) -> str:
         step = self.edition.procedure.steps[after.step][1]
         if isinstance(step.office, tuple) and after.outcome:
-            return self._say("ask-office", office=self._name_actor(after.outcome))
-        return self._say("ask-brought" if (step.kind, after.outcome) == ("bring", "done") else f"ask-{after.outcome}")
+            return self._translate("ask-office", office=self._name_actor(after.outcome))
+        return self._translate(
+            "ask-brought" if (step.kind, after.outcome) == ("bring", "done") else f"ask-{after.outcome}"
+        )
 
     def _build_end(self, number: int, end: CaseEndingRule) -> Node:
         is_issued = any(self.edition.procedure.steps[after.step][1].kind == "issue" for after in end.after)

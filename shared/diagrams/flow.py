@@ -29,9 +29,10 @@ def reduce_preconditions(procedure: Procedure, awaited: Sequence[StepPreconditio
 
 
 def group_steps(procedure: Procedure) -> list[list[ProcedureStep]]:
-    """Group the steps into boxes: steps of one action that follow each other without a branch share a box.
+    """Group a procedure's steps into the diagram's boxes. Consecutive steps of one action share a box unless the flow branches.
 
-    An automatic notice of any outcome joins the step that it reports, so the box branches once, after both.
+    An automatic notice that is sent for every outcome shares the box of the step that it reports, so that the flow
+    branches only once, after both.
     """
     steps = sorted((step for _, step in procedure.steps.values()), key=lambda s: len(procedure.preceding_steps[s.code]))
     awaited = {step.code: reduce_preconditions(procedure, step.after) for step in steps}
@@ -56,7 +57,10 @@ def group_steps(procedure: Procedure) -> list[list[ProcedureStep]]:
 
 @dataclass
 class FlowBuilder:
-    """Connects the boxes and ends of a procedure. `ask` words the question whether a step had an outcome."""
+    """Connects a diagram's boxes and end nodes with edges, and adds the yes-or-no questions and parallel branches between them.
+
+    `ask` returns the text of the question that tests a step's outcome.
+    """
 
     procedure: Procedure
     ask: Callable[[StepPrecondition], str]
@@ -138,7 +142,11 @@ class FlowBuilder:
                 yield from (Edge(split, target) for target in targets)
 
     def _drop_needless_merges(self, edges: list[Edge]) -> list[Edge]:
-        """Lead alternatives straight to the next node, unless it would then seem to wait for all of them."""
+        """Remove the merge nodes and connect their incoming edges to the next node.
+
+        A merge before a parallel node stays, because the parallel node would otherwise seem to wait for all
+        alternatives.
+        """
         for merge in [node.code for node in self.nodes.values() if node.kind == "merge"]:
             target = next((edge.target for edge in edges if edge.source == merge), None)
             if target and self.nodes[target].kind != "parallel":

@@ -3,17 +3,18 @@
 from dataclasses import dataclass
 
 from shared.diagrams.model import BOX_KINDS, Diagram, Node
-from shared.diagrams.order import find_main_line
+from shared.diagrams.order import find_main_path
 
 NARROW_TEXT_COLUMN = 2
-"""A narrow diagram has a column for the main line, one for side branches, and this one, which only gives text room."""
+"""In the layout for phones, column 0 holds the main path, column 1 the side branches, and this column only text."""
 
 
 @dataclass(frozen=True, slots=True)
 class Cell:
-    """A node's place: a row, and the columns from `column` to `last_column`.
+    """A node's place in the diagram's grid: a row, and the columns from `column` to `last_column`.
 
-    Edges can meet its top and bottom in the columns `ports`, its left, and its right if it has only one column.
+    Edges can attach to the top and bottom in the columns `ports`, and to the left side. They can attach to the right
+    side only if the cell is one column wide.
     """
 
     row: int
@@ -24,7 +25,7 @@ class Cell:
 
 def place_in_one_column(diagram: Diagram) -> dict[str, Cell]:
     """Give each node a row of its own, and indent the side branches so that the main line passes them."""
-    main_line = find_main_line(diagram.nodes, diagram.edges)
+    main_line = find_main_path(diagram.nodes, diagram.edges)
     cells = {}
     for row, node in enumerate(diagram.nodes):
         column, is_box = int(node.code not in main_line), node.kind in BOX_KINDS
@@ -34,9 +35,9 @@ def place_in_one_column(diagram: Diagram) -> dict[str, Cell]:
 
 
 def place_in_lanes(diagram: Diagram) -> dict[str, Cell]:
-    """Put each node into its lane's column, as high as it can go with a free way from the node before it.
+    """Put each node into its lane's column, in the highest row that an edge from the previous node can reach unobstructed.
 
-    An end stays in the lane that leads to it, so that a refusal never seems to be another actor's.
+    An end node stays in the lane that leads to it, so that a refusal never seems to be another actor's.
     """
     columns = {lane.code: column for column, lane in enumerate(diagram.lanes)}
     free_rows = [0] * len(columns)
@@ -59,7 +60,7 @@ def place_in_lanes(diagram: Diagram) -> dict[str, Cell]:
 
 
 def _must_be_entered_from_above(diagram: Diagram, node: Node, direction: int) -> bool:
-    """Return whether the node branches and needs the side from which the flow comes for a branch that leads back."""
+    """Return whether an edge must enter the node from above, because an outgoing branch needs the side that it would use."""
     lanes = [lane.code for lane in diagram.lanes]
     targets = {edge.target for edge in diagram.edges if edge.source == node.code}
     turns = {

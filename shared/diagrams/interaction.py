@@ -1,4 +1,4 @@
-"""The diagram of the information systems' interaction: the portal's processes and conditions, as the text numbers them."""
+"""Builds the diagram of how information systems exchange an online application, from the procedure's `portal` steps."""
 
 import re
 

@@ -1,6 +1,6 @@
-"""Gives every node, edge and line of text its place in pixels. All formats are written from this geometry.
+"""Calculates the position in pixels of a diagram's nodes, edges and lines of text. SVG, PDF and BPMN all use the result.
 
-The wide layout has a column per lane. The narrow one fits a phone: it has one box per row, and each names its lane.
+The wide layout has a column per lane. The narrow one fits a phone: it has one box per row, and each box names its lane.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -11,11 +11,11 @@ from math import ceil, sqrt
 from shared.diagrams.content import (
     Paragraph,
     TextLine,
-    list_paragraphs,
+    iter_node_paragraphs,
     measure_height,
-    measure_least_width,
+    measure_min_text_width,
     move_lines,
-    set_paragraphs,
+    wrap_paragraphs,
 )
 from shared.diagrams.grid import Cell, place_in_lanes, place_in_one_column
 from shared.diagrams.marks import Mark, Marks, select_mark
@@ -31,10 +31,10 @@ NARROW_LINE_COLUMN_PX = 44
 WIDE_WIDTH_PX = 880
 MIN_COLUMN_PX, MAX_COLUMN_PX = 108, 240
 SQUARE_BOX_LINE_PX = 22
-"""The height that a line takes with its share of padding and ragged ends. It estimates how wide a square box is."""
+"""The average height of a line of text in a box, with padding. It is used to find the width that makes a box square."""
 PADDING_PX = 7
 QUESTION_TIP_PX = 10
-"""How far the pointed sides of a question stand out."""
+"""How far the pointed left and right sides of a question's hexagon stand out."""
 SYMBOL_PX = 28
 LANE_MARGIN_PX = 9
 COLUMN_GAP_PX, ROW_GAP_PX, TRACK_GAP_PX, ANSWER_GAP_PX = 24, 22, 10, 42
@@ -108,7 +108,10 @@ class Columns:
         return sum(self.gaps[: column + 1]) + sum(self.widths[:column])
 
     def locate_line(self, line: int) -> float:
-        """Return the x of a vertical grid line. The tracks in use lie around the middle of their gap."""
+        """Return the x in pixels of a vertical grid line.
+
+        The lines that edges use between two columns are centred in the gap.
+        """
         column, track = divmod(line, self.tracks + 1)
         if track == self.tracks:
             return self.get_left(column) + self.widths[column] / 2
@@ -123,11 +126,11 @@ def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, width: int = W
     router = route_edges(tuple(cells.items()), diagram.edges)
     corners = {edge: _list_corners(route) for edge, route in router.routes.items()}
     mark = {node.code: select_mark(node, marks) for node in diagram.nodes}
-    texts = {n.code: list(list_paragraphs(diagram, n, mark[n.code], names_lane=narrow)) for n in diagram.nodes}
+    texts = {n.code: list(iter_node_paragraphs(diagram, n, mark[n.code], names_lane=narrow)) for n in diagram.nodes}
     columns = _size_narrow_columns(router, corners) if narrow else _size_lanes(diagram, texts, router, corners, width)
-    lanes = [] if narrow else _title_lanes(diagram, columns, corners)
+    lanes = [] if narrow else _place_lanes(diagram, columns, corners)
     header = max((measure_height(lane.lines) + 2 * PADDING_PX for lane in lanes), default=0)
-    level = [_shape_node(n, mark[n.code], texts[n.code], cells[n.code], columns) for n in diagram.nodes]
+    level = [_size_node(n, mark[n.code], texts[n.code], cells[n.code], columns) for n in diagram.nodes]
     ys, height = stack_blocks(_list_blocks(level, router, corners), header)
     nodes = {placed.node.code: _move_down(placed, ys[router.locate_node(placed.node.code)]) for placed in level}
     edges = [
@@ -149,7 +152,10 @@ def _list_corners(route: Sequence[GridPoint]) -> list[GridPoint]:
 
 
 def _widen_gaps(router: Router, corners: Corners, gaps: list[float]) -> tuple[list[float], set[int]]:
-    """Make room between the columns for the tracks in use and for answers. Also return the vertical lines in use."""
+    """Widen the gaps between columns to fit the edges and their "yes" and "no" labels.
+
+    Also return the vertical lines in use.
+    """
     used = {x for points in corners.values() for x, _ in points}
     step = router.tracks + 1
     tracks = [sum(line in used for line in range(i * step, i * step + router.tracks)) for i in range(len(gaps))]
@@ -172,14 +178,17 @@ def _size_narrow_columns(router: Router, corners: Corners) -> Columns:
 def _size_lanes(
     diagram: Diagram, texts: dict[str, list[Paragraph]], router: Router, corners: Corners, width: int
 ) -> Columns:
-    """Make each lane wide enough for its longest word and fullest box, and share the rest among those with most text."""
+    """Return the widths of the lanes.
+
+    Each fits its longest word and fullest box, and spare width goes to those with most text.
+    """
     count = len(diagram.lanes)
     gaps, used = _widen_gaps(router, corners, [LANE_MARGIN_PX, *[COLUMN_GAP_PX] * (count - 1), LANE_MARGIN_PX])
-    needs = [max(MIN_COLUMN_PX, measure_least_width([Paragraph(lane.title, STRONG)])) for lane in diagram.lanes]
+    needs = [max(MIN_COLUMN_PX, measure_min_text_width([Paragraph(lane.title, STRONG)])) for lane in diagram.lanes]
     lengths = [1.0] * count
     for node in diagram.nodes:
         column = router.cells[node.code].column
-        needs[column] = max(needs[column], measure_least_width(texts[node.code]) + 2 * _get_padding(node))
+        needs[column] = max(needs[column], measure_min_text_width(texts[node.code]) + 2 * _get_padding(node))
         lengths[column] = max(lengths[column], sum(measure_text(p.text, p.style) for p in texts[node.code]))
     squares = [sqrt(length * SQUARE_BOX_LINE_PX) for length in lengths]
     sizes = [min(2 * ceil(max(pair) / 2), MAX_COLUMN_PX) for pair in zip(needs, squares, strict=True)]
@@ -190,7 +199,7 @@ def _size_lanes(
 
 
 def _list_blocks(nodes: Sequence[PlacedNode], router: Router, corners: Corners) -> Iterator[Block]:
-    """Yield the room that the nodes and the horizontal pieces of the edges take."""
+    """Yield the space that each node and each horizontal piece of an edge occupies, for `stack_blocks`."""
     answers_below = {edge.source for edge, (start, bend, *_) in corners.items() if edge.answer and start[0] == bend[0]}
     for placed in nodes:
         code = placed.node.code
@@ -206,8 +215,11 @@ def _list_blocks(nodes: Sequence[PlacedNode], router: Router, corners: Corners) 
                 yield Block(y1, min(x1, x2), max(x1, x2), above, PADDING_PX)
 
 
-def _title_lanes(diagram: Diagram, columns: Columns, corners: Corners) -> list[PlacedLane]:
-    """Return the lanes without their height. A border lies at one side of its gap, off the tracks and the answers."""
+def _place_lanes(diagram: Diagram, columns: Columns, corners: Corners) -> list[PlacedLane]:
+    """Return the lanes with their titles and side borders, but without a height yet.
+
+    A border lies at one side of the gap between two columns, so that it crosses no "yes" or "no" label.
+    """
     answers_left = {a[0] // (columns.tracks + 1) for edge, (a, b, *_) in corners.items() if edge.answer and b[0] < a[0]}
     borders = [0.0]
     for i in range(1, len(diagram.lanes)):
@@ -217,7 +229,7 @@ def _title_lanes(diagram: Diagram, columns: Columns, corners: Corners) -> list[P
     borders.append(columns.total_width)
     lanes = []
     for lane, left, right in zip(diagram.lanes, borders, borders[1:], strict=False):
-        lines = set_paragraphs([Paragraph(lane.title, STRONG)], right - left - 2 * PADDING_PX, is_centred=True)
+        lines = wrap_paragraphs([Paragraph(lane.title, STRONG)], right - left - 2 * PADDING_PX, is_centred=True)
         lanes.append(PlacedLane(lane, Rectangle(left, 0, right - left, 0), move_lines(lines, left + PADDING_PX, 0)))
     return lanes
 
@@ -226,23 +238,23 @@ def _get_padding(node: Node) -> int:
     return (PADDING_PX + QUESTION_TIP_PX // 2 * (node.kind in QUESTION_KINDS)) if node.kind in BOX_KINDS else 0
 
 
-def _shape_node(node: Node, mark: Mark, text: Sequence[Paragraph], cell: Cell, columns: Columns) -> PlacedNode:
-    """Size a node and set its text, with the middle of its row at y = 0."""
+def _size_node(node: Node, mark: Mark, text: Sequence[Paragraph], cell: Cell, columns: Columns) -> PlacedNode:
+    """Calculate a node's size and wrap its text, with the middle of its row at y = 0."""
     left = columns.get_left(cell.column)
     width = columns.get_left(cell.last_column) + columns.widths[cell.last_column] - left
     if node.kind in BOX_KINDS:
         padding = _get_padding(node)
-        lines = set_paragraphs(text, width - 2 * padding, is_centred=node.kind in QUESTION_KINDS)
+        lines = wrap_paragraphs(text, width - 2 * padding, is_centred=node.kind in QUESTION_KINDS)
         height = 2 * ceil(measure_height(lines) / 2) + 2 * PADDING_PX
         bounds = Rectangle(left, -height / 2, width, height)
         return PlacedNode(node, mark, cell.column, bounds, move_lines(lines, left + padding, bounds.y + PADDING_PX))
     bounds = Rectangle(left + columns.widths[cell.column] / 2 - SYMBOL_PX / 2, -SYMBOL_PX / 2, SYMBOL_PX, SYMBOL_PX)
     if cell.last_column > cell.column:
         x = bounds.right + PADDING_PX
-        lines = set_paragraphs(text, left + width - x)
+        lines = wrap_paragraphs(text, left + width - x)
         y = -measure_height(lines) / 2
     else:
-        x, lines = left, set_paragraphs(text, width, is_centred=True)
+        x, lines = left, wrap_paragraphs(text, width, is_centred=True)
         y = bounds.y - measure_height(lines) - 3 if node.kind in START_KINDS else bounds.bottom + 3
     return PlacedNode(node, mark, cell.column, bounds, move_lines(lines, x, y))
 
@@ -254,7 +266,7 @@ def _move_down(placed: PlacedNode, y: float) -> PlacedNode:
 def _place_edge(
     diagram: Diagram, edge: Edge, points: list[Point], nodes: dict[str, PlacedNode], lanes: Sequence[PlacedLane]
 ) -> PlacedEdge:
-    """Cut the route at the borders of its nodes, and put the answer next to where it leaves the question."""
+    """Shorten an edge's route to the borders of its two nodes, and put its "yes" or "no" label next to its start."""
     start = _find_border_point(nodes[edge.source].bounds, points[0], points[1])
     end = _find_border_point(nodes[edge.target].bounds, points[-1], points[-2])
     label = None

@@ -57,11 +57,11 @@ def build_mark_legend(diagram: Diagram, marks: Marks) -> list[LegendEntry]:
 def _build_entry(code: str, title: str) -> LegendEntry:
     svg = create_svg(SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX)
     svg.set("aria-hidden", "true")
-    draw_sample(svg, code)
+    draw_legend_symbol(svg, code)
     return LegendEntry(code, title, serialise_svg(svg))
 
 
-def draw_sample(parent: Element, code: str) -> None:
+def draw_legend_symbol(parent: Element, code: str) -> None:
     box = Rectangle(2, 4, SAMPLE_WIDTH_PX - 4, SAMPLE_HEIGHT_PX - 8)
     x, y = SAMPLE_WIDTH_PX / 2, SAMPLE_HEIGHT_PX / 2
     if code in MARK_STATES:

@@ -8,12 +8,12 @@ from shared.diagrams.model import Node
 
 MarkState = Literal["not-taken", "done", "refused", "stopped", "added", "changed", "current", "bottleneck", "overdue"]
 MARK_STATES: tuple[MarkState, ...] = get_args(MarkState)
-"""From the least to the most important."""
+"""All states that a mark can have, from the least to the most important."""
 
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """A state, and one or two short lines of text in the diagram's language, such as a date."""
+    """What a page shows on one node of a diagram: a state, and one or two short lines of text, such as a date."""
 
     state: MarkState | None = None
     notes: tuple[str, ...] = ()
@@ -24,6 +24,9 @@ Marks = Mapping[str, Mark]
 
 
 def select_mark(node: Node, marks: Marks | None) -> Mark:
-    """Return the most important mark of the node's steps. Of equals, the last step's wins, as it finishes the box."""
+    """Return the most important mark among those of the node's steps.
+
+    If several are equally important, return the last step's.
+    """
     found = [marks[code] for code in reversed(node.steps or (node.code,)) if code in marks] if marks else []
     return max(found, key=lambda mark: MARK_STATES.index(mark.state) if mark.state else -1, default=Mark())

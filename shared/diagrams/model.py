@@ -49,9 +49,9 @@ class Node:
     - `lane`: None for an end of the procedure, which is drawn in the lane that leads to it.
     - `steps`: the codes of the steps that it shows. Consecutive steps of one action share a box.
     - `action`: the code of their action. An action that branches has several boxes.
-    - `number`: the text's own number of a portal step, such as "Process 3".
+    - `number`: the number that the act gives to a portal step, such as "Process 3".
     - `source`: the paragraph of the act.
-    - `contradictions`: the numbers of the contradictions that occur here. The start has those of the whole procedure.
+    - `contradictions`: the numbers of the contradictions that occur here. The start node has the general ones.
     """
 
     code: str
@@ -73,7 +73,10 @@ class Node:
 
 @dataclass(frozen=True, slots=True)
 class Edge:
-    """A transition. `is_message` is set if it leads from one information system to another."""
+    """An arrow between two nodes of a diagram.
+
+    `is_message` is set if it leads from one information system to another.
+    """
 
     source: str
     target: str
@@ -83,7 +86,10 @@ class Edge:
 
 @dataclass(frozen=True, slots=True)
 class Contradiction:
-    """A contradiction in the legal text, with the reading in use. `text` is the whole note, without its number."""
+    """A note on a contradiction in the legal text, which says how Reglament interprets it.
+
+    `text` omits the note's number.
+    """
 
     number: int
     code: str
@@ -119,7 +125,7 @@ def translate(key: str, language: Language, **params: object) -> str:
     return load_display_names("diagrams")[key].render(language, params)
 
 
-def format_numbers(numbers: Sequence[int]) -> str:
+def format_number_list(numbers: Sequence[int]) -> str:
     """Return a list such as "1, 4", or a range such as "5–8" for three or more consecutive numbers."""
     if len(numbers) > 2 and numbers[-1] - numbers[0] == len(numbers) - 1:
         return f"{numbers[0]}–{numbers[-1]}"

@@ -1,12 +1,12 @@
-"""The main line of a flow chart, and the order in which its nodes are read."""
+"""Finds the main path through a flow chart, and sorts the chart's nodes into reading order."""
 
 from collections.abc import Sequence
 
 from shared.diagrams.model import RESULT_KINDS, Edge, Node
 
 
-def find_main_line(nodes: Sequence[Node], edges: Sequence[Edge]) -> set[str]:
-    """Return the nodes on the shortest way from the start to the farthest result. All others are on side branches."""
+def find_main_path(nodes: Sequence[Node], edges: Sequence[Edge]) -> set[str]:
+    """Return the codes of the nodes on the main path: the shortest path from the start to the farthest successful end."""
     targets = {edge.target for edge in edges}
     reached = [next((node.code for node in nodes if node.code not in targets), nodes[0].code)]
     ways = {reached[0]: {reached[0]}}
@@ -19,9 +19,9 @@ def find_main_line(nodes: Sequence[Node], edges: Sequence[Edge]) -> set[str]:
     return max(results or ways.values(), key=len)
 
 
-def sort_for_reading(nodes: Sequence[Node], edges: Sequence[Edge]) -> list[Node]:
-    """Put every node after those that lead to it, and finish each side branch before the main line goes on."""
-    main_line = find_main_line(nodes, edges)
+def sort_nodes_for_reading(nodes: Sequence[Node], edges: Sequence[Edge]) -> list[Node]:
+    """Sort the nodes so that each follows those that lead to it, and each side branch ends before the main path continues."""
+    main_line = find_main_path(nodes, edges)
     sources = {node.code: {edge.source for edge in edges if edge.target == node.code} for node in nodes}
     position: dict[str, int] = {}
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from shared.diagrams.marks import Marks, MarkState, select_mark
-from shared.diagrams.model import END_KINDS, START_KINDS, Diagram, Edge, Node, capitalise, format_numbers, translate
+from shared.diagrams.model import END_KINDS, START_KINDS, Diagram, Edge, Node, capitalise, format_number_list, translate
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,13 +24,16 @@ def build_outline(diagram: Diagram, marks: Marks | None = None) -> list[OutlineI
         mark = select_mark(node, marks)
         state = [translate(f"state-{mark.state}", diagram.language)] if mark.state else []
         ways = [_describe_edge(diagram, edge) for edge in diagram.edges if edge.source == node.code]
-        facts = (*state, *mark.notes, *list_facts(diagram, node), *ways)
-        items.append(OutlineItem(node.code, node.steps, name_node(diagram, node), mark.state, facts))
+        facts = (*state, *mark.notes, *list_node_facts(diagram, node), *ways)
+        items.append(OutlineItem(node.code, node.steps, get_node_outline_title(diagram, node), mark.state, facts))
     return items
 
 
-def name_node(diagram: Diagram, node: Node) -> str:
-    """Return the node's title. A symbol is named in words, and numbered if that name alone would be ambiguous."""
+def get_node_outline_title(diagram: Diagram, node: Node) -> str:
+    """Return a node's title for the text version of a diagram.
+
+    A symbol without a title gets the name of its kind, with a number if the diagram has several of that kind.
+    """
     if node.title and node.kind in (*START_KINDS, *END_KINDS):
         return translate("list-start" if node.kind in START_KINDS else "list-end", diagram.language, title=node.title)
     if node.title:
@@ -40,12 +43,12 @@ def name_node(diagram: Diagram, node: Node) -> str:
     return f"{name} ({alike.index(node) + 1})" if len(alike) > 1 else name
 
 
-def list_facts(diagram: Diagram, node: Node) -> list[str]:
+def list_node_facts(diagram: Diagram, node: Node) -> list[str]:
     values = [
         ("list-lane", diagram.get_lane_title(node) if node.steps else ""),
         *(("list-time-limit", limit) for limit in node.time_limits),
         ("list-source", node.source),
-        ("list-contradictions", format_numbers(node.contradictions)),
+        ("list-contradictions", format_number_list(node.contradictions)),
     ]
     facts = [translate(key, diagram.language, value=value) for key, value in values if value]
     return [*map(capitalise, node.details), *facts]
@@ -53,4 +56,4 @@ def list_facts(diagram: Diagram, node: Node) -> list[str]:
 
 def _describe_edge(diagram: Diagram, edge: Edge) -> str:
     target = next(node for node in diagram.nodes if node.code == edge.target)
-    return translate(f"list-{edge.answer or 'next'}", diagram.language, title=name_node(diagram, target))
+    return translate(f"list-{edge.answer or 'next'}", diagram.language, title=get_node_outline_title(diagram, target))

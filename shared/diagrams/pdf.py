@@ -24,7 +24,7 @@ PORTRAIT_AREA_PX, LANDSCAPE_AREA_PX = (695, 880), (1024, 570)
 LEGEND_HEIGHT_PX = 130
 SHORT_EDGE_PX = 100
 USUAL_SCALE, MIN_SCALE = 0.8, 0.67
-"""At the least scale, the smallest text has 6 points. A picture that would be smaller continues on further pages."""
+"""At MIN_SCALE, the smallest text has 6 points. A diagram that does not fit at that scale continues on further pages."""
 SMALLER_SCALES = (0.75, 0.71, MIN_SCALE)
 COMPOSITE_LETTERS = frozenset(map(chr, (*range(0x1E00, 0x1F00), 0x0EB3)))
 """Rare accented Latin letters, such as ṣ, and a Lao vowel. The fonts draw many of them as a letter and a separate mark."""
@@ -32,7 +32,7 @@ DIAGRAM_ADAPTER = TypeAdapter(Diagram)
 
 
 def render_annex_pdf(diagram: Diagram, day: date) -> bytes:
-    """Return the annex, dated `day` in its metadata. It takes a fraction of a second, so call it in a thread."""
+    """Return the diagram as a printable PDF, dated `day` in its metadata. It blocks briefly, so call it in a thread."""
     diagram = DIAGRAM_ADAPTER.validate_python(replace_unprintable_characters(DIAGRAM_ADAPTER.dump_python(diagram)))
     layout = _choose_layout(diagram)
     is_landscape = layout.width * MIN_SCALE > PORTRAIT_AREA_PX[0]
@@ -72,7 +72,10 @@ def _choose_layout(diagram: Diagram) -> Layout:
 
 
 def _split_into_pages(layout: Layout, page_width: float, page_height: float) -> Iterator[dict[str, str | float]]:
-    """Yield a picture per page. A cut lies between rows, where the fewest arrows pass. Each page repeats the lanes."""
+    """Split a tall diagram into one picture per page.
+
+    Cut between rows where the fewest arrows pass, and repeat the lanes' titles.
+    """
     fits = layout.height * MIN_SCALE <= page_height
     scale = 1 if fits else min(page_width / layout.width, USUAL_SCALE)
     room = layout.height if fits else page_height / scale - layout.header_height
@@ -84,19 +87,22 @@ def _split_into_pages(layout: Layout, page_width: float, page_height: float) -> 
     while top < layout.height:
         later = [cut for cut in cuts[:-1] if cut > top] or [layout.height]
         fitting = [cut for cut in (*later, layout.height) if cut <= top + room] or later[:1]
-        bottom = min(fitting, key=lambda cut: (_price_cut(layout, cut), -cut) if cut > top + room / 2 else (inf, -cut))
+        bottom = min(
+            fitting,
+            key=lambda cut: (_calculate_page_break_cost(layout, cut), -cut) if cut > top + room / 2 else (inf, -cut),
+        )
         height = layout.header_height + bottom - top
-        yield {"svg": _draw_part(layout, top, bottom), "width": layout.width * scale, "height": height * scale}
+        yield {"svg": _draw_page_picture(layout, top, bottom), "width": layout.width * scale, "height": height * scale}
         top = bottom
 
 
-def _price_cut(layout: Layout, y: float) -> float:
-    """Add up the edges that a cut at this height divides. A short one costs most, as it joins what belongs together."""
+def _calculate_page_break_cost(layout: Layout, y: float) -> float:
+    """Return the cost of a page break at this height: the edges that it cuts, where short edges count more than long ones."""
     heights = [[point[1] for point in placed.points] for placed in layout.edges]
     return sum(1 + SHORT_EDGE_PX / (max(ys) - min(ys)) for ys in heights if min(ys) < y < max(ys))
 
 
-def _draw_part(layout: Layout, top: float, bottom: float) -> str:
+def _draw_page_picture(layout: Layout, top: float, bottom: float) -> str:
     height = bottom - top
     svg = create_svg(layout.width, layout.header_height + height)
     draw_lanes(svg, layout, layout.header_height + height)
@@ -109,7 +115,7 @@ def _draw_part(layout: Layout, top: float, bottom: float) -> str:
 
 
 def _drop_combining_marks(svg: str) -> str:
-    """Drop stress marks and the like. In a picture, Typst cannot write a letter of two glyphs as PDF/A, and would fail."""
+    """Remove accents and other combining marks from an SVG, because Typst fails to write them to PDF/A inside a picture."""
     for sign in set(svg):
         if unicodedata.category(sign).startswith("M") or sign in COMPOSITE_LETTERS:
             parts = unicodedata.normalize("NFKD", sign)

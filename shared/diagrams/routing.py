@@ -1,4 +1,4 @@
-"""Finds a right-angled way for each edge on the grid, around the nodes and off the other edges.
+"""Routes each edge of a diagram along a grid, with right angles, avoiding the nodes and the other edges.
 
 Lines run through the middles of rows and columns, and along tracks in the gaps between them. With `tracks` tracks per
 gap, the middle of column `c` is grid line `c * (tracks + 1) + tracks`, and likewise for rows.
@@ -19,7 +19,7 @@ BEND_COST = 3.0
 CROSSING_COST = 6.0
 SIDE_COST = 0.5
 TRACK_COST = 0.4
-"""Added for each step along a gap, because a used track widens the gap."""
+"""The extra cost of each step that a route takes in the gap between two rows or columns, because that widens the gap."""
 CONFLICT_COST = 1000.0
 """The cost of running along another edge, which happens only if there is no other way."""
 MAX_TRACKS = 5
@@ -53,7 +53,7 @@ class Router:
         return self.get_line(self.cells[code].column), self.get_line(self.cells[code].row)
 
     def add_route(self, edge: Edge) -> None:
-        cost, route = self._search(edge)
+        cost, route = self._find_cheapest_route(edge)
         self.has_conflict |= cost >= CONFLICT_COST
         self.routes[edge] = route
         for point in route[1:-1]:
@@ -76,7 +76,7 @@ class Router:
         column = self.cells[code].column
         return any(edge.source == code and (self.cells[edge.target].column - column) * side > 0 for edge in self.edges)
 
-    def _search(self, edge: Edge) -> tuple[float, list[GridPoint]]:
+    def _find_cheapest_route(self, edge: Edge) -> tuple[float, list[GridPoint]]:
         """Find the cheapest route with A*."""
         ports = self._list_ports(edge.target, UP)
         goals = {(point, (-x, -y)): cost + BEND_COST * self._has_exit(edge.target, x) for point, (x, y), cost in ports}
@@ -88,7 +88,7 @@ class Router:
             point = (route[-1][0] + direction[0], route[-1][1] + direction[1])
             is_free = point not in self._blocked and 0 <= point[0] < self._width and 0 <= point[1] < self._height
             if (point, direction) not in seen and (is_free or (point, direction) in goals):
-                cost += self._price_step(edge, route[-1], point, is_bend) + goals.get((point, direction), 0)
+                cost += self._calculate_step_cost(edge, route[-1], point, is_bend) + goals.get((point, direction), 0)
                 heappush(queue, (cost + abs(goal_y - point[1]) / (self.tracks + 1), cost, [*route, point], direction))
 
         for point, direction, cost in self._list_ports(edge.source, DOWN):
@@ -103,7 +103,7 @@ class Router:
                     if turn != (-direction[0], -direction[1]):
                         advance(cost, route, turn, turn != direction)
 
-    def _price_step(self, edge: Edge, start: GridPoint, end: GridPoint, is_bend: bool) -> float:
+    def _calculate_step_cost(self, edge: Edge, start: GridPoint, end: GridPoint, is_bend: bool) -> float:
         line = start[0] if start[0] == end[0] else start[1]
         cost = (1 + TRACK_COST * (line % (self.tracks + 1) != self.tracks)) / (self.tracks + 1) + BEND_COST * is_bend
         alongside = self._edges_by_segment.get((start, end), [])
@@ -116,7 +116,10 @@ class Router:
 
 
 def _can_share_line(edge: Edge, others: Sequence[Edge], is_first_step: bool) -> bool:
-    """Edges may run together if they all go to one node, or all fan out of one. An answer starts on a line of its own."""
+    """Return whether an edge may overlap these edges. It may if they all have the same source and label, or the same target.
+
+    Edges with the same target may not overlap in their first step, so that each "yes" or "no" label has its own line.
+    """
     if any(other.is_message != edge.is_message for other in others):
         return False
     if all(other.source == edge.source and other.answer == edge.answer for other in others):
@@ -126,9 +129,9 @@ def _can_share_line(edge: Edge, others: Sequence[Edge], is_first_step: bool) -> 
 
 @lru_cache(maxsize=128)
 def route_edges(cell_by_node: tuple[tuple[str, Cell], ...], edges: tuple[Edge, ...]) -> Router:
-    """Route the shortest edges first, with as few tracks per gap as keep all edges apart.
+    """Route a diagram's edges, shortest first, with the fewest parallel tracks per gap that keep all edges apart.
 
-    The routes depend on neither language, width nor marks, so they are cached. Do not change the result.
+    The routes do not depend on the language, width or marks, so the result is cached. Do not modify it.
     """
     cells = dict(cell_by_node)
 

@@ -21,23 +21,23 @@ ARROW_PX = 8
 Attributes = dict[str, str | float | None]
 
 
-class Look(NamedTuple):
+class ShapeStyle(NamedTuple):
     stroke: str
     fill: str
     width: float = 1.2
     dashes: str | None = None
 
 
-LOOK_BY_STATE: dict[MarkState, Look] = {
-    "done": Look(GREEN, "#e2f2e7"),
-    "refused": Look(RED, "#fbe9e4"),
-    "current": Look(BLUE, "#dcecf7", 3),
-    "overdue": Look(RED, "#fbe9e4", 3),
-    "stopped": Look(QUIET_INK, "#e6eaeb", 3),
-    "not-taken": Look("#75868d", "#f3f4f4", 1.2, "4 3"),
-    "added": Look(GREEN, "#e2f2e7", 3),
-    "changed": Look(VIOLET, "#efe9f8", 3, "8 3"),
-    "bottleneck": Look(AMBER, "#fdf0cd", 3),
+SHAPE_STYLE_BY_STATE: dict[MarkState, ShapeStyle] = {
+    "done": ShapeStyle(GREEN, "#e2f2e7"),
+    "refused": ShapeStyle(RED, "#fbe9e4"),
+    "current": ShapeStyle(BLUE, "#dcecf7", 3),
+    "overdue": ShapeStyle(RED, "#fbe9e4", 3),
+    "stopped": ShapeStyle(QUIET_INK, "#e6eaeb", 3),
+    "not-taken": ShapeStyle("#75868d", "#f3f4f4", 1.2, "4 3"),
+    "added": ShapeStyle(GREEN, "#e2f2e7", 3),
+    "changed": ShapeStyle(VIOLET, "#efe9f8", 3, "8 3"),
+    "bottleneck": ShapeStyle(AMBER, "#fdf0cd", 3),
 }
 CIRCLE_PATH = "M.5 6a5.5 5.5 0 1 0 11 0a5.5 5.5 0 1 0-11 0"
 ICONS: dict[str, tuple[str, str, str]] = {
@@ -96,7 +96,7 @@ def draw_rectangle(parent: Element, bounds: Rectangle, **attributes: str | float
 
 def draw_shape(parent: Element, kind: NodeKind, bounds: Rectangle, state: MarkState | None = None) -> None:
     colour = RED if kind in ("refusal", "error") else BLUE
-    look = LOOK_BY_STATE[state] if state else Look(colour, "#fffaeb" if kind in QUESTION_KINDS else PAPER)
+    look = SHAPE_STYLE_BY_STATE[state] if state else ShapeStyle(colour, "#fffaeb" if kind in QUESTION_KINDS else PAPER)
     paint: Attributes = {
         "fill": look.fill,
         "stroke": look.stroke,
@@ -123,10 +123,10 @@ def draw_shape(parent: Element, kind: NodeKind, bounds: Rectangle, state: MarkSt
     if kind == "document":
         fold = _format_points([(right - tip, top), (right - tip, top + tip), (right, top + tip)])
         add_element(parent, "polyline", points=fold, fill="none", stroke=look.stroke)
-    _draw_inner_sign(parent, kind, (x, y), look.stroke)
+    _draw_inner_symbol(parent, kind, (x, y), look.stroke)
 
 
-def _draw_inner_sign(parent: Element, kind: NodeKind, middle: Point, colour: str) -> None:
+def _draw_inner_symbol(parent: Element, kind: NodeKind, middle: Point, colour: str) -> None:
     if path := INNER_PATH_BY_KIND.get(kind):
         fill = colour if kind in ("message-end", "error") else "none"
         pen: Attributes = {

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from xml.etree.ElementTree import Element
 
 from shared.diagrams import shapes
-from shared.diagrams.content import Paragraph, measure_height, move_lines, set_paragraphs
+from shared.diagrams.content import Paragraph, measure_height, move_lines, wrap_paragraphs
 from shared.diagrams.layout import Rectangle, lay_out_diagram
-from shared.diagrams.legend import SAMPLE_HEIGHT_PX, SAMPLE_WIDTH_PX, build_symbol_legend, draw_sample
+from shared.diagrams.legend import SAMPLE_HEIGHT_PX, SAMPLE_WIDTH_PX, build_symbol_legend, draw_legend_symbol
 from shared.diagrams.model import Diagram, translate
 from shared.diagrams.svg import create_titled_svg, draw_flow, draw_lanes, serialise_svg
 from shared.diagrams.text import HEADING, PLAIN, QUIET, TextStyle
@@ -45,7 +45,7 @@ def render_svg_sheet(diagram: Diagram) -> str:
 
 def _draw_paragraphs(page: Element, paragraphs: Sequence[Paragraph], width: float, y: float) -> float:
     """Draw the text, and return where the next section starts."""
-    lines = set_paragraphs(paragraphs, width)
+    lines = wrap_paragraphs(paragraphs, width)
     shapes.draw_text(page, move_lines(lines, 0, y))
     return y + measure_height(lines) + SECTION_GAP_PX
 
@@ -57,7 +57,7 @@ def _draw_legend(page: Element, diagram: Diagram, width: float, y: float) -> flo
     for number, entry in enumerate(entries):
         row, column = divmod(number, columns)
         group = shapes.add_group(page, column * width / columns, y - 6 + row * row_height)
-        draw_sample(group, entry.code)
-        lines = set_paragraphs([Paragraph(entry.title, PLAIN)], width / columns - indent)
+        draw_legend_symbol(group, entry.code)
+        lines = wrap_paragraphs([Paragraph(entry.title, PLAIN)], width / columns - indent)
         shapes.draw_text(group, move_lines(lines, indent, (SAMPLE_HEIGHT_PX - measure_height(lines)) / 2))
     return y + ((len(entries) - 1) // columns + 1) * row_height

@@ -1,4 +1,4 @@
-"""Moves the contents of the grid's rows as far up as they can go, so that one tall box does not stretch its whole row."""
+"""Moves a diagram's nodes and edges as far up as they can go, so that one tall box does not stretch its whole row."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -21,9 +21,9 @@ class Block:
 
 
 def stack_blocks(blocks: Iterable[Block], top: float) -> tuple[dict[GridPoint, float], float]:
-    """Return the height of each grid point that a block covers, and the lowest edge of all.
+    """Return the y in pixels of each grid point that a block covers, and the y of the bottom of the lowest block.
 
-    Blocks that touch move together, and none passes another, so the edges keep their corners and crossings.
+    Blocks that touch move together, and none passes another, so the diagram's edges keep their corners and crossings.
     """
     runs: list[list[Block]] = []
     for block in sorted(blocks, key=lambda block: (block.y, block.left)):

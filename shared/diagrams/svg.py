@@ -13,7 +13,7 @@ FONT_FAMILIES = f"'{FONT_FAMILY}', 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 
 
 
 def render_svg(diagram: Diagram, marks: Marks | None = None, *, narrow: bool = False) -> str:
-    """Return the picture alone, for an image or for a page's own HTML. The page adds the legend and the list."""
+    """Return the diagram as SVG without a heading or legend, for an image file or for inlining in a page."""
     layout = lay_out_diagram(diagram, marks, NARROW_WIDTH_PX if narrow else WIDE_WIDTH_PX)
     svg = create_titled_svg(diagram, layout.width, layout.height)
     draw_lanes(svg, layout, layout.height)
@@ -44,7 +44,7 @@ def create_titled_svg(diagram: Diagram, width: float, height: float) -> Element:
 
 
 def describe_diagram(diagram: Diagram) -> str:
-    """Return a short text alternative: the participants and the steps."""
+    """Return the text that screen readers read in place of the diagram: the titles of its lanes and of its steps."""
     lanes = "; ".join(lane.title for lane in diagram.lanes)
     steps = "; ".join(node.full_title for node in diagram.nodes if node.steps)
     return clean_text(translate("description", diagram.language, lanes=lanes, steps=steps))

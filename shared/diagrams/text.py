@@ -50,7 +50,7 @@ def clean_text(text: str) -> str:
 
 @lru_cache(maxsize=8192)
 def measure_text(text: str, style: TextStyle) -> float:
-    """Return the width in pixels."""
+    """Return the width of the text in pixels."""
     return style.size * sum(_measure_character(sign, style.is_bold) for sign in text)
 
 
@@ -63,7 +63,7 @@ def wrap_text(text: str, style: TextStyle, width: float) -> list[str]:
     """Break the text into lines at spaces and hyphens. Only a word that is wider than a line is cut."""
     lines = [""]
     for word in _split_words(text):
-        for piece in _cut_word(word, style, width):
+        for piece in _split_word_if_too_wide(word, style, width):
             if lines[-1] and measure_text((lines[-1] + piece).rstrip(), style) > width:
                 lines.append("")
             lines[-1] += piece
@@ -75,12 +75,12 @@ def _split_words(text: str) -> tuple[str, ...]:
     return tuple(LINE_BREAK_PATTERN.split(clean_text(text)))
 
 
-def _cut_word(word: str, style: TextStyle, width: float) -> Iterator[str]:
+def _split_word_if_too_wide(word: str, style: TextStyle, width: float) -> Iterator[str]:
     if measure_text(word.rstrip(), style) <= width:
         yield word
     elif " " in word.rstrip():
         for part in re.split(r"(?<= )", word):
-            yield from _cut_word(part, style, width)
+            yield from _split_word_if_too_wide(part, style, width)
     else:
         yield from word
 
@@ -96,7 +96,7 @@ def _load_font() -> TTFont:
 
 @lru_cache(maxsize=4096)
 def _measure_character(sign: str, is_bold: bool) -> float:
-    """Return the width in ems. A character that the font lacks gets a generous one."""
+    """Return a character's width in ems. For a character that the font lacks, return a generous estimate."""
     font = _load_font()
     if (glyph := font.getBestCmap().get(ord(sign))) is None:
         return 1.2

@@ -1,7 +1,7 @@
 """Compile documents in subprocesses with limits on CPU time and memory.
 
-A template may loop over a real value far longer than over the sample with which it was published, and a thread cannot
-be stopped. The subprocesses are reused, because starting one costs more than a typical document.
+A template that passed its test with sample values may loop almost for ever on real ones, and a thread cannot be
+stopped. The subprocesses are reused, because starting one costs more than compiling a typical document.
 """
 
 import atexit
@@ -21,13 +21,13 @@ from shared.kernel.runtime.limited_subprocess import PROJECT_ROOT, SubprocessFai
 from shared.refusal import Refused
 
 BASE_CPU_SECONDS = 5.0
-"""The time limit of a short document, which normally takes a hundredth of it."""
+"""The CPU time limit for compiling a short document. A normal one needs about a hundredth of this."""
 MAX_IDLE_PROCESSES = min(max(os.cpu_count() or 1, 2), 8)
-"""One for each core, so that the documents of a protocol are rendered on all of them."""
+"""How many compiler subprocesses are kept for reuse: one per core, so that many documents can be rendered in parallel."""
 SURPLUS_IDLE_SECONDS = 30.0
 """How long the idle subprocesses are kept after the last document. Then all but one are stopped to free their memory."""
 MAX_INPUT_CHARACTERS_FOR_REUSE = 100_000
-"""After a larger document, the subprocess is stopped to free its memory."""
+"""A subprocess that has compiled a document with more input than this is stopped, to free its memory."""
 LIMIT_EXIT_CODES = -signal.SIGPROF, -signal.SIGABRT
 """Exit codes of a subprocess that ran out of CPU time or memory."""
 COMMAND = (sys.executable, "-c", f"from {typst_compiler.__name__} import serve_jobs; serve_jobs()")

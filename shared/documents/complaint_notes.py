@@ -1,4 +1,4 @@
-"""Completes the note on complaints in a deciding document, and finds out whether the document's template prints it."""
+"""Adds the body that hears complaints to a decision's text on how to complain, and checks that a template prints that text."""
 
 import asyncio
 from collections.abc import Mapping
@@ -19,30 +19,34 @@ from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import InvalidRegulation
 
 SENTENCE_START_CHARACTERS = 40
-"""How much of a sentence is looked for in a PDF. A page break may put a footer into the rest."""
+"""Only this many first characters of a sentence are searched for in a PDF, because a page footer may interrupt the rest."""
 
 
-def name_higher_body(
+def add_higher_body_from_settings(
     remedies: Mapping[str, TextByLanguage], edition: RegulationEdition, settings: LegalActDocumentSettings
 ) -> dict[str, TextByLanguage]:
-    """Return the texts with a sentence on who hears the provider's complaints, if its requisites say so."""
+    """Extend the texts on how to complain with the body that hears complaints, if the act's settings name one."""
     details = find_party_official_details(edition, COMPLAINTS_PARTY_CODE, settings.requisites)
     return add_higher_body(remedies, details.to, details.address)
 
 
-async def load_higher_body(
+async def load_and_add_higher_body(
     work: UnitOfWork, edition: RegulationEdition, remedies: Mapping[str, TextByLanguage]
 ) -> dict[str, TextByLanguage]:
-    """Do what `name_higher_body` does, with the act's present requisites. Texts under an unknown law need no query."""
+    """Load the act's current document settings, and add the body that hears complaints to the texts on how to complain.
+
+    Texts without `how` are returned unchanged: no rule on complaints is known for their date.
+    """
     if "how" not in remedies:
         return dict(remedies)
-    return name_higher_body(remedies, edition, await load_document_settings(work, edition.act.code))
+    return add_higher_body_from_settings(remedies, edition, await load_document_settings(work, edition.act.code))
 
 
 async def is_complaint_note_printed(work: UnitOfWork, document: PdfDocument) -> bool:
-    """Return whether the document will say where and by when to complain, which shortens the time to do so.
+    """Return whether the document will say where and by when to complain. If it does not, the law allows longer to complain.
 
-    The built-in templates always do. An act's own template is rendered, and the sentences are looked for in the result.
+    The built-in templates always say it. An act's own template is rendered, and the result is searched for the
+    sentences.
     """
     remedies = document.values.get("remedies") or {}
     if "how" not in remedies:

@@ -34,9 +34,10 @@ class EmbeddedSignatures(NamedTuple):
 
 
 def verify_embedded_signatures(file: bytes, revocation_lists: Iterable[bytes] = ()) -> EmbeddedSignatures:
-    """Extract and verify the signatures embedded in a PDF. `revocation_lists` are large lists that it only names, as DER.
+    """Extract and verify the signatures embedded in a PDF.
 
-    Raise SignatureDoesNotMatchText if they cannot be read, or the verification's own error if one is invalid.
+    `revocation_lists` supplies, as DER, the revocation lists that the PDF refers to but that were too large to embed.
+    Raise SignatureDoesNotMatchText if the signatures cannot be read, or the verification's own error if one is invalid.
     """
     try:
         attachments = {name: contents[0] for name, contents in PdfReader(BytesIO(file)).attachments.items()}

@@ -58,7 +58,7 @@ def find_unprintable_characters(text: str) -> list[str]:
 
 
 def describe_unprintable_characters(text: str) -> str:
-    """Return the first such characters with their codes, for a message to the writer. Return "" if there are none."""
+    """Return the first few characters of the text that no font can print, with their codes, for an error message, or else ""."""
     signs = find_unprintable_characters(text)[:MAX_REPORTED_SIGNS]
     return ", ".join(f"{sign} ({_format_code_point(sign)})" for sign in signs)
 

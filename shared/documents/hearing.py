@@ -23,7 +23,7 @@ PRELIMINARY_DECISION_KIND = "preliminary-decision"
 def build_preliminary_decision(
     case: Case, intent: RefusalIntended, official: str | None, specimen: bool
 ) -> PdfDocument:
-    """Build the document of an announcement. Without `official`, the system announces and nobody signs."""
+    """Build the document that announces an intended refusal to the applicant. Without `official`, it has no signer."""
     at, step = intent.happened_at, case.procedure.steps[intent.refusing_step][1]
     day = case.calendar.to_local_date(at)
     ground = find_refusal_ground(case.procedure, intent.ground, day)
@@ -47,13 +47,16 @@ def list_announcements_of_step(case: Case, step: str) -> list[RefusalIntended]:
 
 
 def build_preliminary_decision_location(case: Case, step: str, number: int | None = None) -> str:
-    """Return the location of the document of a step's announcement with this number, by default of the next one."""
+    """Return the storage location of the document that announces a refusal in this step.
+
+    `number` counts the step's announcements from 1. By default it is that of the next announcement.
+    """
     number = number or len(list_announcements_of_step(case, step)) + 1
     return build_document_location(PRELIMINARY_DECISION_KIND, case.application, step, version=number)
 
 
 def record_announcement(work: UnitOfWork, case: Case, intent: RefusalIntended, stored: StoredDocument) -> None:
-    """Record the announcement with the verification code of its stored document."""
+    """Record the event that announces an intended refusal, with the verification code of its stored document."""
     codes = {PRELIMINARY_DECISION_KIND: stored.code}
     work.record_integration_event(case.subject, intent.model_copy(update={"codes": codes}))
 
@@ -61,7 +64,7 @@ def record_announcement(work: UnitOfWork, case: Case, intent: RefusalIntended, s
 async def issue_preliminary_decision(
     work: UnitOfWork, issuer: DocumentIssuer, case: Case, intent: RefusalIntended, signature: str | None
 ) -> None:
-    """Store the document that the acting official signs, and record the announcement."""
+    """Store the document that announces a refusal, with the acting official's signature, and record the announcement's event."""
     official = await load_official_name(work, work.actor.account)
     document = build_preliminary_decision(case, intent, official, issuer.specimens)
     location = build_preliminary_decision_location(case, intent.refusing_step)
@@ -71,7 +74,7 @@ async def issue_preliminary_decision(
 
 
 def add_answers_to_refusal(document: PdfDocument, case: Case, answers: Sequence[ObjectionAnswer]) -> PdfDocument:
-    """Return the refusal's document with the objections that the refusal saw, each with its answer."""
+    """Return the refusal's document with the applicant's objections and the official's answer to each."""
     objections = [
         {
             "received": format_case_datetime(case, body.happened_at),
@@ -86,7 +89,10 @@ def add_answers_to_refusal(document: PdfDocument, case: Case, answers: Sequence[
 
 
 def add_recorded_answers_to_refusal(document: PdfDocument, case: Case) -> PdfDocument:
-    """Add the answers to a notice or a result document. It may be the only paper that the refused applicant gets."""
+    """Add the applicant's objections and their recorded answers to a notice or a result document.
+
+    They are repeated there because it may be the only document that the refused applicant gets.
+    """
     hearing = find_hearing(case)
     objections = hearing.objections if hearing else ()
     return add_answers_to_refusal(document, case, [objection.answer for objection in objections if objection.answer])

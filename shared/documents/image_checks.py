@@ -69,10 +69,10 @@ def _has_lost_restart_markers(picture: bytes) -> bool:
 
 
 def _can_code_blank_area_as_zeros(tables: bytes) -> bool:
-    """Return False if these Huffman tables rule out a long run of zero bits in a real picture.
+    """Return whether a long run of zero bytes can be real picture data under these JPEG Huffman tables, rather than damage.
 
-    The first symbol of a table has the code of all zeros. Tables that are optimised for a nearly blank page give it to
-    "end of block". With any other first symbol, zeros are the same noise in every block.
+    The first symbol of a table has the code of all zeros. Tables that are optimised for a nearly blank page give that
+    code to "end of block". With any other first symbol, a run of zeros would decode to noise.
     """
     for _ in range(JPEG_MAX_HUFFMAN_TABLES):
         header, tables = tables[:JPEG_HUFFMAN_TABLE_HEADER_BYTES], tables[JPEG_HUFFMAN_TABLE_HEADER_BYTES:]

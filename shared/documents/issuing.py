@@ -14,7 +14,7 @@ from shared.contracts.canonical import canonical
 from shared.contracts.canonical import digest_of as digest_of_text
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.complaint_notes import is_complaint_note_printed, name_higher_body
+from shared.documents.complaint_notes import add_higher_body_from_settings, is_complaint_note_printed
 from shared.documents.pdf_merge import append_pdf_pages
 from shared.documents.published import build_legal_act_event_key, load_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf, render_pdfs
@@ -91,11 +91,11 @@ class DocumentIssuer:
         return await add_published_settings(work, replace(document, code=code))
 
     async def explains_complaint(self, work: UnitOfWork, document: PdfDocument) -> bool:
-        """Return whether the document will say how to complain. A dry run records nothing, so it does not find out."""
+        """Return whether the document will say how to complain. In a dry run, skip the check and return False."""
         return self.pen.use != "trial" and await is_complaint_note_printed(work, document)
 
     async def store_documents(self, work: UnitOfWork, documents: Sequence[DocumentToStore]) -> list[StoredDocument]:
-        """Store several documents as `store_document` does. They are rendered in parallel, because an official waits."""
+        """Render several documents in parallel, then store each one encrypted and register its lookup code."""
         contents: Sequence[PdfDocument | bytes] = [entry.document for entry in documents]
         if self.pen.use != "trial":
             contents = await render_pdfs(
@@ -167,20 +167,21 @@ class DocumentIssuer:
 
 
 async def add_published_settings(work: UnitOfWork, document: PdfDocument) -> PdfDocument:
-    """Return the document with its act's own templates, and the current details of its office and of the higher body."""
+    """Return the document with its act's own templates, its office's current contacts, and the body that hears complaints."""
     act, office = document.edition.act.code, document.office or document.edition.procedure.provider.code
     await work.prefetch_events([build_legal_act_event_key(act), build_office_subject(office)])
     settings = await load_document_settings(work, act)
     if "how" in (remedies := document.values.get("remedies") or {}):
-        remedies = name_higher_body(remedies, document.edition, settings)
+        remedies = add_higher_body_from_settings(remedies, document.edition, settings)
         document = replace(document, values={**document.values, "remedies": remedies})
     return replace(document, templates=settings.templates, office_details=await load_office_details(work, office))
 
 
-def pin_to_signed_form(document: PdfDocument, issued: IssuedDocument | None) -> PdfDocument:
-    """Return a stored or signed document as it must look for ever: with its own templates, and without later details.
+def pin_original_template_version(document: PdfDocument, issued: IssuedDocument | None) -> PdfDocument:
+    """Fix a stored or signed document to its original template version, without office details that were entered later.
 
-    The first release stored no PDFs. Its signed documents are rendered on each download, with the first templates.
+    A signed document must never change its look. The first release stored no PDFs, so its signed documents are rendered
+    on each download with version 1 of the templates.
     """
     if issued and issued.file:
         return replace(document, template_version=issued.template_version, office_details=None)
@@ -239,7 +240,7 @@ async def build_sealed_pdf(
 
     Raise NotFound if the stored file belongs to a person whose data was erased.
     """
-    document = pin_to_signed_form(await add_published_settings(work, document), issued)
+    document = pin_original_template_version(await add_published_settings(work, document), issued)
     if issued and issued.file and issued.owner:
         await work.load_person_keys([issued.owner])
         _, file = await load_document(work.store.pool, work.key_ring, issued.owner, issued.file)

@@ -24,9 +24,9 @@ def is_pdf_cut_off(content: bytes) -> bool:
 
 
 def report_pdf_verdicts(content: bytes, send: Callable[[PdfVerdict], None]) -> None:
-    """Send a verdict when the PDF is open, and the final one when its pages are checked.
+    """Check a PDF. Call `send` with "opens" once its page list is read, and with the final verdict once each page is checked.
 
-    Run it in a limited subprocess, because parsing a hostile PDF may never end.
+    Run it in a subprocess with resource limits, because parsing a hostile PDF may never end.
     """
     verdict = _check_pdf(content, send)
     send(_check_pdf(content + FORCED_REPAIR_ENDING, send) if verdict == "damaged" else verdict)
@@ -80,7 +80,10 @@ def _is_page_readable(page: PageObject) -> bool:
 
 
 def _resolve_font_file(reference: Any) -> Any:
-    """Return a font's embedded file, its description if it has no file, or None if a part of it is lost."""
+    """Return a PDF font's embedded file, or its dictionary if it embeds none.
+
+    Return None if a part of the font is missing.
+    """
     part = _resolve(reference)
     if isinstance(part, list) and part:
         return _resolve_font_file(part[0])

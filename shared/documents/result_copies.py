@@ -21,7 +21,7 @@ from shared.kernel.subscriptions.subscription import EventDependencyMissing
 MAX_MAILED_RESULT_MEGABYTES = 2
 """The limit for all files of one result together. A usual document has less than a tenth of that."""
 PART_BYTES = 120_000
-"""A part grows to 16/9 of this, because it is in base64 before and after encryption. That still fits an event."""
+"""How many bytes of a file one event carries. Encoding in base64 twice makes it 16/9 as large, which still fits an event."""
 
 ResultDocumentsLoader = Callable[[UnitOfWork, Case, bytes, bool], Awaitable[dict[str, PdfDocument]]]
 """Returns a service's documents of an ended case's result, by location. It also gets the secret and `specimen`."""
@@ -29,7 +29,10 @@ ResultDocumentsLoader = Callable[[UnitOfWork, Case, bytes, bool], Awaitable[dict
 
 @dataclass(frozen=True, slots=True)
 class ResultCopier:
-    """A service's reaction to `ResultCopyOrdered`. It publishes the same bytes that a download gives."""
+    """Handles `ResultCopyOrdered` by publishing a case's result documents as events.
+
+    They are the same files as a download.
+    """
 
     load_documents: ResultDocumentsLoader
     secret: bytes
@@ -72,9 +75,10 @@ def _split_into_parts(work: UnitOfWork, case: Case, files: dict[str, bytes]) -> 
 
 
 async def load_copied_files(work: UnitOfWork, order: ResultCopyOrdered) -> dict[str, bytes] | None:
-    """Return the files by kind of document, which is empty if they were too large, or None after an erasure.
+    """Reassemble a result's files from their events, and return them by kind of document.
 
-    Raise EventDependencyMissing until all parts have arrived.
+    The result is empty if the files were too large to e-mail, and None if the applicant's data was erased. Raise
+    EventDependencyMissing until all parts have arrived.
     """
     rows = sorted(await work.load_events(str(order.files)), key=lambda row: row.version)
     parts = [ResultFileCopied.model_validate_json(row.data, context=work.key_ring) for row in rows]

@@ -75,7 +75,10 @@ async def require_readable_scan(content: bytes, field: str = "/file") -> None:
 
 
 def _check_structure(content: bytes, media_type: str) -> PdfVerdict | None:
-    """Return the verdict on a file, or None for a PDF that must be parsed."""
+    """Check a file without parsing it fully.
+
+    Return whether it opens or is damaged, or None for a PDF that needs parsing.
+    """
     if media_type != "application/pdf":
         is_whole = is_whole_jpeg if media_type == "image/jpeg" else is_whole_png
         return "opens" if is_whole(content) else "damaged"

@@ -16,7 +16,7 @@ from typst import Compiler, Fonts, TypstError
 BASE_MEMORY_BYTES = 2 << 30
 INPUT_CHARACTERS_PER_EXTRA_CPU_SECOND = 2000
 EXTRA_MEMORY_BYTES_PER_INPUT_CHARACTER = 20_000
-"""The limits grow with the values, because one document may hold a letter to each person on a long list."""
+"""The CPU and memory limits grow with the input, because one document may hold a letter to each person on a long list."""
 
 
 class CompileJob(NamedTuple):

@@ -35,7 +35,7 @@ class CommandSignatureRecorder:
     - "trial": a dry run, which needs no signature.
     - "text": the client only asks which text it would have to sign.
 
-    `is_through_portal` is true if another agency's portal sent the command. Its login never counts as a signature.
+    `is_through_portal` is true if another agency's portal sent the command. A login there never counts as a signature.
     """
 
     notary: SignatureVerifier

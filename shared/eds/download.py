@@ -20,7 +20,10 @@ CONDITION_BY_VALIDATOR_HEADER = {"etag": "If-None-Match", "last-modified": "If-M
 
 
 class DownloadFailed(Exception):
-    """The message says what the address did, for the operator: "does not respond"."""
+    """A request to a certification authority failed.
+
+    The message completes "the address ...", as in "does not respond".
+    """
 
 
 class Download(NamedTuple):

@@ -29,7 +29,7 @@ from shared.eds.verification import (
 MAX_OCSP_WAIT = timedelta(days=1)
 """How long a received signature may wait for the certification authority's response. The value is an assumption."""
 MAX_INCLUDED_LIST_BYTES = 50_000
-"""A larger revocation list is stored once, apart from the evidence of the signatures that it confirms."""
+"""A revocation list up to this size is copied into each signature's evidence. A larger one is stored once, separately."""
 
 
 def build_combined_text_to_sign(texts: Sequence[str], dissent: str | None) -> str | None:
@@ -44,7 +44,7 @@ def build_combined_text_to_sign(texts: Sequence[str], dissent: str | None) -> st
 
 
 class RevocationListEvidence(BaseModel):
-    """The revocation lists that did not list a certificate.
+    """The revocation lists that showed a signer's certificate as not revoked.
 
     - `checked_at`: when they were consulted, by the installation's clock.
     - `digests`: the SHA-256 of the base list and, if one was used, of the delta list.
@@ -68,7 +68,10 @@ class RevocationListEvidence(BaseModel):
         return [digest for digest in self.digests if digest not in self.contents and digest not in further_lists]
 
     def repeat_check(self, signed: VerifiedSignature, further_lists: Mapping[str, bytes]) -> None:
-        """Raise CertificateRevoked or CertificateRevocationStatusUnknown unless the lists confirm the certificate."""
+        """Check again that the recorded revocation lists do not contain the signer's certificate.
+
+        Raise CertificateRevoked if one does, or CertificateRevocationStatusUnknown if a list is missing or invalid.
+        """
         contents = {digest: b64decode(content) for digest, content in self.contents.items()} | dict(further_lists)
         try:
             lists = [verify_revocation_list(contents.get(digest, b""), [signed.issuer]) for digest in self.digests]
@@ -140,7 +143,7 @@ class DigitalSignatureEvidence(BaseModel):
         return signed, at
 
     def verify_without_revocation(self, text: str) -> tuple[VerifiedSignature, datetime]:
-        """Like `verify_at_signing_time`, but do not repeat the revocation check."""
+        """Verify the signature of this text as of the day it was made, without checking whether its certificate was revoked."""
         signature, answer = b64decode(self.signature), b64decode(self.answer)
         issuers = [Certificate(b64decode(each)) for each in (self.issuer, self.time_stamp_issuer) if each is not None]
         if self.text and digest_of(text) not in self.text:

@@ -15,7 +15,7 @@ from functools import cache
 from typing import TypeVar
 
 from shared.eds.evidence import DigitalSignatureEvidence, RevocationListEvidence
-from shared.eds.ocsp_memory import OcspMemory
+from shared.eds.ocsp_memory import BadOcspStatusStore
 from shared.eds.refusals import (
     CertificateRevocationStatusUnknown,
     DigitalSignaturesNotAccepted,
@@ -52,7 +52,7 @@ class SignatureVerifier:
     """Verifies signatures in a worker process, against the installation's trusted certification authorities."""
 
     trust: SignatureTrustConfig
-    _ocsp_memory: OcspMemory = field(default_factory=OcspMemory, init=False, compare=False)
+    _ocsp_memory: BadOcspStatusStore = field(default_factory=BadOcspStatusStore, init=False, compare=False)
 
     async def verify_signature(self, text: str | bytes, signature: str | bytes, at: datetime) -> VerifiedSignature:
         """Verify a signature of this text as of the time `at`, without checking revocation.

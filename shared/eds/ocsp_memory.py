@@ -1,6 +1,7 @@
-"""Remember the certificates that OCSP did not call good.
+"""Remember the certificates that the authority's online status service (OCSP) reported as revoked or unknown.
 
-Revocation lists lag behind OCSP, so they must not confirm such a certificate when OCSP falls silent.
+Revocation lists lag behind OCSP. When OCSP is unavailable and the lists are used instead, such a certificate must still
+be rejected.
 """
 
 import hashlib
@@ -11,7 +12,7 @@ from shared.eds.verification import OcspStatus
 from shared.kernel.postgres.pool import DbPool
 
 STORED_STATUS_LIFETIME = timedelta(days=30)
-"""By then every current list shows a revocation. The value is an assumption."""
+"""How long a bad OCSP status is stored. We assume that after this time every revocation list includes the certificate."""
 SAVE_STATUS_SQL = """insert into unconfirmed_certificates(digest, status) values($1, $2)
   on conflict (digest) do update set status = excluded.status, at = now()"""
 DELETE_STATUS_SQL = "delete from unconfirmed_certificates where digest = $1"
@@ -20,11 +21,11 @@ SELECT_STATUS_SQL = "select status from unconfirmed_certificates where digest = 
 
 
 @dataclass(frozen=True)
-class OcspMemory:
-    """The last status of each such certificate, by the digest of its OCSP request.
+class BadOcspStatusStore:
+    """Stores the last OCSP status of each revoked or unknown certificate, by the digest of its OCSP request.
 
-    The copy in memory reaches the other services of this process. The copy in a service's database (`pool`) reaches its
-    other processes, and outlasts a restart.
+    The status is kept in memory, for the other services in this process. It is also kept in the service's database
+    (`pool`), for the service's other processes and for after a restart.
     """
 
     _status_by_digest: dict[bytes, OcspStatus] = field(default_factory=dict)

@@ -1,7 +1,7 @@
-"""Keep the revocation lists that are too large for a signature's evidence, and repeat the verdicts that rest on lists.
+"""Store the revocation lists that are too large for a signature's evidence, and re-check the signatures that rely on lists.
 
-Each list is stored once, among the service's documents. It is public and belongs to nobody, so it is not encrypted
-and no erasure deletes it.
+Each list is stored once, among the service's documents. It is public and belongs to nobody, so it is not encrypted and
+no erasure deletes it.
 """
 
 import asyncio
@@ -50,7 +50,7 @@ async def load_archived_revocation_list(pool: DbPool, digest: str) -> bytes | No
 async def find_unconfirmed_signatures(
     pool: DbPool, vault: KeyVault, after: str
 ) -> tuple[list[ConsistencyProblem], str | None]:
-    """Report the next page of signatures that were accepted by revocation lists which no longer confirm them.
+    """Re-check one page of the signatures that were accepted by revocation lists, and report those whose list is lost or changed.
 
     Also return the next cursor, or None after the last page. A page ends early once it has verified several lists.
     """

@@ -1,4 +1,4 @@
-"""Load revocation lists from files or URLs, and keep the newest verified one of each in memory."""
+"""Load certificate revocation lists from files or URLs, and keep the newest verified list of each source in memory."""
 
 import asyncio
 import logging
@@ -16,7 +16,7 @@ from shared.telemetry.log import log
 DOWNLOAD_INTERVAL_SECONDS = 60
 """A URL is asked for a newer list at most this often, and only when a signature needs the list."""
 MAX_LOAD_WAIT_SECONDS = 10
-"""How long a signature waits for lists to load. A slower download goes on, and serves the next signature."""
+"""How long the check of a signature waits for revocation lists. A slower download continues, for the next check."""
 MAX_VERIFY_IN_THREAD_BYTES = 200_000
 
 
@@ -99,7 +99,7 @@ RevocationListSources = tuple[RevocationListSource, ...]
 async def load_revocation_lists(
     all_sources: Sequence[RevocationListSources], issuer: Certificate
 ) -> list[RevocationList]:
-    """Return the issuer's newest base list and, if one is configured, its delta list. Return none if either is missing.
+    """Return the issuer's newest base revocation list and, if configured, its delta list. The result is empty if one is missing.
 
     All sources are refreshed, but those known to serve another issuer are not waited for.
     """

@@ -51,16 +51,17 @@ class RevocationList:
         return self.this_update - at <= MAX_CLOCK_DIFFERENCE and at <= self.next_update
 
     def is_older_than(self, other: "RevocationList") -> bool:
-        """Return whether this list precedes another of the same issuer and kind.
+        """Return whether this revocation list is older than another one of the same issuer and kind.
 
-        A higher number outweighs an earlier date, so that one misdated list cannot block all that follow it.
+        It is older only if neither its date nor its sequence number is higher. One list that is wrongly dated in the
+        future therefore cannot block the lists that follow it.
         """
         numbers, other_numbers = ((each.base_number or 0, each.number or 0) for each in (self, other))
         is_same = (self.this_update, numbers) == (other.this_update, other_numbers)
         return self.this_update <= other.this_update and numbers <= other_numbers and not is_same
 
     def is_continued_by(self, delta: "RevocationList") -> bool:
-        """Return whether this base list and the delta list leave no gap between them."""
+        """Return whether the delta list covers all revocations since this base list, so that the two can be used together."""
         numbers_fit = delta.base_number is not None and self.number is not None and delta.base_number <= self.number
         return numbers_fit and delta.issuer == self.issuer
 
@@ -105,7 +106,7 @@ def verify_revocation_list(content: bytes, issuers: Iterable[Certificate]) -> Re
 def require_certificate_not_listed(
     certificate: Certificate, issuer: Certificate, lists: Sequence[RevocationList], at: datetime
 ) -> None:
-    """Require that a current base list, with the delta list that may follow it in `lists`, omits the certificate.
+    """Check that the certificate is not revoked according to `lists`: a current base list, optionally followed by its delta list.
 
     Raise CertificateRevoked, or CertificateRevocationStatusUnknown if the lists cannot tell.
     """
@@ -130,7 +131,7 @@ def require_certificate_not_listed(
 
 
 def _read_verified_list(der: bytes, issuer: Certificate, fields: Sequence[DerElement]) -> RevocationList:
-    """Read the fields that follow the issuer's name."""
+    """Build a RevocationList from the fields that follow the issuer's name, once the list's signature has been verified."""
     times = [_parse_element(x509.Time, der, each).native.astimezone(UTC) for each in fields if each.tag in TIME_TAGS]
     if len(times) == 1:
         raise InvalidRevocationList("it does not say when the next list is due")

@@ -12,7 +12,10 @@ from shared.eds.refusals import SignatureHasSeveralSigners
 
 @dataclass(frozen=True)
 class SignedData:
-    """Parsed, but not verified, signed data. Any member may raise one of `ASN1_PARSE_ERRORS`."""
+    """A CMS SignedData structure that is parsed but not verified.
+
+    Any method or property may raise one of `ASN1_PARSE_ERRORS`.
+    """
 
     body: Any
     signer_info: Any
@@ -45,9 +48,9 @@ class SignedData:
     def is_signature_of(self, content: bytes) -> bool:
         """Return whether the certificate's key signed this content, and no other content or content type is declared."""
         info = self.signer_info
-        [digest] = find_attribute_values(info["signed_attrs"], "message_digest")
+        [digest] = find_cms_attribute_values(info["signed_attrs"], "message_digest")
         hash_name = get_hash_algorithm_name(info["signature_algorithm"], info["digest_algorithm"]["algorithm"].native)
-        signed_types = [each.native for each in find_attribute_values(info["signed_attrs"], "content_type")]
+        signed_types = [each.native for each in find_cms_attribute_values(info["signed_attrs"], "content_type")]
         return (
             (signed_types or ["data"]) == [self.content_type]
             and self.attached_content in (None, content)
@@ -58,7 +61,7 @@ class SignedData:
         )
 
 
-def find_attribute_values(attributes: Any, name: str) -> list[Any]:
+def find_cms_attribute_values(attributes: Any, name: str) -> list[Any]:
     """Return the values of all CMS attributes with this name. The values of other attributes are not parsed."""
     return [value for entry in attributes if entry["type"].native == name for value in entry["values"]]
 

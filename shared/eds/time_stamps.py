@@ -13,7 +13,7 @@ from asn1crypto import tsp
 from shared.eds.certificates import Certificate, compute_digest
 from shared.eds.der import ASN1_PARSE_ERRORS, get_original_bytes, load_asn1
 from shared.eds.refusals import SignatureHasSeveralSigners
-from shared.eds.signed_data import SignedData, find_attribute_values
+from shared.eds.signed_data import SignedData, find_cms_attribute_values
 
 
 class TimeStamp(NamedTuple):
@@ -34,9 +34,13 @@ def has_time_stamp(signature: SignedData) -> bool:
 
 
 def verify_time_stamp(signature: SignedData, issuers: Iterable[Certificate]) -> TimeStamp | None:
-    """Return the signature's first time stamp, or None unless a service that one of the issuers certified made it."""
+    """Verify and return the signature's first time stamp.
+
+    Return None if there is none, if it is invalid, or if none of `issuers` certified the time-stamping service that
+    made it.
+    """
     try:
-        token = find_attribute_values(signature.signer_info["unsigned_attrs"], "signature_time_stamp_token")[0]
+        token = find_cms_attribute_values(signature.signer_info["unsigned_attrs"], "signature_time_stamp_token")[0]
         return _verify_token(SignedData.parse_der(get_original_bytes(token)), signature.signature_value, issuers)
     except (*ASN1_PARSE_ERRORS, SignatureHasSeveralSigners):
         return None

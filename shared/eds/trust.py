@@ -106,7 +106,10 @@ class SignatureTrustConfig:
 
     @property
     def trusts_only_production_roots(self) -> bool:
-        """Whether NCALayer knows every root, and so can check a user's key before signing with it."""
+        """Whether all trusted roots are the state's production roots, which the signing application NCALayer knows.
+
+        Only then can NCALayer check a user's key before signing with it.
+        """
         digests = {hashlib.sha256(root.der).hexdigest() for root in self.roots}
         return bool(digests) and digests <= PRODUCTION_ROOT_DIGESTS
 

@@ -111,9 +111,9 @@ def verify_ocsp_status(
 ) -> OcspStatus:
     """Return the certificate's status from a fresh OCSP response that the issuer or its responder signed.
 
-    Raise CertificateRevocationStatusUnknown for any other response. "Revoked" counts at any age, so that a wrong clock
-    cannot let a revocation list override it. The term of a stored status (`is_stored`) is not checked, because earlier
-    releases accepted signatures without that check.
+    Raise CertificateRevocationStatusUnknown for any other response. "Revoked" is accepted however old the response is,
+    so that a wrong clock cannot cause a fallback to outdated revocation lists. For a response from stored evidence
+    (`is_stored`), the status's validity period is not checked, because earlier releases did not check it.
     """
     try:
         entry = _verify_and_find_ocsp_entry(certificate, issuer, ocsp_response, at)
@@ -130,9 +130,10 @@ def verify_ocsp_status(
 
 
 def require_good_status(status: OcspStatus) -> None:
-    """Raise CertificateRevoked, CertificateUnknownToAuthority or CertificateRevocationStatusUnknown unless it is good.
+    """Raise CertificateRevoked, CertificateUnknownToAuthority or CertificateRevocationStatusUnknown unless the status is "good".
 
-    "Unknown" is not final: a responder may not have heard of a new key yet, and its holder must not lose a filing date.
+    "Unknown" gives a temporary error: the authority's responder may not know a new key yet, and the holder can try
+    again.
     """
     if status == "revoked":
         raise CertificateRevoked
@@ -143,7 +144,10 @@ def require_good_status(status: OcspStatus) -> None:
 
 
 def _is_status_current(entry: Any, at: datetime) -> bool:
-    """Return whether the status holds at this time. A new response may repeat outdated data (RFC 6960, section 3.2)."""
+    """Return whether an OCSP status is valid at this time.
+
+    A new response may repeat outdated data (RFC 6960, section 3.2).
+    """
     since, until = entry["this_update"].native, entry["next_update"].native or at
     return bool(max(since - at, at - until) <= MAX_OCSP_RESPONSE_AGE)
 

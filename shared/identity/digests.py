@@ -35,9 +35,9 @@ def compute_iin_or_bin_digest(secret: bytes, number: str) -> str:
 
 
 def derive_holder_id(holder: str) -> UUID:
-    """Return the id that stands for a person who has no account. `holder` is the digest of their IIN or BIN.
+    """Return the id under which data about a person without an account is recorded. `holder` is the digest of their IIN or BIN.
 
-    If they get an account later, the id can be derived from it, and leads to what was recorded before.
+    If the person gets an account later, the same id is derived from the account, so the earlier records can be found.
     """
     return UUID(bytes=sha256(f"holder-id:{holder}".encode()).digest()[:16], version=5)
 

@@ -1,9 +1,9 @@
-"""Decide whether two written names can be one person's, to notice an IIN that stands beside somebody else's name."""
+"""Decide whether two written names can be the same person's, to notice an identification number entered with the wrong name."""
 
 import re
 
 from shared.identity.digests import compute_keyed_digest
-from shared.texts.spelling import fold_letters, is_within_typos, strip_marks
+from shared.texts.spelling import is_within_typos, normalize_to_russian_letters, strip_diacritics
 
 _CYRILLIC_BY_LATIN_GROUP = {"shch": "ш", "sch": "ш", "zh": "ж", "kh": "х", "sh": "ш", "ch": "ч", "ts": "ц", "x": "кс"}
 _LATIN_GROUP_PATTERN = re.compile("|".join(_CYRILLIC_BY_LATIN_GROUP))
@@ -17,15 +17,16 @@ _WORD_DIGEST_LENGTH = 12
 
 
 def can_be_same_person(first: str, second: str) -> bool:
-    """Return whether two names have a word in common, whatever its case, position or alphabet.
+    """Return whether two written names can belong to one person, ignoring letter case, word order and alphabet.
 
-    Without such a word, every part of the shorter name must fit the other name as an initial or with one letter of
-    difference. So «Омаров А.» fits «Омарова Айгүл», but «Омаров Серік» does not. An empty name fits any name.
+    They can if they have a word in common. Otherwise every word of the shorter name must match a word of the other as
+    an initial or with one typo. So «Омаров А.» fits «Омарова Айгүл», but «Омаров Серік» does not. An empty name fits
+    any name.
     """
     shorter, longer = sorted((_extract_name_words(first), _extract_name_words(second)), key=len)
     if any(len(word) > 1 and word in longer for word in shorter):
         return True
-    return all(any(_can_stand_for(word, other) for other in longer) for word in shorter)
+    return all(any(_is_initial_or_typo_of(word, other) for other in longer) for word in shorter)
 
 
 def digest_name_words(secret: bytes, mark: str, name: str) -> tuple[str, ...]:
@@ -38,14 +39,14 @@ def digest_name_words(secret: bytes, mark: str, name: str) -> tuple[str, ...]:
     return tuple(sorted(compute_keyed_digest(secret, "name-word", mark, word)[:_WORD_DIGEST_LENGTH] for word in words))
 
 
-def _can_stand_for(word: str, other: str) -> bool:
+def _is_initial_or_typo_of(word: str, other: str) -> bool:
     if min(len(word), len(other)) == 1:
         return word[0] == other[0]
     return min(len(word), len(other)) >= 4 and is_within_typos(word, other, 1)
 
 
 def _extract_name_words(name: str) -> list[str]:
-    words = re.findall(r"[^\W\d_]+", re.sub("['’‘`ʼ?]", "", strip_marks(name)))
+    words = re.findall(r"[^\W\d_]+", re.sub("['’‘`ʼ?]", "", strip_diacritics(name)))
     return [word for word in map(_to_sound_key, words) if word and word not in _PARTICLE_KEYS]
 
 
@@ -54,7 +55,7 @@ def _to_sound_key(word: str) -> str:
     if not re.search("[\u0400-\u04ff]", word):
         word = _LATIN_GROUP_PATTERN.sub(lambda match: _CYRILLIC_BY_LATIN_GROUP[match[0]], word)
         word = word.translate(_CYRILLIC_BY_LATIN_LETTER)
-    return _SOUND_GROUP_PATTERN.sub("", fold_letters(word).translate(_LETTER_BY_SIMILAR_SOUND))
+    return _SOUND_GROUP_PATTERN.sub("", normalize_to_russian_letters(word).translate(_LETTER_BY_SIMILAR_SOUND))
 
 
 _PARTICLE_KEYS = frozenset(map(_to_sound_key, _PARTICLES))

@@ -84,7 +84,10 @@ def compute_check_digit(first_eleven: str) -> int | None:
 
 
 def get_number_holder(number: str) -> Literal["person", "joint-business", "legal-entity"]:
-    """Return to whom a number of this form is issued. A joint business, such as a peasant farm, is no legal entity."""
+    """Return which kind of holder an identification number (IIN or BIN) is issued to, judging by its fifth digit.
+
+    A joint business, such as a peasant farm, is not a legal entity.
+    """
     if number[4] == _JOINT_BUSINESS_TYPE_DIGIT:
         return "joint-business"
     return "legal-entity" if is_bin(number) else "person"

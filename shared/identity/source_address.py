@@ -51,7 +51,11 @@ def get_signed_source_address() -> str | None:
 
 
 class SourceAddressMiddleware:
-    """Determines each request's source address. `key` is the portal's key, the only one that every process has."""
+    """Determines the IP address of each request's user.
+
+    `key` signs the header that passes the address on. It is the portal's key, because no other key is known to every
+    process.
+    """
 
     def __init__(self, app: ASGIApp, key: bytes) -> None:
         self.app, self.key = app, key
@@ -82,5 +86,5 @@ def _sign_address(key: bytes, text: str) -> _SignedAddress | None:
     except ValueError:
         return None
     address = str(getattr(parsed, "ipv4_mapped", None) or parsed)
-    # The digest has three parts and that of a form has two, so the portal's form signatures cannot stand in for it.
+    # This digest covers three values and a form's signature covers two, so a form's signature cannot be reused here.
     return _SignedAddress(address, f"{address} {compute_keyed_digest(key, 'source', 'address', address)}".encode())

@@ -76,9 +76,9 @@ class CallerLacksRoleInCommissionOrCouncil(Forbidden, code="not-your-body"):
 
 
 class ActingPortal(BaseModel):
-    """Another agency's portal that holds an applicant's token, and the procedures in which it may act for them.
+    """Another agency's portal that acts for an applicant with their token.
 
-    A portal that names no procedure may act in all.
+    An empty `procedures` allows every procedure.
     """
 
     model_config = ConfigDict(frozen=True)

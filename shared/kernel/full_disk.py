@@ -13,7 +13,7 @@ from shared.telemetry.log import alert_operator
 from shared.telemetry.metrics import DISK_FULL_GAUGE
 
 RECHECK_INTERVAL_SECONDS = 2.5
-"""Longer than a subscription waits before it retries, so that a write which is still refused is noticed."""
+"""The time between test writes. It exceeds a subscription's retry delay, so that a write that still fails is noticed."""
 WRITE_ONE_MEGABYTE_SQL = "create table views_next.{name} as select repeat('x', 1000) from generate_series(1, 1000)"
 
 
@@ -25,7 +25,7 @@ class DatabaseDiskMonitor:
 
     @property
     def is_full(self) -> bool:
-        """True if this process or another one of the service has found the disk full, and no room since."""
+        """True if any process of the service has found the database's disk full, and no test write has succeeded since."""
         store = self._store
         if self._is_full_here or store.pool.disk_full_signal.is_set():
             return True
@@ -40,12 +40,12 @@ class DatabaseDiskMonitor:
                 gauge.set(1)
                 sentence = f"PostgreSQL refuses writes of {service}: its disk is full."
                 alert_operator("disk-full", sentence, disk="database")
-            await self._wait_for_room()
+            await self._wait_for_free_space()
             self._is_full_here = False
             gauge.set(0)
             alert_operator("disk-has-room", f"PostgreSQL accepts writes of {service} again.", disk="database")
 
-    async def _wait_for_room(self) -> None:
+    async def _wait_for_free_space(self) -> None:
         """Return when a test write has succeeded and no other write was refused since the previous check."""
         store = self._store
         while True:
@@ -59,7 +59,10 @@ class DatabaseDiskMonitor:
                     return
 
     async def _try_writing(self) -> None:
-        """Write a table and roll it back. An existing table would not do, because it may have unused pages."""
+        """Test for free space by creating a table and rolling it back.
+
+        Writing to an existing table might only reuse free pages.
+        """
         create_table = WRITE_ONE_MEGABYTE_SQL.format(name=f"disk_test_{uuid4().hex}")
         async with self._store.pool.acquire() as connection:
             await (transaction := connection.transaction()).start()

@@ -1,7 +1,8 @@
-"""What the kernel needs from a read model whose rows keep the order of the event store, such as the agencies' feed.
+"""The interface for an append-only read model whose rows keep the order of the event store, such as the agencies' event feed.
 
-A `Projection` replaces a subject's rows, and is rebuilt subject by subject. A sequential read model only appends, and is
-read while it is built, so it runs its own subscription. The operator's commands work on both kinds.
+An ordinary read model (`Projection`) replaces the rows of one subject, such as a case, at a time. An append-only one
+cannot be rebuilt that way, and is read while it is built, so it runs its own subscription. This interface lets the
+operator's commands rebuild, check and retry both kinds.
 """
 
 from typing import Protocol
@@ -10,19 +11,25 @@ from shared.kernel.checks.finding import ConsistencyProblem
 
 
 class SequentialReadModel(Protocol):
-    """It is registered in `ServiceNode.sequential_read_models` under the name of its checkpoint."""
+    """An append-only read model.
+
+    Register it in `ServiceNode.sequential_read_models` under the name of its checkpoint.
+    """
 
     async def run(self) -> None:
         """Keep the read model up to date until the task is cancelled."""
 
     async def is_active(self) -> bool:
-        """Return False while the installation has no use for the read model, so that it does not lag."""
+        """Return False while the installation does not use this read model, so that it is not reported as lagging."""
 
     async def rebuild(self) -> int:
         """Build the read model again, and return the number of its rows."""
 
     async def check(self, after: str, limit: int) -> tuple[list[ConsistencyProblem], str | None]:
-        """Compare one page of subjects with their events, as `check_read_model` does."""
+        """Compare the rows of one page of subjects with their events.
+
+        Return the problems and the next cursor, if any.
+        """
 
     async def retry(self, subject: str) -> None:
-        """Retry a subject that the subscription holds back."""
+        """Process again the events of a subject, such as a case, that the subscription has set aside."""

@@ -1,4 +1,4 @@
-"""The spans of commands and reactions: their names, their outcomes and the applications that they concern."""
+"""Tracing spans for commands and event handlers (reactions): their names, outcomes and the applications that they concern."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator
@@ -38,7 +38,7 @@ REACTION_OUTCOME_ATTRIBUTE = "reglament.reaction.outcome"
 
 
 class CommandLabel(NamedTuple):
-    """What a command's span says about it: its name, and the id of the application that the request addressed."""
+    """What a command's tracing span records: the command's name, and the id of the application in the request."""
 
     name: str
     application: str | None = None
@@ -46,7 +46,7 @@ class CommandLabel(NamedTuple):
 
 @dataclass(slots=True)
 class CommandProgress:
-    """How far a command came: the unit of work of its last attempt, and its result if it has one."""
+    """What a command reports to its tracing span: the unit of work of its last attempt, and its result, if any."""
 
     work: UnitOfWork | None = None
     result: CommandResult | None = None
@@ -116,9 +116,9 @@ def _get_result_subject(result: CommandResult) -> str:
 
 
 async def look_up_application_numbers(store: EventStore, applications: Iterable[str]) -> None:
-    """Read from the event store those applications' numbers that this process does not know yet.
+    """Load and cache the numbers of these applications for tracing, unless this process knows them already.
 
-    This is for requests that end without reading an application's events. A database error leaves the numbers unknown.
+    Requests that end without reading an application's events need this. A database error leaves the numbers unknown.
     """
     if unknown := [application for application in applications if get_application_number(application) is None]:
         with suppress(TimeoutError, *TRANSIENT_ERRORS):

@@ -1,6 +1,6 @@
-"""Validates the amounts in files that an operator writes: sums in tenge, and multiples of the MCI.
+"""Validates amounts in the files that an operator writes: sums in tenge, and multiples of the monthly calculation index.
 
-The checks apply only in the context `HANDWRITTEN_FILE`. A published edition is read back as it was stored.
+The checks apply only with the validation context `HANDWRITTEN_FILE`. A published edition is read back as it was stored.
 """
 
 import re

@@ -99,7 +99,7 @@ class MinimumBodySizeRule(RuleWithLegalSource):
 
 
 ASSUMED_MINIMUM_BODY_SIZE = MinimumBodySizeRule(members=3, assumed=True)
-"""Applies if the act names no size. Three is the smallest body in which two members can outvote the chair."""
+"""A commission's minimum size if the act names none. Three is the smallest in which the members can outvote the chair."""
 
 
 @published_as("Body")

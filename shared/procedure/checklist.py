@@ -12,7 +12,10 @@ BUNDLED_CHECKLISTS_FILE = Path(__file__).parents[1] / "regulations/checklists.ya
 
 
 def list_checklist_questions(edition: RegulationEdition) -> tuple[ChecklistQuestion, ...]:
-    """Return the procedure's own checklist, even an empty one, or else the one that is bundled for its code."""
+    """Return the procedure's checklist.
+
+    If its file has no key `checklist`, return the built-in one for this procedure, if any.
+    """
     if "checklist" in edition.procedure.model_fields_set:
         return edition.procedure.checklist
     return tuple(map(ChecklistQuestion.model_validate, load_bundled_checklists().get(edition.code, ())))
@@ -20,5 +23,8 @@ def list_checklist_questions(edition: RegulationEdition) -> tuple[ChecklistQuest
 
 @cache
 def load_bundled_checklists() -> dict[str, list[dict[str, Any]]]:
-    """Return the checklists that stand beside released editions, by `act/procedure`, as they are written in YAML."""
+    """Return the built-in checklists as raw YAML data, by `act/procedure`.
+
+    They are in a separate file because a released edition of an act must not change.
+    """
     return dict(load_bundled_yaml(BUNDLED_CHECKLISTS_FILE))

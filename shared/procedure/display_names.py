@@ -67,7 +67,10 @@ def get_display_names(edition: RegulationEdition) -> DisplayNames:
 
 
 def _mark_name_if_example(edition: RegulationEdition, name: TrilingualName) -> TrilingualName:
-    """Add "(example)" to the name of an invented act's service. It is not in the files, so a copy of the act loses it."""
+    """Append "(example)" to a service's name if its act is invented.
+
+    The word is added here and not in the act's files, so that a region's copy of the example does not inherit it.
+    """
     if not edition.act.example:
         return name
     return TrilingualName(kk=f"{name.kk} (үлгі)", ru=f"{name.ru} (пример)", en=f"{name.en} (example)")
@@ -128,7 +131,7 @@ def _built_in_participant_title(participant: str) -> TrilingualName:
 
 
 def get_step_title(procedure: Procedure, code: str) -> TrilingualName:
-    """Return the name of a step: its action's title, unless people do several steps in that action."""
+    """Return a step's title: that of its action or, if the action has several manual steps, the built-in title of the step."""
     action, step = procedure.steps[code]
     if sum(not other.automatic for other in action.steps) == 1:
         return action.title

@@ -308,7 +308,10 @@ def _parse_and_validate_yaml(path: Path, text: str, model: type[RegulationModel]
 
 
 def _check_procedure(procedure: Procedure) -> list[checks.RegulationFault]:
-    """Return the faults of a procedure file. A competition is checked only if the form, which it reads, is valid."""
+    """Return the faults of a procedure file.
+
+    The rules of a competition refer to form fields, so they need a valid form first.
+    """
     form_faults = list(check_application_form_schema(procedure))
     return [*checks.check_procedure_consistency(procedure), *(form_faults or check_competition(procedure))]
 

@@ -33,7 +33,7 @@ class ServiceFee(RuleWithLegalSource):
         return self
 
     def find_tenge(self, day: date, entered: OperatorEnteredReferenceAmounts) -> Decimal | None:
-        """Return the fee in tenge on this day, or None if it depends on an MCI that is not entered yet."""
+        """Return the fee in tenge on this day, or None if it depends on a monthly calculation index that is not entered yet."""
         if self.mci is None:
             return self.tenge
         index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, entered)

@@ -123,9 +123,10 @@ def load_reference_amounts() -> dict[str, ReferenceAmountHistory]:
 
 
 def find_unknown_reference_amounts(used_codes: Collection[str]) -> list[RegulationFileFault]:
-    """Return a warning for each code in the operator's file that is neither built in nor among `used_codes`.
+    """Return a warning for each code in the operator's file of reference amounts that is neither built in nor in `used_codes`.
 
-    Such a code is probably misspelt, as `mrp` for `mci`. It is no error, because an act may be published for it later.
+    Such a code is probably misspelt, such as `mrp` for `mci`. It is not an error, because an act that uses it may be
+    published later.
     """
     if not (operator_file := os.environ.get("REGLAMENT_FIGURES")):
         return []

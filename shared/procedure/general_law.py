@@ -1,7 +1,8 @@
-"""The rules of the general law that bind every provider, whatever its own act says.
+"""The rules of Kazakhstan's general administrative law, which bind every provider whatever its own act says.
 
-They are dated data in `regulations/general.yaml`. Each `find_…` function returns None for a day before the Code came
-into force. Pass the local day of the decision, not that of the application.
+They are dated data in `regulations/general.yaml`. Each `find_…` function returns None for a day before the
+Administrative Procedural and Process-Related Code came into force. Pass the local day of the decision, not that of the
+application.
 """
 
 from collections.abc import Mapping
@@ -24,7 +25,10 @@ RuleT = TypeVar("RuleT")
 
 
 class GeneralRule(RegulationModel):
-    """A rule of the general law with its articles. It is `assumed` if any of its values, or its first day, is."""
+    """A rule of the general law, with the articles that state it.
+
+    `assumed` is true if any value or its start date is a guess.
+    """
 
     paragraph: GeneralLawReference
     assumed: bool = False
@@ -44,10 +48,10 @@ class HearingRule(GeneralRule):
 
 
 class ComplaintRule(GeneralRule):
-    """How a decision is complained of.
+    """The time limits for complaining of a decision, and for handling the complaint.
 
     - `within`: the applicant's time to complain.
-    - `within_if_untold`: that time if the decision did not say how to complain. None means that it is no longer.
+    - `within_if_untold`: the time to complain if the decision did not say how. If it is None, `within` applies.
     - `pass_on`: the provider's time to satisfy the complaint or pass it to the higher body.
     - `answer`: the time to decide the complaint, from its registration.
     - `longer_by`: the most by which `answer` can be extended.
@@ -61,7 +65,7 @@ class ComplaintRule(GeneralRule):
 
 
 class CarryOutRule(GeneralRule):
-    """The time in which a decision is carried out, unless its act sets another."""
+    """The time limit for carrying out a decision, such as paying a granted benefit, unless the provider's act sets another."""
 
     term: Term
 
@@ -73,7 +77,7 @@ class GeneralGroundForRefusal(LegalGroundForRefusal):
 
 
 class GeneralLaw(RegulationModel):
-    """Each kind of rule in full, by the first day on which it holds, in the order of those days."""
+    """The content of `general.yaml`: each rule's versions by the day on which they came into force, oldest first."""
 
     hearing: dict[date, HearingRule]
     complaint: dict[date, ComplaintRule]
@@ -96,23 +100,23 @@ class GeneralLaw(RegulationModel):
 
 
 def find_hearing_rule(day: date) -> HearingRule | None:
-    return _find_in_force(_load_general_law().hearing, day)
+    return _find_rule_in_force(_load_general_law().hearing, day)
 
 
 def find_complaint_rule(day: date) -> ComplaintRule | None:
-    return _find_in_force(_load_general_law().complaint, day)
+    return _find_rule_in_force(_load_general_law().complaint, day)
 
 
 def find_carry_out_rule(day: date) -> CarryOutRule | None:
-    return _find_in_force(_load_general_law().carry_out, day)
+    return _find_rule_in_force(_load_general_law().carry_out, day)
 
 
 def list_general_grounds(day: date) -> tuple[GeneralGroundForRefusal, ...]:
     """Return the grounds on which any service can be refused on this day."""
-    return _find_in_force(_load_general_law().grounds, day) or ()
+    return _find_rule_in_force(_load_general_law().grounds, day) or ()
 
 
-def _find_in_force(rules: Mapping[date, RuleT], day: date) -> RuleT | None:
+def _find_rule_in_force(rules: Mapping[date, RuleT], day: date) -> RuleT | None:
     return next((rule for since, rule in reversed(list(rules.items())) if since <= day), None)
 
 

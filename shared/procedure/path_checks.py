@@ -79,7 +79,7 @@ def _check_later_documents_are_optional(procedure: Procedure) -> Iterator[Regula
 
 
 def check_path_ends_as_decided(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
-    """Check that a case which does the path's steps in order comes to an end, and to the right one."""
+    """Check that a case which follows this path reaches an end, and that the end matches the decision (granted or refused)."""
     beginnings = (dict(islice(path.items(), length)) for length in range(1, len(path) + 1))
     path = next((steps for steps in beginnings if find_first_end(procedure, steps)), path)
     end, forks = find_first_end(procedure, path), list_branches_taken(path)

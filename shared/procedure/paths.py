@@ -15,10 +15,10 @@ MAX_PROCEDURE_PATHS_TO_CHECK = 4096
 def walk_procedure_paths(
     procedure: Procedure, signing_outcomes: Collection[str], path: OutcomesByStepCode | None = None
 ) -> Iterator[OutcomesByStepCode]:
-    """Yield every way in which a case can continue from these step outcomes.
+    """Yield every complete path that a case can take, continuing from the step outcomes in `path`.
 
-    A path includes the steps that run in parallel to its end, because officials may do them first. `signing_outcomes`
-    are the outcomes to try for the signing of a protocol.
+    A path includes the steps that are still open in parallel when the case ends, because officials may do them first.
+    `signing_outcomes` are the outcomes to try for the signing of a protocol.
     """
     path = path or {}
     step = next((s for _, s in procedure.steps.values() if _can_step_come_next(procedure, path, s)), None)
@@ -84,7 +84,7 @@ def _list_step_outcomes(procedure: Procedure, path: OutcomesByStepCode, step: Pr
 
 
 def _drop_equivalent_outcomes(procedure: Procedure, step: ProcedureStep, outcomes: Collection[str]) -> list[str]:
-    """Keep only the first of the outcomes that nothing in the procedure tells apart, because their paths are alike."""
+    """Return the step's outcomes that the procedure refers to, and one of the others, which all lead the same way."""
     if step.kind in ("check", "notify", *DECISION_STEP_KINDS) or len(outcomes) == 1:
         return list(outcomes)
     conditions = [

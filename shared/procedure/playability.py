@@ -32,7 +32,7 @@ REQUIRED_EARLIER_STEP_KIND = {
     "sign-contract": "sign-protocol",
     "pay": "determine",
 }
-"""For a kind of step, the kind of step whose result it works on."""
+"""Maps a kind of step to the kind of step that must come before it, because it needs that step's result."""
 ONCE_PER_CASE_STEP_KINDS = ("sign-contract", "pay")
 
 
@@ -44,7 +44,7 @@ def check_procedure_is_playable(procedure: Procedure) -> list[RegulationFault]:
     if len(paths) > MAX_PROCEDURE_PATHS_TO_CHECK:
         message = "a case can take more than {most} paths, too many to check; let fewer steps depend on outcomes"
         return [RegulationFault(("actions",), translate_message(message, most=MAX_PROCEDURE_PATHS_TO_CHECK))]
-    paths = [path for path in paths if _can_officials_decide_so(procedure, path)]
+    paths = [path for path in paths if _are_path_decisions_possible(procedure, path)]
     fault_by_loc: dict[object, RegulationFault] = {}
     for path in paths:
         for fault in _check_path(procedure, path):
@@ -54,7 +54,7 @@ def check_procedure_is_playable(procedure: Procedure) -> list[RegulationFault]:
 
 def list_paths_to_end(procedure: Procedure, end: CaseEndingRule) -> list[OutcomesByStepCode]:
     """Return the paths on which a case can reach this end."""
-    paths = (path for path in _walk_all_paths(procedure) if _can_officials_decide_so(procedure, path))
+    paths = (path for path in _walk_all_paths(procedure) if _are_path_decisions_possible(procedure, path))
     return [path for path in paths if _can_path_reach_end(procedure, path, end)]
 
 
@@ -63,7 +63,10 @@ def _walk_all_paths(procedure: Procedure) -> Iterator[OutcomesByStepCode]:
 
 
 def _check_step_parts(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that exactly the signing steps have parts. Any other step is done at once and would never fill them."""
+    """Check that the signing steps, and no others, have `parts` (one per signer).
+
+    Another step could never complete its parts.
+    """
     for loc, _, step in procedure.steps_with_key_paths:
         if step.kind == "sign-protocol":
             if not step.parts_from or procedure.steps[step.parts_from][1].kind != "draw-protocol":
@@ -87,8 +90,12 @@ def _check_form_asks_for_amount(procedure: Procedure) -> Iterator[RegulationFaul
         yield RegulationFault(("form", "project", "required"), translate_message(message, name="amount"))
 
 
-def _can_officials_decide_so(procedure: Procedure, path: OutcomesByStepCode) -> bool:
-    """Return whether each refusal on the path has a ground, and each granted benefit has the commission's proposal."""
+def _are_path_decisions_possible(procedure: Procedure, path: OutcomesByStepCode) -> bool:
+    """Return whether officials can make the decisions on this path.
+
+    Each refusal needs an applicable legal ground, and each granted benefit needs the commission's proposal if there is
+    a commission.
+    """
     for code, outcome in path.items():
         step = procedure.steps[code][1]
         if step.kind not in ("check", "determine"):
@@ -117,7 +124,7 @@ def _check_path(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[Regu
 
 
 def _check_one_service_at_a_time(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
-    """Check that of any two steps of different services, one waits for the other. Only one service holds a case."""
+    """Check that steps of different services are never open at once. Only one service can be responsible for a case."""
     steps = [
         (loc, step.code, service)
         for loc, _, step in procedure.steps_with_key_paths
@@ -161,7 +168,7 @@ def _explain_why_step_cannot_be_done(procedure: Procedure, path: OutcomesByStepC
 def _explain_why_sitting_cannot_go_on(
     procedure: Procedure, path: OutcomesByStepCode, step: ProcedureStep
 ) -> str | None:
-    """Explain why a step of a sitting can strand a case.
+    """Return a message if a case could get stuck at this step of a commission's sitting, or else None.
 
     A sitting can be cancelled or lack a quorum until its vote. The case must then be convened again, which is
     impossible once another service has worked on it.
@@ -183,7 +190,7 @@ def _explain_why_sitting_cannot_go_on(
 
 
 def _find_unfinished_sitting_step(procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule) -> str | None:
-    """Return the kind of a sitting's step that this end does not wait for, although the case has been voted on."""
+    """Return the kind of a sitting's step, such as signing the protocol, that a voted case would skip by reaching this end."""
     awaited = select_awaited_steps(procedure, path, end.after)
     if not list_outcomes_of_step_kinds(procedure, awaited, "decide"):
         return None

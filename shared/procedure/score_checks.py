@@ -1,4 +1,4 @@
-"""Checks that a competition by points, and the money of its calls, fit the rest of the procedure."""
+"""Checks that a procedure's scoring rules, and the budgets of its calls for applications, fit the rest of the procedure."""
 
 from collections.abc import Iterator
 

@@ -131,7 +131,7 @@ def _raise_invalid_date() -> date:
 
 
 def _drop_float_noise(cell: CellValue, places: int) -> CellValue:
-    """Return a numeric cell, or text with all 17 digits of a float, as the text that a spreadsheet shows."""
+    """Round away floating-point noise, as in 0.30000000000000004, and return the number as a spreadsheet would show it."""
     if isinstance(cell, int | float) and not isinstance(cell, bool):
         return _round_to_spreadsheet_precision(Decimal(repr(cell)), places)
     if isinstance(cell, str) and _FLOAT_ARTIFACT_PATTERN.fullmatch(number_text := _normalize_number_text(cell)):

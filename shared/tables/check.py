@@ -16,7 +16,7 @@ from shared.tables.fill_down import CellFiller
 from shared.tables.headings import (
     MAX_ROWS_TO_SEARCH_FOR_HEADER,
     SheetHeadings,
-    find_spill_positions,
+    find_overflow_column_positions,
     is_template_help_row,
     match_headings,
 )
@@ -184,7 +184,10 @@ class _TableChecker(Generic[RowModelT]):
         return None
 
     def _parse_rows(self, sheet: TableSheet, sheet_headings: SheetHeadings) -> Iterator[RowModelT]:
-        filler, spill_positions = CellFiller(sheet_headings, sheet.merged), find_spill_positions(sheet, sheet_headings)
+        filler, spill_positions = (
+            CellFiller(sheet_headings, sheet.merged),
+            find_overflow_column_positions(sheet, sheet_headings),
+        )
         for merged in filler.unclear_ranges:
             self._record_table_error(sheet.name, merged, refusals.MergedCells())
         extra_positions = set[int]()

@@ -9,7 +9,7 @@ from typing import Any
 from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.tables.cells import CellValue, clean_text
 from shared.tables.refusals import TableImportError
-from shared.texts.spelling import fold_letters, is_within_typos
+from shared.texts.spelling import is_within_typos, normalize_to_russian_letters
 
 _CYRILLIC_TO_LATIN = str.maketrans("ёәөіасеорухкмтнвһ", "eəɵiaceopyxkmthbh")
 """Maps Cyrillic letters to Latin letters that look the same in lower or upper case.
@@ -119,4 +119,4 @@ def normalize_heading(text: str) -> str:
 
 
 def _extract_words(heading: str) -> str:
-    return " ".join(re.findall(r"[^\W_]+", fold_letters(re.sub(r"(?<=\b\w)\. ?(?=\w\b)", "", heading))))
+    return " ".join(re.findall(r"[^\W_]+", normalize_to_russian_letters(re.sub(r"(?<=\b\w)\. ?(?=\w\b)", "", heading))))

@@ -1,6 +1,6 @@
-"""Fill a cell from the row above, where a ditto mark or a vertically merged range says so.
+"""Fill a spreadsheet cell with the value above it, if it holds a ditto mark or belongs to a vertically merged range.
 
-Only columns marked `fills_down` are filled. In any other column that is read, both are errors.
+Only columns marked `fills_down` are filled. In any other imported column, ditto marks and merged cells are errors.
 """
 
 from collections import defaultdict
@@ -42,7 +42,7 @@ class CellFiller:
         return row if row.is_blank else row._replace(cells=tuple(cells))
 
     def _register_merged_ranges(self, merged: tuple[str, ...]) -> Iterator[str]:
-        """Note the ranges that can be filled, and yield those that leave a cell's value unclear."""
+        """Remember the merged ranges that can be filled from their top cell, and yield the others that cover imported cells."""
         header_row, read = self._headings.row.number, [p for p, c in self._headings.columns.items() if c.reads]
         for cell_range in merged:
             left, top, right, bottom = (bound or 0 for bound in range_boundaries(cell_range))

@@ -93,7 +93,10 @@ class SheetHeadings:
         return None if is_blank(cell) or isinstance(cell, UnreadableCell) else text(cell)[:MAX_QUOTED_HEADING_LENGTH]
 
     def _find_resembling_column(self, heading: CellValue | UnreadableCell) -> ColumnDefinition | None:
-        """Return a column that the sheet lacks and that this unknown heading may mean. Its values would be lost."""
+        """Return the missing column of which this unknown heading may be a misspelling.
+
+        Ignoring the heading would lose its values.
+        """
         if not isinstance(heading, str) or is_blank(heading):
             return None
         codes = {column.code for column in self.columns.values()}
@@ -148,8 +151,8 @@ def cell_address(position: int, row: TableRow) -> str:
     return f"{get_column_letter(position + 1)}{row.number}"
 
 
-def find_spill_positions(sheet: TableSheet, headings: SheetHeadings) -> set[int]:
-    """Return the columns without a heading whose values belong to a neighbouring column, so cannot be ignored.
+def find_overflow_column_positions(sheet: TableSheet, headings: SheetHeadings) -> set[int]:
+    """Return the positions of unheaded columns that hold part of a neighbouring column's values, and so must not be ignored.
 
     They lie under a merged heading, or just past the last heading of a CSV file whose separator also occurs in values.
     """

@@ -17,7 +17,7 @@ from shared.refusal import Refused
 from shared.tables.cells import CellValue, clean_text, read_iin_or_bin_digits, tenge, text
 from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows, TableValidationResult
 from shared.tables.columns import ColumnDefinition, TableDefinition
-from shared.tables.placeholders import means_nothing
+from shared.tables.placeholders import is_empty_placeholder
 from shared.tables.refusals import ErrorInCell, TableImportError
 from shared.tables.rows import TableRowReader
 from shared.tables.sheets import UnreadableCell
@@ -69,7 +69,7 @@ class RowHiddenOrStruckThrough(TableImportError, code="row-set-aside"):
 
 
 class NameDiffersFromKnown(TableImportError, code="name-differs"):
-    """The row's IIN is known under a name that has no word in common with the row's."""
+    """The name in this row has no word in common with the name that is already stored for the row's IIN."""
 
 
 class IinOutsideItsColumn(TableImportError):
@@ -85,7 +85,7 @@ class InvalidIbanCheckDigits(TableImportError, code="wrong-account"):
 
 
 class NameLocation(NamedTuple):
-    """Where a row has its name. Names are compared with stored ones after the file has been read."""
+    """The sheet, cell and heading of a row's name, kept so that a later comparison with stored names can report the cell."""
 
     sheet: str | None = None
     cell: str | None = None
@@ -98,7 +98,7 @@ class NameLocation(NamedTuple):
 
 
 def reject_differing_names(locations: Iterable[NameLocation]) -> None:
-    """Raise TableHasInvalidRows if there are any cells whose name differs from the known one."""
+    """Raise TableHasInvalidRows with the error `name-differs` for each of these cells. Do nothing if there are none."""
     code = NameDiffersFromKnown.code()
     if problems := tuple(TableErrorWithLocation(at.sheet, at.cell, code, {}, at.heading) for at in locations):
         raise TableHasInvalidRows(TableValidationResult(0, problems))
@@ -110,28 +110,28 @@ def iin(cell: CellValue) -> Iin:
 
 
 def words(cell: CellValue) -> str:
-    """Read optional text. A dash or a word for nothing is read as an empty value."""
+    """Read a cell with optional text. A dash or a word such as «нет» (none) is read as an empty value."""
     value = clean_text(text(cell))
     if _ERROR_VALUE_PATTERN.fullmatch(value):
         raise ErrorInCell
     if re.search(r"\?[^\W\d]", value):
         raise KazakhLettersLostInEncoding
-    return "" if means_nothing(value) else value
+    return "" if is_empty_placeholder(value) else value
 
 
 def name(cell: CellValue) -> str:
     """Read a person's name or a part of it.
 
-    A dash or a word for nothing is read as an empty value, also in place of the patronymic in a full name. There a
-    capitalised word is kept, because it can be a foreign name.
+    A dash or a word such as «нет» (none) is read as an empty value. It is also dropped where it stands for the
+    patronymic in a full name, unless it is capitalised, because then it can be a foreign name.
     """
     value = text(cell)
     parts = value.split()
     for start in range(2, len(parts))[-3:]:
-        if not parts[-1].istitle() and means_nothing(" ".join(parts[start:]), may_be_name=True):
+        if not parts[-1].istitle() and is_empty_placeholder(" ".join(parts[start:]), may_be_name=True):
             value = " ".join(parts[:start])
             break
-    if means_nothing(value, may_be_name=True):
+    if is_empty_placeholder(value, may_be_name=True):
         return ""
     if re.search(r"\d", value):
         raise DigitInName
@@ -143,14 +143,17 @@ def name(cell: CellValue) -> str:
 
 
 def patronymic(cell: CellValue) -> str:
-    """Read a patronymic. It is optional, so abbreviations such as «б.о.» mean nothing; `Na` and `Х.` are names."""
+    """Read an optional patronymic.
+
+    An abbreviation such as «б.о.» (none) is read as empty, but `Na` and `Х.` count as names.
+    """
     value = text(cell)
     is_short_name = len(value) <= 3 and value.istitle() and value.rstrip(".").isalpha()
-    return "" if means_nothing(value, may_be_name=is_short_name or "?" in value) else name(cell)
+    return "" if is_empty_placeholder(value, may_be_name=is_short_name or "?" in value) else name(cell)
 
 
 def account(cell: CellValue) -> str:
-    """Read a Kazakh IBAN and remove its spaces. A dash or a word for nothing is read as an empty value."""
+    """Read a Kazakh IBAN and remove its spaces. A dash or a word such as «нет» (none) is read as an empty value."""
     iban = _compact_iban(words(cell))
     if iban and not _IBAN_PATTERN.fullmatch(iban):
         raise CellIsNotKazakhIban
@@ -160,8 +163,8 @@ def account(cell: CellValue) -> str:
 
 
 def amount(cell: CellValue) -> Decimal | None:
-    """Read a sum in tenge, or None for a dash or a word for nothing. Zero is a sum."""
-    is_nothing = isinstance(cell, str) and not re.search(r"\d", cell) and means_nothing(cell)
+    """Read a sum in tenge. Return None for a dash or a word such as «нет» (none), but not for zero."""
+    is_nothing = isinstance(cell, str) and not re.search(r"\d", cell) and is_empty_placeholder(cell)
     return None if is_nothing else tenge(cell)
 
 

@@ -3,7 +3,7 @@
 import re
 from functools import lru_cache
 
-from shared.texts.spelling import fold_letters
+from shared.texts.spelling import normalize_to_russian_letters
 
 _DASHES = "-‐‑‒–—―−_"
 _WORDS_FOR_NOTHING = """
@@ -18,14 +18,14 @@ _WORDS_FOR_NOTHING = """
     no patronymic, no middle name, no address, no account
 """
 _SHORT_WORDS_FOR_NOTHING = "отс, нд, бо, бн, ну, нп, бос, na, nd, no, nil, nan, none, null, net, x, xx, xxx, 0"
-"""These can also be a name or initials, such as Na or «Н.Д.». With a slash, as in «н/д», they never are."""
+"""Short words for "none" that can also be a name or initials, such as Na or «Н.Д.», unless written with a slash («н/д»)."""
 _WORDS_FOR_SAME = """
     то же, то же самое, тот же, та же, те же, там же, так же, тот же адрес, адрес тот же, как выше, см выше, аналогично,
     сондай, сондай-ақ, сол сияқты, сол жерде, сол мекенжай, дәл сондай, дәл солай, жоғарыдағыдай, жоғарыдай, бұл да сол,
     ditto, the same, same as above, as above, see above, idem, ibid, ibidem
 """
 _SHORT_WORDS_FOR_SAME = "сол, солай, бұл да, same, do"
-"""These can also be a name."""
+"""Short words for "same as above" that can also be a name."""
 _DITTO_SIGN = r"""(?:/{2,3}|\\{2}|\|{2}|["“”„‟«»″ʺ＂〃]{1,2}|['’‘`′,]{2}|[↑^])"""
 _DITTO_MARK_PATTERN = re.compile(
     rf"[{_DASHES}.]*{_DITTO_SIGN}[{_DASHES}.]*|[{_DASHES}]+(?:[/\\|=']|[IІl1]{{2}})[{_DASHES}]+"
@@ -37,7 +37,7 @@ _MAX_PLACEHOLDER_LENGTH = 30
 
 @lru_cache(maxsize=4096)
 def _to_key(text: str) -> str:
-    return "".join(filter(str.isalnum, fold_letters(text)))
+    return "".join(filter(str.isalnum, normalize_to_russian_letters(text)))
 
 
 _NOTHING, _SHORT_NOTHING, _SAME, _SHORT_SAME = (
@@ -46,8 +46,11 @@ _NOTHING, _SHORT_NOTHING, _SAME, _SHORT_SAME = (
 )
 
 
-def means_nothing(text: str, *, may_be_name: bool = False) -> bool:
-    """Return whether the text says that there is no value. With `may_be_name`, doubtful words count as values."""
+def is_empty_placeholder(text: str, *, may_be_name: bool = False) -> bool:
+    """Return whether a cell's text says that there is no value.
+
+    With `may_be_name`, a word that could be a name does not count.
+    """
     if len(text) > _MAX_PLACEHOLDER_LENGTH:
         return not text.strip(_DASHES)
     key = _to_key(text)
@@ -58,7 +61,10 @@ def means_nothing(text: str, *, may_be_name: bool = False) -> bool:
 
 
 def is_ditto(text: str, *, may_be_name: bool = False) -> bool:
-    """Return whether the whole text says "the same as above". With `may_be_name`, doubtful words count as values."""
+    """Return whether a cell's whole text says "same as above".
+
+    With `may_be_name`, a word that could be a name does not count.
+    """
     if len(text) > _MAX_PLACEHOLDER_LENGTH:
         return False
     key = "" if _DIGIT_PATTERN.search(text) else _to_key(text)  # None of the words has a digit, and folding is slow.

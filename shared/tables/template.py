@@ -39,7 +39,9 @@ def build_xlsx_template(
     _fill_help_sheet(help_sheet, table, language)
     for position, column in enumerate((column for column in table.columns if column.offered), 1):
         if values := (lists or {}).get(column.code):
-            _add_list(sheet, get_column_letter(position), help_sheet, column.heading.text_by_language[language], values)
+            _add_drop_down_list(
+                sheet, get_column_letter(position), help_sheet, column.heading.text_by_language[language], values
+            )
     return workbook_to_bytes(book)
 
 
@@ -60,8 +62,10 @@ def _fill_data_sheet(
             sheet.add_data_validation(validation)
 
 
-def _add_list(sheet: Worksheet, letter: str, help_sheet: Worksheet, heading: str, values: Sequence[str]) -> None:
-    """Append the values to the help sheet as rows that an import skips, and offer them in a column of the table."""
+def _add_drop_down_list(
+    sheet: Worksheet, letter: str, help_sheet: Worksheet, heading: str, values: Sequence[str]
+) -> None:
+    """Give a column a drop-down list. The list's values are stored on the help sheet, in rows that an import skips."""
     first = help_sheet.max_row + 2
     for row, value in enumerate(values, first):
         write_row(help_sheet, row, [quote_heading(heading), value])

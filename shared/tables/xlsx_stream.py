@@ -26,7 +26,7 @@ _END_OF_ROWS = b"</sheetData>"
 _DIMENSION_PATTERN = re.compile(rb"<dimension [^>]*>")
 _SPECIAL_CHARACTER_PATTERN = re.compile("[&<>\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 _ESCAPE_BY_CHARACTER = {"&": "&amp;", "<": "&lt;", ">": "&gt;"}
-"""The other special characters cannot be written in XML at all, and become spaces."""
+"""The XML escapes. Control characters cannot be written in XML at all, so they become spaces."""
 
 
 class _PendingBytes(RawIOBase):

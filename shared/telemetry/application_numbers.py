@@ -1,7 +1,7 @@
-"""The numbers of applications by id, so that spans can carry the number that people quote.
+"""An in-process cache of applications' registration numbers by id, so that tracing spans can be searched by number.
 
-A process learns a number from the registration event whenever it reads or writes that event for another reason. Tracing
-therefore adds no query to a command. Nothing is remembered unless spans are being recorded.
+A number is cached whenever the process reads or writes the registration event for another reason. Tracing therefore
+adds no query to a command. Nothing is cached unless spans are being recorded.
 """
 
 from collections import OrderedDict

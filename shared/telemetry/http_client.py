@@ -9,7 +9,7 @@ from shared.telemetry.spans import is_recording_spans, mark_span_failed, start_s
 from shared.telemetry.tracing import current_traceparent
 
 REDACTED = "REDACTED"
-"""What stands in a span for a part of a URL that may contain a user's input."""
+"""The text that replaces, in a tracing span, any part of a URL that may contain a user's input."""
 
 
 class TracedHttpClient(httpx.AsyncClient):

@@ -21,7 +21,7 @@ _LOGGER = logging.getLogger("reglament")
 
 
 class KafkaRepeatFilter(logging.Filter):
-    """Lets each line of the Kafka client through once per interval.
+    """Drops repeats of a log line from the Kafka client within an interval.
 
     While a broker is down, the client logs every attempt to reach it. That is hundreds of lines a second, which would
     push everything else out of the rotated logs.
@@ -67,7 +67,10 @@ def configure_logging(level: int = logging.INFO) -> None:
 
 
 def log_to_file(path: Path) -> None:
-    """Append the process's logs to a file. A line that cannot be written goes to what is now standard error."""
+    """Append the process's logs to a file.
+
+    A line that cannot be written goes to the standard error stream as of this call.
+    """
     _install_handler(LogFileHandler(path), logging.INFO)
 
 

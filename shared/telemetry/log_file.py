@@ -13,10 +13,11 @@ RETRY_INTERVAL_SECONDS = 2.0
 
 
 class LogFileHandler(logging.Handler):
-    """Appends lines to a file. Lines that fail go to the terminal, and the file later says how many it lacks.
+    """Appends log lines to a file. If that fails, it prints them to the terminal and later notes the gap in the file.
 
-    The terminal is what standard error was when the handler was created. Nothing is buffered, so no line is written
-    twice. A library's repeated warning goes to the terminal only once, because Kafka's client repeats hundreds a second.
+    The terminal is the standard error stream at the time when the handler was created. Nothing is buffered, so no line
+    is written twice. A library's repeated warning is printed only once, because Kafka's client repeats hundreds a
+    second.
     """
 
     def __init__(self, path: Path) -> None:
@@ -71,7 +72,7 @@ class LogFileHandler(logging.Handler):
             self._shown_library_lines.clear()
 
     def _schedule_retry(self) -> None:
-        """Keep trying to report the gap, because the process may log nothing more for hours."""
+        """Schedule another attempt to note the missing lines in the file, because the next log line may be hours away."""
         if not self._is_retry_scheduled:
             with suppress(RuntimeError):  # No event loop is running. The next line will report the gap.
                 asyncio.get_running_loop().call_later(RETRY_INTERVAL_SECONDS, self._retry)

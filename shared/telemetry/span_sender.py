@@ -33,7 +33,7 @@ SPANS_PER_BATCH = 512
 
 
 class _ProxyRuleHttpAdapter(HTTPAdapter):
-    """Follows the proxy variables only for HTTPS to another machine, such as a hosted trace store."""
+    """A `requests` adapter that uses the proxy from the environment only for HTTPS requests to another machine."""
 
     def send(self, request: requests.PreparedRequest, *args: Any, **kwargs: Any) -> requests.Response:
         if not may_go_by_proxy(request.url or ""):

@@ -208,7 +208,10 @@ def get_event_attributes(event: TracedEvent) -> SpanAttributes:
 
 
 def describe_written_events(events: Sequence[TracedEvent]) -> SpanAttributes:
-    """Return the span attributes that say how many events were written, and of which types. Without events, none."""
+    """Return the span attributes that say how many events were written, and of which types.
+
+    The result is empty for no events.
+    """
     types = tuple(dict.fromkeys(event.type for event in events))
     return {"reglament.event.count": len(events), "reglament.event.types": types} if events else {}
 

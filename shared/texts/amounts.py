@@ -24,7 +24,7 @@ class InvalidAmount(ValueError):
 
 
 class ThousandsMarkInAmount(InvalidAmount):
-    """A point or comma is followed by three digits, so it may separate thousands rather than tiyn."""
+    """A point or comma is followed by three digits, so it may be a thousands separator rather than a decimal mark."""
 
     error_type = "thousands_marked"
 
@@ -74,7 +74,10 @@ def validate_tenge(value: object) -> Decimal:
 
 
 def reject_currency(value: object) -> object:
-    """Refuse a currency in a field that holds a quantity, because `100 тг` would otherwise be granted as 100 MCI."""
+    """Refuse a currency sign in a quantity field.
+
+    Otherwise `100 тг` would be granted as 100 monthly calculation indices.
+    """
     if isinstance(value, str) and _CURRENCY_PATTERN.search(normalize_pasted_text(value[:MAX_AMOUNT_TEXT_LENGTH])):
         raise PydanticCustomError(
             "currency_in_quantity", "write the quantity in the benefit's own unit, without a currency"

@@ -22,7 +22,7 @@ def remove_invisible_characters(text: str) -> str:
 
 
 def join_into_line(text: str) -> str:
-    """Return the text on one line, without invisible characters and without the control codes that a terminal obeys."""
+    """Return the text on one line, without invisible characters or control characters."""
     return " ".join(_CONTROL_CHARACTER_PATTERN.sub(" ", remove_invisible_characters(text)).split())
 
 

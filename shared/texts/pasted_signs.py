@@ -1,4 +1,4 @@
-"""Printable equivalents of signs that are pasted from Word or from a messenger."""
+"""Maps symbols that are pasted from Microsoft Word or a messenger to equivalent characters that our fonts can print."""
 
 WORD_FONT_OFFSET = 0xF000
 """Word stores a character of the fonts Symbol and Wingdings as this private-use code plus its position in the font."""
@@ -13,7 +13,7 @@ WINGDINGS_SIGN_BY_POSITION = {
     0x9F: "•", 0xA1: "○", 0xA7: "▪", 0xA8: "◻", 0xD8: "➢", 0xDF: "←", 0xE0: "→", 0xE1: "↑", 0xE2: "↓", 0xE8: "➔",
     0xF0: "⇨", 0xFB: "✗", 0xFC: "✓", 0xFD: "☒", 0xFE: "☑",
 }  # fmt: skip
-"""Pasted text does not name its font. Where both fonts use a position, the sign that Word's lists use is taken."""
+"""Pasted text does not name its font. Where Symbol and Wingdings share a position, we take the sign of Word's lists."""
 
 SIMILAR_SIGNS_BY_PRINTABLE_SIGN = {
     "✓": "✅🗸", "☑": "🗹", "✗": "❌❎🗴🗙", "☒": "🗷🗵", "➢": "⮚⮞", "→": "🡪🡢🡲🠖⭢⮕👉", "←": "🡨🡠🡰⭠👈", "↑": "🡩⭡", "↓": "🡫⭣",
@@ -29,6 +29,6 @@ EQUIVALENT_BY_SIGN = {
 }
 
 
-def replace_word_signs(text: str) -> str:
-    """Replace Word's private-use codes by standard signs, because browsers and mail programs show them as empty boxes."""
+def replace_microsoft_word_symbols(text: str) -> str:
+    """Replace Microsoft Word's private-use symbols, which browsers and mail programs cannot show, by standard ones."""
     return text.translate(SIGN_BY_WORD_CODE)

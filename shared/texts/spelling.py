@@ -14,14 +14,14 @@ _REPEATED_LETTER_PATTERN = re.compile(r"([^\W\d_])\1+")
 _WORD_PATTERN = re.compile(r"[^\W_]+")
 
 
-def strip_marks(text: str) -> str:
+def strip_diacritics(text: str) -> str:
     """Return the text in lower case without diacritics and invisible characters. «й» becomes «и», and «ё» «е»."""
     return _MARK_PATTERN.sub("", normalize("NFKD", remove_invisible_characters(text)).casefold())
 
 
-def fold_letters(text: str) -> str:
+def normalize_to_russian_letters(text: str) -> str:
     """Return the text in lower-case Russian letters without soft and hard signs, for comparison only."""
-    return strip_marks(text).translate(_RUSSIAN_LETTER_BY_VARIANT)
+    return strip_diacritics(text).translate(_RUSSIAN_LETTER_BY_VARIANT)
 
 
 def split_into_search_words(text: str) -> list[str]:
@@ -30,7 +30,9 @@ def split_into_search_words(text: str) -> list[str]:
     A doubled letter counts once, so Сейітов matches Сеитов. Read models store these words: after a change here,
     increase the `fold_version` of their projections.
     """
-    folded = fold_letters(text.replace("№", " ")).translate(_SEARCH_LETTER_BY_VARIANT)  # NFKD turns № into "No"
+    folded = normalize_to_russian_letters(text.replace("№", " ")).translate(
+        _SEARCH_LETTER_BY_VARIANT
+    )  # NFKD turns № into "No"
     return _WORD_PATTERN.findall(_REPEATED_LETTER_PATTERN.sub(r"\1", folded))
 
 

@@ -37,7 +37,7 @@ KEEP_ONE_HOUR_TOPIC_CONFIG = {"retention.ms": "3600000", "segment.ms": "3600000"
 MAX_CONNECT_ATTEMPTS = 10
 CREATE_TOPICS_TIMEOUT_SECONDS = 60.0
 ADMIN_REQUEST_TIMEOUT_MS = 5000
-"""With aiokafka's 40 seconds, a connection that went silent would delay delivery that long after Kafka is back."""
+"""Replaces aiokafka's default of 40 seconds, for which a dead connection would delay delivery after an outage."""
 CLUSTER_POLL_SECONDS = 1.0
 CLUSTER_RECHECK_SECONDS = 10.0
 CLUSTER_NOT_READY_ERRORS = (

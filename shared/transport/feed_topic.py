@@ -15,7 +15,7 @@ from shared.transport.cluster import ADMIN_REQUEST_TIMEOUT_MS, KafkaCluster
 
 ACK_TIMEOUT_SECONDS = 15.0
 FEED_PARTITION = 0
-"""Only this partition is written, so the feed keeps its order even if a cluster's administrator has created more."""
+"""An agency's events all go to this partition, so that they stay in order even if the topic has more partitions."""
 _HEADERS = {"content-type": CLOUD_EVENT_MEDIA_TYPE}
 
 
@@ -46,7 +46,7 @@ class FeedTopic:
 
 @asynccontextmanager
 async def open_feed_topic(cluster: KafkaCluster, agency: str) -> AsyncIterator[FeedTopic]:
-    """Connect with a producer of the agency's own, so that one topic's trouble cannot hold up another.
+    """Connect to an agency's Kafka topic with a separate producer, so that a failing topic cannot delay other agencies.
 
     Raises KafkaError, which is UnknownTopicOrPartitionError if the topic is missing or the user has no access to it.
     """

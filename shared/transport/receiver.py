@@ -43,8 +43,8 @@ Services send a progress timestamp (watermark) every second, so a record normall
 async def run_kafka_event_receiver(store: EventStore, cluster: KafkaCluster, cipher: DeadLetterCipher) -> None:
     """Store the events of every service that this service subscribes to, until cancelled.
 
-    Raises ConnectionError if Kafka is unreachable at the start, because the loop is restarted soon only after such a
-    transient error. Also raises if the consumer's fetch task has failed.
+    Raises ConnectionError if Kafka is unreachable at the start. That error counts as transient, so the background loop
+    is restarted without a long wait. Also raises if the consumer's fetch task has failed.
     """
     replace_undecodable_records()
     while True:

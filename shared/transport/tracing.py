@@ -1,4 +1,4 @@
-"""The spans in which an event travels between services, by OpenTelemetry's semantic conventions for messaging."""
+"""Tracing spans for sending and receiving events between services, by OpenTelemetry's semantic conventions for messaging."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager

@@ -1,4 +1,4 @@
-"""Record whose personal data another agency is given. A route does so before it gives the data."""
+"""Record whose personal data is disclosed to another agency. A route must do this before it returns the data."""
 
 from collections.abc import Iterable
 from hashlib import sha256

@@ -31,13 +31,13 @@ from shared.web.route_inspection import iter_dependencies
 BYTES_PER_KILOBYTE = 1000
 BYTES_PER_MEGABYTE = 1_000_000
 DEFAULT_MAX_BODY_BYTES = BYTES_PER_MEGABYTE
-"""The limit where neither the route nor its model sets a lower one."""
+"""The size limit of a request body, unless the route declares its own or its model implies a lower one."""
 WHITESPACE_ALLOWANCE_BYTES = 2000
 """Added to the size that a model allows, for blanks around the values."""
 FORM_OVERHEAD_BYTES = BYTES_PER_MEGABYTE
 """Extra size allowed for the multipart form around an uploaded file."""
 MAX_DISCARDED_BYTES = 200 * BYTES_PER_MEGABYTE
-"""How much of a refused body is read and discarded. A client that is still sending would not see the error."""
+"""How much of an oversized body is read and discarded, because a client that is still sending would not see the error."""
 MAX_BODY_BYTES_EXTENSION = "x-max-body-bytes"
 """The field of an OpenAPI operation that states its size limit."""
 _THREE_DECIMALS_PATTERN = re.compile(rb"\.[0-9]{2}0\s*[,}\]]")
@@ -166,9 +166,9 @@ def _check_json(request: Request, body: bytes, bounds: ValueBounds) -> Response 
 
 
 def _quote_ambiguous_numbers(body: bytes) -> bytes:
-    """Turn JSON numbers such as `150.000` into strings, so that a field for money sees the three digits and refuses them.
+    """Turn JSON numbers such as `150.000` into strings, so that a money field can refuse them as ambiguous (150 or 150 000).
 
-    The JSON parser would otherwise hand over 150.
+    The JSON parser would otherwise pass on plain 150.
     """
     if not _THREE_DECIMALS_PATTERN.search(body):
         return body

@@ -86,7 +86,7 @@ class CommandRequest:
         return await execute_command(self.request, self.optional_key, self.event_actor, run_command_handler, label)
 
     def build_command_label(self, handler: Callable[..., object]) -> CommandLabel:
-        """Return what the span of this handler's command says about it."""
+        """Return the command's name and application id for its tracing span."""
         return CommandLabel(get_command_name(handler), get_application_in_path(self.request.scope))
 
     @property
@@ -119,7 +119,7 @@ class CommandRequest:
         return build_event_actor(self.actor_context.caller, *self.roles)
 
     def allow_own_case(self) -> "CommandRequest":
-        """Return a copy of this request that a party to the case may send, for a command that only steps aside."""
+        """Return a copy of this request that an official may send in their own case, to declare a conflict of interest."""
         return replace(self, is_own_case_allowed=True)
 
     def with_role(self, role: Role | None) -> "CommandRequest":

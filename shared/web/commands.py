@@ -25,7 +25,7 @@ STORABLE_TEXT_PATTERN = r"^[^\x00]*$"
 NORMALIZE_PASTED_TEXT = BeforeValidator(lambda value: normalize_pasted_text(value) if isinstance(value, str) else value)
 """A validator that drops invisible characters and replaces unusual digits, spaces and dashes with plain ones."""
 JOIN_INTO_LINE = BeforeValidator(lambda value: join_into_line(value) if isinstance(value, str) else value)
-"""A validator for a one-line text. It runs before the length is checked, so invisible characters count as nothing."""
+"""A validator that joins a text into one line and drops invisible characters, before the text's length is checked."""
 PlausibleDatetime = Annotated[
     AwareDatetime,
     Field(ge=datetime(2000, 1, 1, tzinfo=UTC), lt=datetime(2099, 1, 1, tzinfo=UTC)),

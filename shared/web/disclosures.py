@@ -56,7 +56,10 @@ class DisclosureItem(BaseModel):
 
 
 def build_disclosures_router(prefix: str) -> APIRouter:
-    """Build the route to which intake's list of disclosures links."""
+    """Build the route that shows a citizen who read their data in this service.
+
+    The intake service's list links to it.
+    """
     router = APIRouter(prefix=prefix, tags=["accounts"])
 
     @router.get(DISCLOSURES_PATH, summary="List which offices opened the caller's data in this service, newest first")
@@ -70,13 +73,13 @@ def build_disclosures_router(prefix: str) -> APIRouter:
     ) -> Page[DisclosureItem]:
         ids = _verify_application_ids(request.app.state.secret, caller, applications) if applications else []
         work = await get_service_node(request).begin_unit_of_work()
-        return await build_disclosures_page(work, caller.account, ids, language, cursor, limit)
+        return await build_personal_data_access_page(work, caller.account, ids, language, cursor, limit)
 
     return router
 
 
 def sign_application_ids(secret: bytes, caller: Caller, applications: Sequence[UUID]) -> str:
-    """Return the text by which the other services know that these applications are about the caller."""
+    """Pack and sign the ids of the caller's applications, so that another service can trust them in a URL."""
     packed = urlsafe_b64encode(b"".join(application.bytes for application in applications)).decode().rstrip("=")
     return f"{packed}.{_compute_signature(secret, caller, packed)}"
 
@@ -95,7 +98,7 @@ def _compute_signature(secret: bytes, caller: Caller, packed: str) -> str:
     return compute_keyed_digest(secret, "disclosures", str(caller.account), scope, packed)
 
 
-async def build_disclosures_page(
+async def build_personal_data_access_page(
     work: UnitOfWork,
     account: UUID,
     applications: Sequence[UUID],
@@ -104,9 +107,9 @@ async def build_disclosures_page(
     limit: int,
     holder_id: UUID | None = None,
 ) -> Page[DisclosureItem]:
-    """Return a page of the readings of the account and these applications by anybody but the account's holder.
+    """Return one page of the list that shows a citizen who else has read their account or these applications.
 
-    `holder_id` stood for the person before they had an account.
+    `holder_id` is the id under which the citizen's data was logged before they had an account.
     """
     own_ids = {account, holder_id or account}
     before = decode_cursor(cursor, tuple[AwareDatetime, AccessLogPosition]) if cursor else None
@@ -115,11 +118,14 @@ async def build_disclosures_page(
     await work.prefetch_events(map(str, opened))
     cases = {application: await load_case(work, application) for application in opened}
     titles = build_provider_and_office_titles(await load_regulation_edition_contents(work.store))
-    items = [_build_item(disclosure, cases.get(disclosure.subject), titles, language) for disclosure in found[:limit]]
+    items = [
+        _build_disclosure_item(disclosure, cases.get(disclosure.subject), titles, language)
+        for disclosure in found[:limit]
+    ]
     return Page(items=items, next=items[-1].cursor if len(found) > limit else None)
 
 
-def _build_item(
+def _build_disclosure_item(
     disclosure: Disclosure, case: Case | None, titles: Mapping[str, TrilingualName], language: Language
 ) -> DisclosureItem:
     grants = _select_relevant_grants(disclosure.grants, case)
@@ -144,6 +150,9 @@ def _build_item(
 
 
 def _select_relevant_grants(grants: Sequence[AccountRoleGrant], case: Case | None) -> Sequence[AccountRoleGrant]:
-    """Return the reader's roles in the offices that work on the case, or else those without an office, or else all."""
+    """Return the roles under which to show a reader to the citizen.
+
+    Prefer roles in the offices that work on the case, then roles that belong to no office. Failing both, return all.
+    """
     offices = {case.registered.provider, *get_involved_offices(case)} if case else set()
     return [g for g in grants if g.provider in offices] or [g for g in grants if g.provider is None] or grants

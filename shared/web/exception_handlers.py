@@ -122,7 +122,7 @@ def _explain_unavailability(request: Request, error: Exception) -> DatabaseUnava
 
 
 async def _handle_unstorable_value(request: Request, _: Exception) -> Response:
-    """Name the fields that the database may have refused. The route has already read and parsed its body."""
+    """Respond to a value that the database refused with a validation error that lists the fields containing NUL characters."""
     values: dict[str, object] = {"path": request.path_params, "query": request.query_params}
     field = getattr(request.scope.get("route"), "body_field", None)
     if field and isinstance(field.field_info, Form):

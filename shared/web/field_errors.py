@@ -25,7 +25,7 @@ def translate_validation_errors(error: RequestValidationError, language: Languag
 
 
 def list_fields_with_nul(values_by_place: Mapping[str, object], language: Language) -> list[RequestFieldError]:
-    """Return an error for the first texts that contain NUL, which PostgreSQL cannot store or search for.
+    """Return an error for each request field that contains NUL, up to the limit. PostgreSQL cannot store or search for NUL.
 
     `values_by_place` has the parsed `body`, `query` and `path` of a request.
     """

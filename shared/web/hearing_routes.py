@@ -1,4 +1,7 @@
-"""The parts of the hearing's API that intake and commission share, because each of them can announce a refusal."""
+"""The API routes for hearing an applicant before a refusal.
+
+Intake and commission share them, because both can refuse.
+"""
 
 from datetime import datetime
 from functools import cache
@@ -19,7 +22,7 @@ from shared.case.hearing_guard import (
     require_open_hearing,
 )
 from shared.case.hearing_refusals import HearingNotRequired
-from shared.case.held_grant import require_refusable
+from shared.case.held_grant import require_no_earlier_grant
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
 from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
@@ -89,11 +92,11 @@ class RecordAnnouncementDelivery(Command):
 async def announce_refusal_in_step(
     work: UnitOfWork, case: Case, step: str, command: AnnounceRefusal, issuer: DocumentIssuer
 ) -> str:
-    """Announce the refusal, for a caller who has been authorised to refuse in this step."""
+    """Announce an intended refusal to the applicant. The caller must already be authorised to refuse in this step."""
     require_not_disowned(case)
     if not await load_is_hearing_required(work, case, work.now):
         raise HearingNotRequired
-    require_refusable(case)
+    require_no_earlier_grant(case)
     require_applicable_refusal_ground(case, command.ground, work.now)
     intent = build_refusal_intent(case, step, command.ground, command.reasons, work.now, told_at=command.told_at)
     await issue_preliminary_decision(work, issuer, case, intent, command.signature)
@@ -158,9 +161,10 @@ async def download_preliminary_decision(
 def list_preliminary_decision_links(
     prefix: str, case: Case, caller: Caller, now: datetime, language: Language, *, with_replaced: bool
 ) -> list[PrintableDocumentListItem]:
-    """Return the links to this service's preliminary decisions, oldest first, if the caller may read them.
+    """Return links to the documents in which this service announced a refusal, oldest first, if the caller may read them.
 
-    The case's file also holds those that a later one has replaced, because an objection may answer them.
+    With `with_replaced`, include the announcements that a later one has replaced, because an objection may refer to
+    them.
     """
     if case.is_erased or not (announcements := _list_own_announcements(case)):
         return []

@@ -119,7 +119,7 @@ def describe_websocket_for_openapi(first_message: type[BaseModel], *frames: type
 
 @dataclass(slots=True)
 class _CurrentCaller:
-    """The caller of an open WebSocket, who changes with each new token and each lost role."""
+    """Holds an open WebSocket's caller, which is replaced whenever the token is renewed or a role is lost."""
 
     caller: Caller
 
@@ -292,7 +292,10 @@ async def _send_frames(
 
 
 def _is_same_holder(renewed: Caller, current: Caller) -> bool:
-    """Return whether the connection already watches for the revocations that concern a new token."""
+    """Return whether a renewed token has the same account as the current one and, for a portal, the same session.
+
+    The connection watches for revocations of only that account and session.
+    """
     return renewed.account == current.account and (renewed.portal is None or renewed.session == current.session)
 
 

@@ -1,4 +1,7 @@
-"""Opens the response schemas of an OpenAPI description for later additions, while its request schemas stay strict."""
+"""Relaxes the response schemas of an OpenAPI description, so that later releases can add fields and enum values.
+
+The request schemas stay strict.
+"""
 
 import json
 import re
@@ -9,13 +12,13 @@ from shared.contracts.open_schemas import Schema, map_schema, open_schema
 SCHEMA_REF_PREFIX = "#/components/schemas/"
 SCHEMA_REF_PATTERN = re.compile(rf'"{SCHEMA_REF_PREFIX}([^"]+)"')
 RESPONSE_COPY_SUFFIX = "-Output"
-"""Pydantic gives the same suffix to a model that is written differently than it is read."""
+"""The suffix of a schema's relaxed copy for responses. Pydantic uses the same suffix for its own output schemas."""
 
 
 def open_response_schemas(description: dict[str, Any]) -> None:
-    """Apply `open_schema` to every schema that a response uses.
+    """Change every schema that a response uses, so that it allows unknown fields and enum values.
 
-    If a request uses the same named schema, the request keeps it, and the responses get an open copy.
+    If a request uses the same named schema, the request keeps the strict one, and the responses get a relaxed copy.
     """
     schemas: dict[str, Schema] = description["components"]["schemas"]
     operations = [operation for methods in description["paths"].values() for operation in methods.values()]

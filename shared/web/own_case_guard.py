@@ -1,7 +1,8 @@
-"""The guard that refuses every official's command in a case to which the official is a party.
+"""Stops an official from acting in a case to which they are a party, for example as the applicant or a relative.
 
-`CommandRequest.execute` runs each handler inside it, so a new command is covered without any code of its own. The guard
-checks after the handler and before the commit, because only then are the caller's role and the affected cases known.
+`CommandRequest.execute` runs each handler inside this guard, so a new command is covered without any code of its own.
+The guard checks after the handler and before the commit, because only then are the caller's role and the affected cases
+known.
 """
 
 from collections.abc import Awaitable, Mapping
@@ -25,7 +26,10 @@ UNGUARDED_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE, Role.SYSTEM, Role.OPERAT
 
 @dataclass(frozen=True, slots=True)
 class OwnCaseGuard:
-    """The guard of one request. `is_open_to_applicants` is true if the route also takes an applicant's own command."""
+    """Checks for one request that an official does not act in their own case.
+
+    `is_open_to_applicants` is true if applicants may also use the route.
+    """
 
     identity: CallerIdentity
     path_params: Mapping[str, object]

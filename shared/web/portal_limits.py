@@ -1,7 +1,7 @@
-"""The limits of an applicant's token that another agency's portal got by token exchange.
+"""Limits what another agency's portal may do with an applicant's token that it got by OAuth token exchange.
 
-The portal reads its user's whole cabinet. If the operator has named procedures, it acts only in those. It never manages
-the user's account.
+The portal may read all of the applicant's cases. If the operator has listed procedures for it, it may send commands
+only in those. It may never manage the applicant's account.
 """
 
 import re
@@ -20,7 +20,7 @@ PORTAL_SCOPE_KEY = "reglament.portal"
 
 
 class AccountClosedToPortals(Forbidden):
-    """A portal's token does not open the user's sessions, password, contact details or disclosures."""
+    """Another agency's portal may not use the routes for the user's sessions, password, contact details or access log."""
 
 
 class ProcedureClosedToPortal(Forbidden):
@@ -40,9 +40,9 @@ def require_procedure_open_to_portal(caller: Caller, procedure: str) -> None:
 
 
 async def require_case_open_to_portal(work: UnitOfWork, caller: Caller, path_params: Mapping[str, object]) -> None:
-    """Check the procedure of the application that a command's path names.
+    """Raise ProcedureClosedToPortal if a portal sends a command about a case in a procedure that it may not use.
 
-    Another person's case is left to the command, whose refusal does not reveal that the case exists.
+    Another person's case is not checked here. The command refuses it without revealing that the case exists.
     """
     if caller.portal and "application" in path_params:
         case = await load_case(work, UUID(str(path_params["application"])))

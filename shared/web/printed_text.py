@@ -1,6 +1,6 @@
-"""Request fields for texts that an official writes into a document.
+"""Request fields for texts that an official writes into a document. They reject characters that our fonts cannot print.
 
-An applicant's words and name are never checked in this way, whoever types them: they must not block a case.
+An applicant's own words and name are never checked in this way, because they must not block a case.
 """
 
 from typing import Annotated

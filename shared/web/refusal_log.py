@@ -28,7 +28,7 @@ RECORDED_REFUSALS = (Forbidden, TokenInvalid, TokenRevoked)
 
 
 class RefusalQuota:
-    """Decides which refusals one process records. A repeated refusal is recorded once per window."""
+    """Limits how many refusals of access one process writes to the security log in each time window, and drops repeats."""
 
     def __init__(self) -> None:
         self._window_end = 0.0
@@ -36,7 +36,10 @@ class RefusalQuota:
         self._counts: Counter[Hashable] = Counter()
 
     def choose_entry_kind(self, account: UUID | None, source: str | None, target: Hashable) -> SecurityEntryKind | None:
-        """Return the kind of entry to write, or None. The first refusal over a limit records that others are omitted."""
+        """Return the kind of security log entry to write for a refusal, or None to write nothing.
+
+        The first refusal over a limit gets an entry that says that further ones are omitted.
+        """
         if (now := monotonic()) >= self._window_end:
             self._window_end, self._seen, self._counts = now + WINDOW_SECONDS, set(), Counter()
         limits: dict[Hashable, int] = {(account, None if account else source): MAX_ENTRIES_PER_CALLER}

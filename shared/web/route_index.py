@@ -10,9 +10,10 @@ from starlette.types import Receive, Scope, Send
 
 
 class RouteIndex:
-    """Takes the place of a router's own search, and compares only the method and the path's pattern.
+    """Replaces FastAPI's route search with a faster one that compares only the method and the path's pattern.
 
-    It chooses the same route as the router. WebSockets and requests that match no route are left to the router.
+    It chooses the same route as FastAPI would. WebSockets and requests that match no route are left to FastAPI's
+    router.
     """
 
     def __init__(self, router: APIRouter) -> None:
@@ -20,7 +21,7 @@ class RouteIndex:
 
     @cached_property
     def _entries_by_method(self) -> dict[str, list[tuple[re.Pattern[str], BaseRoute]]]:
-        """The pattern of each route, with the router's own entry that leads to it. That may be an included router."""
+        """For each HTTP method, every route's path pattern with the top-level route or included router that contains it."""
         entries: dict[str, list[tuple[re.Pattern[str], BaseRoute]]] = {}
         for entry in self._router.routes:
             for route in iter_route_contexts([entry]):

@@ -3,12 +3,12 @@
 from datetime import timedelta
 
 from shared.calendar.deadline import TimeLimitPause, measure_working_time
-from shared.case.action_times import list_action_times
+from shared.case.action_times import list_action_durations
 from tests.case.test_limits import History, at, visit_home
 
 
 def get_hours_by_action(history: History) -> dict[str, float]:
-    return {time.action: time.working_time / timedelta(hours=1) for time in list_action_times(history.build_case())}
+    return {time.action: time.working_time / timedelta(hours=1) for time in list_action_durations(history.build_case())}
 
 
 def test_days_off_skipped_actions_and_unfinished_actions_do_not_count() -> None:

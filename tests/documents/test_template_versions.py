@@ -5,7 +5,7 @@ from hashlib import sha256
 from uuid import uuid4
 
 from shared.documents.codes import IssuedDocument
-from shared.documents.issuing import pin_to_signed_form
+from shared.documents.issuing import pin_original_template_version
 from shared.documents.rendering import render_pdf
 from shared.documents.samples import build_sample_document
 from shared.documents.templates import get_built_in_templates_folder
@@ -24,8 +24,10 @@ def test_signed_document_is_rendered_with_the_templates_of_its_time() -> None:
     signed, receipt = (build_sample_document(EDITION, kind) for kind in ("refusal", "receipt"))
     stored_earlier = IssuedDocument("code", "refusal/1", "file", uuid4())
     stored_now = IssuedDocument("code", "refusal/1", "file", uuid4(), template_version=2)
-    versions = [pin_to_signed_form(signed, issued).template_version for issued in (None, stored_earlier, stored_now)]
+    versions = [
+        pin_original_template_version(signed, issued).template_version for issued in (None, stored_earlier, stored_now)
+    ]
     assert versions == [1, 1, 2]
-    assert pin_to_signed_form(receipt, None) == receipt
+    assert pin_original_template_version(receipt, None) == receipt
     assert "руководитель услугодателя" in extract_pdf_text(render_pdf(replace(signed, template_version=1)))
     assert "услугодателя" not in extract_pdf_text(render_pdf(signed))

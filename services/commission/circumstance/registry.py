@@ -13,7 +13,7 @@ from shared.procedure.basics import RegulationModel, TrilingualName
 from shared.tables import cells, people
 from shared.tables import check as tables
 from shared.tables.columns import ColumnDefinition, TableDefinition, normalize_heading
-from shared.tables.placeholders import means_nothing
+from shared.tables.placeholders import is_empty_placeholder
 from shared.tables.rows import TableRowReader
 from shared.tables.template import build_xlsx_template
 from shared.texts.bundled_yaml import load_bundled_yaml
@@ -64,7 +64,7 @@ def get_benefit_stop_table_format() -> TableDefinition:
 def _read_name(cell: cells.CellValue) -> str:
     """Read a person's name from a table cell without validating it, because it is only compared with known names."""
     name = cells.text(cell)[:MAX_NAME_LENGTH]
-    return "" if means_nothing(name, may_be_name=True) else name
+    return "" if is_empty_placeholder(name, may_be_name=True) else name
 
 
 def get_date_headings_of_other_stop_reasons(payer: PayingProvider, ground: str) -> tuple[str, ...]:

@@ -41,7 +41,7 @@ from services.commission.sitting.access import load_sitting
 from shared.case.carry_out import is_late_payment_escalated
 from shared.case.case import Case
 from shared.case.hearing_guard import load_is_hearing_required, require_applicant_heard
-from shared.case.held_grant import require_refusable
+from shared.case.held_grant import require_no_earlier_grant
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
 from shared.case.refusal_grounds import require_applicable_refusal_ground
@@ -109,7 +109,7 @@ async def refuse_application(
 ) -> str:
     """Refuse an application and store the signed refusal. Raises UnknownRefusalGround."""
     at, case, official = await _begin_official_decision(work, acting, application, command)
-    require_refusable(case)
+    require_no_earlier_grant(case)
     require_applicable_refusal_ground(case, command.ground, at)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     is_required = await load_is_hearing_required(work, case, at)

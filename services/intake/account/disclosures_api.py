@@ -15,7 +15,7 @@ from shared.web.disclosures import (
     DISCLOSURES_PATH,
     MAX_APPLICATIONS,
     ApplicantCaller,
-    build_disclosures_page,
+    build_personal_data_access_page,
     sign_application_ids,
 )
 from shared.web.language import RequestLanguage
@@ -35,7 +35,7 @@ async def list_my_disclosures(
         await work.prefetch_events(map(str, applications))
         applications = [a for a in applications if is_case_in_scope(await load_case(work, a), scope)]
     holder_id = derive_holder_id(account.holder)
-    page = await build_disclosures_page(work, caller.account, applications, language, cursor, limit, holder_id)
+    page = await build_personal_data_access_page(work, caller.account, applications, language, cursor, limit, holder_id)
     signed = sign_application_ids(request.app.state.secret, caller, applications)
     links = [f"/api/{service}/v1{DISCLOSURES_PATH}?applications={signed}" for service in READERS["intake"]]
     return DisclosuresPage(items=page.items, next=page.next, elsewhere=links)

@@ -35,7 +35,7 @@ from shared.web.command_request import (
     log_data_access,
 )
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
-from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, ONLY_READS, DocumentFinder
+from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, READ_ONLY_POST_DEPENDENCIES, DocumentFinder
 from shared.web.language import RequestLanguage
 
 OFFICE_READER_ROLES = list_register_roles(CasePart.SUMMARY)
@@ -61,7 +61,11 @@ async def list_incomplete_packages(
     return await _list_packages_for_official(request, caller, language, None, cursor)
 
 
-@router.post("/incomplete-packages/searches", summary="Find one person's incomplete packages", dependencies=ONLY_READS)
+@router.post(
+    "/incomplete-packages/searches",
+    summary="Find one person's incomplete packages",
+    dependencies=READ_ONLY_POST_DEPENDENCIES,
+)
 async def search_incomplete_packages(
     request: Request, caller: OfficeReader, language: RequestLanguage, search: SearchIncompletePackages
 ) -> Page[IncompletePackageResponse]:

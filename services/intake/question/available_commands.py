@@ -3,7 +3,7 @@
 from services.intake.agency.queries import list_agencies
 from services.intake.question import api, rules
 from shared.case.case import Case
-from shared.case.questions import takes_answers
+from shared.case.questions import accepts_agency_answers
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -15,7 +15,7 @@ from shared.web.available_commands.offer import CandidateCommand
 async def list_question_commands(
     work: UnitOfWork, case: Case, caller: Caller, language: Language
 ) -> list[CandidateCommand]:
-    if not (caller.has_role(Role.EXECUTOR, provider=case.registered.provider) and takes_answers(case)):
+    if not (caller.has_role(Role.EXECUTOR, provider=case.registered.provider) and accepts_agency_answers(case)):
         return []
     agencies = await list_agencies(work)
     titles: dict[str, str] = {

@@ -19,7 +19,7 @@ from shared.case.annulment import require_not_disowned
 from shared.case.case import Case
 from shared.case.hearing_guard import load_is_hearing_required
 from shared.case.loading import load_case
-from shared.case.questions import CaseQuestion, list_questions, takes_answers
+from shared.case.questions import CaseQuestion, accepts_agency_answers, list_questions
 from shared.case.refusals import UnknownApplication
 from shared.contracts.questions import FEE_QUESTION, QuestionAnswered, QuestionAsked
 from shared.documents.complaint_notes import is_complaint_note_printed
@@ -74,7 +74,7 @@ def record_answer(
     earlier = question.get_answer_of(agency.name)
     if earlier and earlier.answer == command.answer:
         return None
-    if not takes_answers(case):
+    if not accepts_agency_answers(case):
         raise refusals.QuestionClosed
     if earlier and earlier.answer != "unknown":
         raise refusals.QuestionAlreadyAnswered

@@ -13,7 +13,7 @@ from services.intake.search.context import RegisterContext
 from services.intake.search.projections import list_open_steps_by_deadline
 from shared.calendar.calendar import Calendar
 from shared.calendar.explanation import days_between
-from shared.case.action_times import list_action_times
+from shared.case.action_times import list_action_durations
 from shared.case.annulment import is_annulled
 from shared.case.assignment import get_involved_offices, get_responsible_executor
 from shared.case.benefit_calculation import calculate_benefit
@@ -95,7 +95,7 @@ def _build_hearing_complaint_and_successor_columns(chain: Sequence[Case]) -> dic
 
 
 def _build_action_duration_columns(case: Case) -> dict[str, list[Any]]:
-    times = list_action_times(case)
+    times = list_action_durations(case)
     return {
         "done_actions": [time.action for time in times],
         "done_on": [case.calendar.to_local_date(time.done_at) for time in times],

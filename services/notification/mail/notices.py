@@ -29,7 +29,7 @@ from shared.contracts.offices import OfficeDetailsSet
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.result import ResultIssued
 from shared.contracts.result_mail import ResultCopyOrdered
-from shared.documents.complaint_notes import load_higher_body
+from shared.documents.complaint_notes import load_and_add_higher_body
 from shared.documents.issuing import build_pdf_file_name
 from shared.documents.result_copies import MAX_MAILED_RESULT_MEGABYTES, load_copied_files
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -79,7 +79,7 @@ async def compose_email_to_applicant(
     if not address or content is None:
         return None
     rendered = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone)).render(content)
-    remedies = await load_higher_body(work, case.edition, describe_notice_remedies(case, message) or {})
+    remedies = await load_and_add_higher_body(work, case.edition, describe_notice_remedies(case, message) or {})
     paragraphs = [
         rendered["text"],
         *(text[language] for text in remedies.values()),

@@ -1,8 +1,8 @@
-"""Find the versions that are missing in streams copied from other services.
+"""Find the versions that are missing in event streams copied from other services.
 
-The System page asks every ten seconds, so only a process's first search reads all copies. A gap can open only when a
-copy arrives. Later searches therefore read the streams that have received one, and those that had a gap before. A row
-that somebody deletes from the database is found by `reglament verify`.
+The System page asks every ten seconds, so only a process's first search reads all copied events. A new gap can appear
+only when an event arrives. Later searches therefore read only the streams that have received events or had a gap
+before. They miss a row that somebody deletes from the database; `reglament verify` finds that.
 """
 
 from typing import NamedTuple

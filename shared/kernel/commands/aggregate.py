@@ -75,15 +75,19 @@ class Aggregate(BaseAggregate[str]):
         originator_topic: str
 
     def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner | None:
-        """Return whose key encrypts the event's sensitive fields.
+        """Return the person whose key encrypts the event's sensitive fields.
 
-        By default it is the applicant of the `application` that the event, or else the aggregate, names.
+        By default it is the applicant of the case named in the event's `application` field or, failing that, the
+        aggregate's.
         """
         application = vars(event).get("application") or vars(self).get("application")
         return get_applicant(str(application)) if application else None
 
     def list_applications(self) -> Iterable[UUID]:
-        """Return the applications that this aggregate is about, so that a command's span can name them."""
+        """Return the ids of the applications that this aggregate is about.
+
+        They are added to a command's tracing span.
+        """
         return [application] if (application := vars(self).get("application")) else []
 
 

@@ -158,7 +158,8 @@ class UnitOfWork:
         new_streams = [
             stream for stream in streams if stream not in self._aggregates and stream not in self._prefetched
         ]
-        if new_subjects and new_streams:  # One name has one place here, so a subject named like a stream is read later.
+        # Results are keyed by name, so a subject that is named like a stream is read later.
+        if new_subjects and new_streams:
             new_subjects = [subject for subject in new_subjects if subject not in new_streams]
         if new_subjects or new_streams:
             await self._fetch_events(new_subjects, new_streams)
@@ -387,7 +388,7 @@ class UnitOfWork:
         )
 
     def _get_applicant(self, subject: str) -> DataOwner | None:
-        """Return the owner of a loaded case's sensitive fields. Other subjects have none."""
+        """Return the person whose key encrypts a loaded case's sensitive fields, or None if the subject is not a loaded case."""
         return getattr(self.loaded_subjects.get(subject), "data_owner", None)
 
     def _remember_stream_head(self, stream: str, rows: Sequence[EventRow]) -> None:

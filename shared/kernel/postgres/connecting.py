@@ -19,7 +19,7 @@ CONNECT_TIMEOUT_SECONDS = 60.0
 async def connect_with_overlapping_attempts(
     open_connection: Callable[[], Coroutine[Any, Any, ConnectionT]],
 ) -> ConnectionT:
-    """Start a new attempt every few seconds until one ends, and return its connection or raise its error.
+    """Start a new connection attempt every few seconds until one finishes, and return its connection or raise its error.
 
     The first attempt is kept until the timeout, so a server that is merely slow is still reached.
     """

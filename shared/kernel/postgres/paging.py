@@ -11,7 +11,8 @@ async def fetch_pages(
 ) -> AsyncIterator[list[Any]]:
     """Yield the query's rows in pages. Call it inside a transaction, with one `cursor_name` for each query.
 
-    It uses an SQL cursor, because the watchdog cannot see that one of asyncpg's own cursors is waiting.
+    It declares an SQL cursor instead of using asyncpg's cursor API, whose requests the watchdog for dead connections
+    cannot observe.
     """
     await connection.execute(f"declare {cursor_name} no scroll cursor for {query}", *args)
     while page := await connection.fetch(f"fetch {page_size} from {cursor_name}"):

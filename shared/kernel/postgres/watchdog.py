@@ -23,12 +23,12 @@ from shared.telemetry.log import log
 
 CHECK_INTERVAL_SECONDS = 1.0
 OVERDUE_SECONDS = 1.5
-"""How long a request may take before the server is asked about it, and a connection may rest before it is pinged."""
+"""The watchdog asks the server about a query that takes longer than this, and pings a connection that is idle for longer."""
 OBSERVATION_SECONDS = 1.0
 """How long both sides must be seen waiting for each other before a connection counts as dead."""
 INSPECTION_QUERY_TIMEOUT_SECONDS = 3.0
 ABANDONED_SESSION_MEMORY_SECONDS = 600.0
-"""How long to try to end an abandoned session. By then, the server's TCP keepalive has ended it."""
+"""How long to keep trying to end the server session of a dead connection. After that, TCP keepalive has ended it."""
 INSPECTION_SESSION_SETTINGS = {"application_name": "watchdog", "idle_session_timeout": "30s"}
 
 _OWN_SESSIONS_SQL = (
@@ -42,7 +42,10 @@ END_SESSIONS_SQL = f"select pg_terminate_backend(pid) {_OWN_SESSIONS_SQL}"
 
 @dataclass
 class _WatchedDatabase:
-    """The connections that use one DSN, and so one role. A role may inspect and end its own sessions."""
+    """The watched connections that share a DSN.
+
+    They have the same database role, which may inspect and end its own sessions.
+    """
 
     dsn: str
     connections: WeakSet[WatchedConnection] = field(default_factory=WeakSet)
@@ -53,14 +56,14 @@ class _WatchedDatabase:
         limit = monotonic() - OVERDUE_SECONDS
         return [c for c in self.connections if c.waiting_since and c.waiting_since < limit and not c.is_closed()]
 
-    def forget_what_has_ended(self) -> None:
+    def drop_closed_connections_and_old_sessions(self) -> None:
         self.connections -= {c for c in self.connections if c.is_closed()}
         limit = monotonic() - ABANDONED_SESSION_MEMORY_SECONDS
         self.abandoned_at = {session: at for session, at in self.abandoned_at.items() if at > limit}
 
 
 class _Watchdog:
-    """Watches all connections of one event loop, for as long as there is anything to watch."""
+    """Checks all PostgreSQL connections of one event loop every second, and stops when none is left."""
 
     def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
         self._loop = loop
@@ -76,9 +79,9 @@ class _Watchdog:
         self._databases.setdefault(dsn, _WatchedDatabase(dsn)).abandoned_at[session] = monotonic()
 
     def _check_connections(self) -> None:
-        """Inspect the databases that need it, and ping the one connection that has been unused for longest."""
+        """Inspect each database that has an overdue query or a session to end, and ping the connection that is idle longest."""
         for database in [*self._databases.values()]:
-            database.forget_what_has_ended()
+            database.drop_closed_connections_and_old_sessions()
             if database.inspection:
                 continue
             if database.abandoned_at or database.list_overdue_connections():
@@ -102,7 +105,7 @@ class _Watchdog:
         ]
 
     async def _inspect_database(self, database: _WatchedDatabase) -> None:
-        """Abandon the dead connections, and end the abandoned sessions, which frees their locks."""
+        """Close the database's dead connections, and end their sessions on the server, which frees their locks."""
         inspector = None
         try:
             inspector = await connect_with_overlapping_attempts(partial(_open_inspection_connection, database.dsn))
@@ -121,7 +124,7 @@ class _Watchdog:
                 inspector.terminate()
 
     def _abandon_dead_and_spare_connections(self, dead: list[WatchedConnection]) -> None:
-        """Also give up the spare connections of all pools, and ping the rest, because they probably died too."""
+        """Close the dead connections and all idle pooled ones, and ping the other unused ones, because they probably died too."""
         spare = [c for database in self._databases.values() for c in database.connections if c.is_spare]
         for connection in (*dead, *spare):
             connection.abandon()
@@ -165,9 +168,9 @@ async def _open_inspection_connection(dsn: str) -> "asyncpg.Connection[asyncpg.R
 async def _find_dead_connections(
     inspector: "asyncpg.Connection[asyncpg.Record]", overdue: list[WatchedConnection]
 ) -> list[WatchedConnection]:
-    """Return the connections whose session is gone or waits for the client, while nothing moves on either side.
+    """Return the overdue connections that are dead: the server is not working for them, and no bytes move in either direction.
 
-    Two observations are needed, because a response may be on its way during one.
+    The state is observed twice, because a response may be in transit during a single observation.
     """
     before = await _observe_stalled_connections(inspector, overdue)
     if not before:
@@ -180,7 +183,7 @@ async def _find_dead_connections(
 async def _observe_stalled_connections(
     inspector: "asyncpg.Connection[asyncpg.Record]", connections: list[WatchedConnection]
 ) -> dict[WatchedConnection, object]:
-    """Return the state of both sides for each connection that waits for a server which is not working for it."""
+    """Return the state of both sides for each connection that awaits a response from an idle or lost server session."""
     if not connections:
         return {}
     rows = await inspector.fetch(SELECT_SESSION_STATES_SQL, *zip(*(c.session for c in connections), strict=True))

@@ -129,7 +129,7 @@ class WatchedConnection(asyncpg.Connection):
         self.session = ServerSession(*row)
 
     def abandon(self) -> None:
-        """Close the connection at once, and have its session ended over another connection."""
+        """Close the connection at once, and ask the watchdog to end its server session over another connection."""
         super().terminate()
         if on_abandoned := self.on_abandoned:
             self.on_abandoned = None

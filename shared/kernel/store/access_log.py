@@ -59,7 +59,10 @@ class PersonalDataAccessEntry(BaseModel):
 
 
 class Disclosure(NamedTuple):
-    """An access log entry with the official roles that the reader held. Entries of earlier releases have no roles."""
+    """One access to personal data, with the official roles that the reader held.
+
+    Entries of earlier releases have no roles.
+    """
 
     position: int
     at: datetime
@@ -91,8 +94,9 @@ async def record_agency_access(
 ) -> None:
     """Write to the access log that an agency reads data about these subjects (applications or accounts).
 
-    An application is given with the people whose data is read, because only they are shown the entry. An account is
-    given with None. `at` is the time of a reading in another service, which is entered once however often it is passed.
+    `people_by_subject` maps an application to the people whose data is read, because only they are shown the entry. It
+    maps an account to None. Pass `at` for an access that happened in another service; a repeated call with the same
+    `at` adds no entry.
     """
     entries = [{"subject": subject, "people": people} for subject, people in people_by_subject.items()]
     if entries:
@@ -123,7 +127,7 @@ async def list_access_log_entries(
 async def list_disclosures(
     pool: DbPool, holder: UUID, subjects: Iterable[UUID], before: tuple[datetime, int] | None, limit: int
 ) -> list[Disclosure]:
-    """Return the readings of these subjects by accounts other than `holder`, newest first."""
+    """Return the access log's entries about these applications or accounts, newest first, except the reads by `holder`."""
     rows = await pool.fetch(LIST_DISCLOSURES_SQL, holder, [*map(str, subjects)], *(before or (None, None)), limit)
     return [
         Disclosure(

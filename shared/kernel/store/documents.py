@@ -112,7 +112,10 @@ async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: byt
 
 
 async def store_documents(pool: DbPool, keys: KeyRing, documents: Sequence[tuple[UUID, bytes]]) -> None:
-    """Store each (person, content) as `store_document` does. Small ones share a commit, as a protocol has very many."""
+    """Encrypt and store each (person, content) pair.
+
+    Small documents share one commit, because a sitting's protocol can produce very many at once.
+    """
     if len(documents) < 2 or sum(len(content) for _, content in documents) > MAX_BATCH_BYTES:
         for person, content in documents:
             await store_document(pool, keys, person, content)

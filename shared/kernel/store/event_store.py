@@ -323,7 +323,7 @@ class EventStore:
         """Read in one query everything that a command needs.
 
         Return the events of each requested stream and subject (such as an application), sorted by version, and the
-        idempotency record if there is one. An act's stream and subject have the same name, so their rows are told apart.
+        idempotency record if there is one. A stream and a subject may have the same name, as an act's do.
         """
         matches, idempotency_records = await self._read_batcher.read(read_request)
         rows = {name: [row for row in matches.get(name, ()) if row.subject] for name in read_request.subjects}

@@ -98,7 +98,10 @@ class RevocationList:
         return self.apply_to(caller)
 
     def apply_to(self, caller: Caller) -> Caller:
-        """Do the same as `check_caller`, with the list as it was last read."""
+        """Return the caller without their lost roles, using the cached list without refreshing it.
+
+        Raises TokenRevoked.
+        """
         for key in _list_revocation_keys(caller):
             for revocation in self._by_account.get(key, ()):
                 caller = revocation.apply_to(caller)
@@ -106,7 +109,10 @@ class RevocationList:
 
     @contextmanager
     def watch_caller(self, caller: Caller) -> Iterator[asyncio.Event]:
-        """Yield a signal that is set on each new revocation for the caller. One task polls for all who watch."""
+        """Yield a signal that is set on each new revocation for the caller.
+
+        One task polls the database for all watched callers.
+        """
         wakeup = asyncio.Event()
         self._wakeups[wakeup] = _list_revocation_keys(caller)
         self._poll_task = self._poll_task or asyncio.create_task(self._poll())
@@ -131,7 +137,10 @@ class RevocationList:
             await self._refresh_if_outdated()
 
     async def _refresh_if_outdated(self) -> bool:
-        """Return whether the copy is up to date, after a refresh if one is due. Concurrent callers share the query."""
+        """Reload the revocation list if it is due, and return False if that failed.
+
+        Concurrent callers share one query.
+        """
         if self._pool is None or monotonic() - self._refreshed_at < REFRESH_INTERVAL_SECONDS:
             return True
         if self._refresh_task is None or self._refresh_task.done():

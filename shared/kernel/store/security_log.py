@@ -28,7 +28,7 @@ SELECT_SECURITY_ENTRIES_SQL = (
     " where {conditions} order by at desc, id desc limit $1"
 )
 FILTER_CONDITIONS_SQL = ("{} in (actor, subject)", "kind = any({}::text[])", "at >= {}", "at < {}")
-"""The condition for each field of `SecurityLogFilter`. A query has only those that it uses, so it can use their index."""
+"""The SQL condition for each field of `SecurityLogFilter`. Unused ones are left out, so that PostgreSQL can use an index."""
 DAYS_PER_YEAR = 365.25
 
 

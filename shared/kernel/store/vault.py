@@ -172,10 +172,10 @@ class KeyVault:
         await self.pool.execute(DELETE_KEY_SQL, person)
 
     async def purge_deleted_keys(self) -> None:
-        """Rewrite the table, because PostgreSQL leaves the bytes of a deleted row in the table's file.
+        """Rewrite the table of keys, because PostgreSQL leaves the bytes of a deleted key in the table's file.
 
         A rewrite keeps the rows that an older transaction can still see, so it waits for those transactions. Raises
-        DatabaseUnavailable if they do not end, or if the table is in use for long, for example by a backup.
+        DatabaseUnavailable if they do not end, or if the table stays locked, for example by a backup.
         """
         async with self.pool.acquire() as connection:
             next_transaction = await connection.fetchval(NEXT_TRANSACTION_SQL)

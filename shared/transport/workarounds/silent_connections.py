@@ -18,7 +18,7 @@ from contextlib import suppress
 from aiokafka.conn import AIOKafkaConnection
 
 MAX_CONNECT_SECONDS = 5.0
-"""TCP repeats its first packet after 1, 3 and 7 seconds. With this limit, no pause is longer than two seconds."""
+"""The timeout for connecting to a broker. TCP retries after 1, 3 and 7 seconds, so this keeps each pause within two."""
 SILENCE_TIMEOUT_MS = 4000
 """The operating system ends a connection whose data or keepalive probes stay unacknowledged for this long."""
 _SOCKET_OPTIONS = (

@@ -50,7 +50,7 @@ async def filter_available_commands(
             and result.status not in HTTP_STATUSES_THAT_HIDE_COMMAND
         )
         blocker = result if isinstance(result, Refused) and is_shown_as_blocked else None
-        if isinstance(blocker, OfficialBarredFromCase) and _is_bar_explained(commands, offer):
+        if isinstance(blocker, OfficialBarredFromCase) and _is_barred_reason_already_listed(commands, offer):
             continue
         if blocker or _is_available(offer, result):
             form = apply_signature_policy(form, _get_signature_policy(request))
@@ -66,12 +66,15 @@ def _is_available(offer: CandidateCommand, result: DryRunSucceeded | Refused) ->
 
 
 def _get_signature_policy(request: Request) -> SignaturePolicy:
-    """Return the installation's policy, or "eds" for a caller who came through another agency's portal."""
+    """Return the installation's signature policy.
+
+    A caller from another agency's portal always needs a digital signature ("eds").
+    """
     policy: SignaturePolicy = request.app.state.notary.trust.signatures
     return "eds" if request.scope.get(PORTAL_SCOPE_KEY) else policy
 
 
-def _is_bar_explained(commands: list[AvailableCommandResponse], offer: CandidateCommand) -> bool:
-    """Return whether a listed command already says why the caller is barred. The others are left out."""
+def _is_barred_reason_already_listed(commands: list[AvailableCommandResponse], offer: CandidateCommand) -> bool:
+    """Return whether a listed command already explains why this official may not act here, so that it need not be repeated."""
     item = None if offer.shares_dry_run else offer.item
     return any(command.blocked and command.blocked.barred and command.item == item for command in commands)

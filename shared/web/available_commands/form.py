@@ -19,7 +19,7 @@ from shared.web.available_commands.offer import CandidateCommand
 
 JsonSchemaDict = dict[str, Any]
 BACKDATING_FIELD = "at"
-"""Every command that has this field rarely needs it."""
+"""The field that dates a command in the past. Every form marks it as `rare`, so that a page can hide it at first."""
 
 
 def build_command_form(offer: CandidateCommand, language: Language) -> JsonSchemaDict:

@@ -1,4 +1,7 @@
-"""Adapts the commands that refuse a case to its hearing, and adds those with which an official holds the hearing."""
+"""Adjusts an official's available commands to the applicant's right to be heard before a refusal.
+
+It adds the commands that announce a refusal and record its delivery, and gives a refusal's form a field per objection.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -20,7 +23,7 @@ MAX_ANSWER_CHARACTERS = 8000
 
 
 class AnnouncingCommands(NamedTuple):
-    """A service's kind of refusing step, with its commands that announce a refusal for the first time and again."""
+    """The kind of step in which a service refuses, and its commands for announcing a refusal the first time and again."""
 
     step_kind: str
     first: CandidateCommand
@@ -35,7 +38,7 @@ async def add_hearing_to_commands(
     announcing: AnnouncingCommands,
     language: Language,
 ) -> list[CandidateCommand]:
-    """Return a service's commands with those of the hearing."""
+    """Return the candidate commands with each refusal adjusted to the case's hearing, plus the hearing's own commands."""
     result = []
     for offer in offers:
         if offer.name in REFUSING_COMMANDS:
@@ -58,9 +61,9 @@ async def _adapt_refusal(
     announcing: AnnouncingCommands,
     language: Language,
 ) -> list[CandidateCommand]:
-    """Return the refusal with the fields for the answers, and the announcement if a hearing is required.
+    """Return the commands to offer in place of a refusal: its announcement, the refusal with fields for the answers, or both.
 
-    The dry run hides a refusal that was not announced, and shows one that has to wait with its date.
+    The later dry run hides a refusal that was not announced. It shows one that has to wait as blocked, with the date.
     """
     plain = replace(refusal, omitted_fields=("answers",))
     if not case.get_steps_of_kind(announcing.step_kind):
@@ -92,12 +95,15 @@ async def _adapt_refusal(
 def build_answers_schema(case: Case, hearing: Hearing, language: Language, *, is_required: bool) -> dict[str, Any]:
     if not hearing.objections:
         return {}
-    fields = {str(o.id): _build_answer_schema(case, o, language) for o in hearing.objections}
+    fields = {str(o.id): _build_objection_answer_schema(case, o, language) for o in hearing.objections}
     return {"answers": {"type": "object", "required": [*fields] if is_required else [], "properties": fields}}
 
 
-def _build_answer_schema(case: Case, objection: Objection, language: Language) -> dict[str, Any]:
-    """Return the field for one answer. Its hint is the objection itself, so that the official reads it while answering."""
+def _build_objection_answer_schema(case: Case, objection: Objection, language: Language) -> dict[str, Any]:
+    """Return the schema of the field for answering one objection.
+
+    Its hint quotes the objection, for the official to read.
+    """
     texts, body = load_display_names("hearing"), objection.body
     hints = [f"«{body.text.text}»"] if body.text and body.text.text else []
     hints += [texts["has-scans"].render(language, {"count": len(body.scans)})] if body.scans else []
@@ -113,5 +119,5 @@ def _build_answer_schema(case: Case, objection: Objection, language: Language) -
 
 
 def shows_hearing_texts(commands: Iterable[AvailableCommandResponse]) -> bool:
-    """Return whether a listed form holds the announced reasons or an objection. Reading it belongs in the access log."""
+    """Return whether a listed form quotes a refusal's announced reasons or an objection. Such a read must be logged."""
     return any(c.name in REFUSING_COMMANDS and "default" in c.form["properties"]["reasons"] for c in commands)

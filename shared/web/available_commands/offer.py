@@ -36,8 +36,8 @@ class CandidateCommand:
       refusal is temporary.
     - `present_values`: what the fields hold now, in the shape of the request body. The form starts with these values.
     - `field_texts`: for a field's name, the name of the label to use instead of its usual one.
-    - `shares_dry_run`: the answer is the same for all candidates of this name, so only the first is tried.
-    - `caution`: a reason for which pages hold the command back, although its released route still accepts it.
+    - `shares_dry_run`: the dry run has the same result for all candidates of this name, so only the first is tried.
+    - `caution`: a reason for pages not to offer the command, although its route accepts it for existing clients.
     """
 
     name: str

@@ -42,7 +42,7 @@ EVENT_TYPES_WITHOUT_PEOPLE = frozenset(
         *(SheetSent, EvaluationApproved),
     )
 )
-"""The events that an operator reads whole. A new event type is reduced to `PROGRESS_EVENT_FIELDS` until it is here."""
+"""The event types that an operator may read in full. Of any other type, they see only `PROGRESS_EVENT_FIELDS`."""
 PROGRESS_EVENT_FIELDS = ("happened_at", "step", "ends", "number", "procedure", "edition", "provider", "sitting")
 
 
@@ -112,7 +112,10 @@ def _withhold_event_fields(data: str) -> str:
 
 
 def _is_by_applicant(row: EventRow) -> bool:
-    """Return whether the applicant's side acted. An official who applies has a published name, which would show."""
+    """Return whether the applicant or their representative caused the event.
+
+    The author's name must then be hidden from an operator. It would be known if the applicant is also an official.
+    """
     return from_json(row.meta).get("role") in (Role.APPLICANT, Role.REPRESENTATIVE)
 
 

@@ -79,7 +79,7 @@ def _build_item(entry: SecurityEntry, titles: Mapping[str, TrilingualName], lang
 def _describe_details(
     details: Mapping[str, str], titles: Mapping[str, TrilingualName], language: Language
 ) -> list[str]:
-    """Return the details that a person can read: the role, seat or policy, its office, its date, and a refusal's reason."""
+    """Translate a log entry's details: the role, seat or policy, the office, the date, and the reason for a refusal."""
     parts = [
         get_display_name_for_code(category, details[name], language)
         for name, category in NAME_CATEGORY_BY_DETAIL.items()

@@ -16,7 +16,7 @@ from shared.eds import gost
 from shared.eds.certificates import Certificate
 from shared.eds.der import ASN1_PARSE_ERRORS, get_original_bytes, iterate_der_elements
 from shared.eds.revocation_lists import InvalidRevocationList, require_certificate_not_listed, verify_revocation_list
-from shared.eds.signed_data import SignedData, find_attribute_values
+from shared.eds.signed_data import SignedData, find_cms_attribute_values
 from shared.eds.time_stamps import verify_time_stamp
 from shared.eds.verification import (
     build_ocsp_request,
@@ -133,7 +133,7 @@ def _build_signature_samples(
 ) -> Iterator[Sample]:
     yield Sample("signature", signature, partial(_judge_signature, text, issuers, at))
     attributes = SignedData.parse_der(signature).signer_info["unsigned_attrs"]
-    for token in map(get_original_bytes, find_attribute_values(attributes, "signature_time_stamp_token")):
+    for token in map(get_original_bytes, find_cms_attribute_values(attributes, "signature_time_stamp_token")):
         embed = partial(replace_encoded_value, signature, token)
         yield Sample("time-stamp", token, lambda data, embed=embed: _judge_time_stamp(issuers, embed(data)))
 

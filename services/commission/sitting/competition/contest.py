@@ -23,7 +23,7 @@ from services.commission.sitting.access import load_cases, load_sittings
 from services.commission.sitting.competition.ranking import Claim, Competitor, Placing, rank_competitors
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem, KeptScore, Score
-from shared.case.award import is_grant_standing
+from shared.case.award import is_grant_in_force
 from shared.case.case import Case
 from shared.case.competition import find_lot
 from shared.case.successors import calculate_added_sum, get_first_application, is_closed_for_successor
@@ -59,7 +59,7 @@ class Entry:
         vote, ended = self.case.standing_vote, self.case.progress.ended
         held = self.case.registered.held
         if (
-            is_grant_standing(self.case)
+            is_grant_in_force(self.case)
             or is_closed_for_successor(self.case)
             or (held and (held.is_in_force or not ended))
         ):

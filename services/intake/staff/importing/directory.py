@@ -14,7 +14,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
 from shared.texts.languages import Language
-from shared.texts.spelling import fold_letters
+from shared.texts.spelling import normalize_to_russian_letters
 
 ROLES_WITHOUT_OFFICE = (Role.AUDITOR, Role.EVALUATOR)
 IMPORTABLE_ROLES = frozenset({*ROLES_REQUIRING_PROVIDER, *COMMISSION_OR_COUNCIL_ROLES, *ROLES_WITHOUT_OFFICE})
@@ -22,7 +22,7 @@ IMPORTABLE_ROLES = frozenset({*ROLES_REQUIRING_PROVIDER, *COMMISSION_OR_COUNCIL_
 
 def normalize_title(text: str) -> str:
     """Normalise a role's or office's title for comparison, ignoring case, punctuation and the special Kazakh letters."""
-    return " ".join(re.findall(r"[^\W_]+", fold_letters(re.sub("['’]", "", text))))
+    return " ".join(re.findall(r"[^\W_]+", normalize_to_russian_letters(re.sub("['’]", "", text))))
 
 
 @dataclass(frozen=True)
