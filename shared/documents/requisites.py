@@ -20,7 +20,7 @@ from shared.procedure.editions import read_regulation_file
 
 ACT_PARTY_DETAILS_FILE = "papers/requisites.yaml"
 COMPLAINTS_PARTY_CODE = "complaints"
-"""The key, beside a provider's parties, of the higher body that hears its complaints."""
+"""The key under which a provider's official details name the higher body that hears complaints against it."""
 TextLine = Annotated[str, StringConstraints(min_length=1, max_length=200)]
 
 

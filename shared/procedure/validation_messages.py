@@ -30,7 +30,7 @@ def build_unknown_actor_message(name: object, other_actors: Iterable[str] = ()) 
 
 
 def describe_regulation_error(e: ErrorDetails) -> TranslatedMessage | None:
-    """Return the message for such an error, or None for any other."""
+    """Return the message for an unknown actor or a malformed code, or None for any other validation error."""
     context = e.get("ctx", {})
     if Role.AUDITOR in context.get("expected", ""):
         return build_unknown_actor_message(e["input"])

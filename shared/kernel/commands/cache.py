@@ -32,7 +32,7 @@ MAX_CACHE_GENERATION_ENTRIES = 1_000
 This limits memory use. A cached event takes about 13 KB.
 """
 MAX_PERSONS_PER_CACHED_EVENT = 30
-"""An event about more people is not cached. It is a batch of a list, which takes 300 KB and is rarely read twice."""
+"""An event about more people than this is not cached: such a batch of a list takes 300 KB and is rarely read twice."""
 
 EMPTY_KEY_RING = KeyRing({})
 BYPASS_CACHE = ContextVar("once", default=False)
