@@ -50,7 +50,7 @@ async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, 
         home = Path(temporary)
         secret = _restore_installation_secret(backup, home / "keys")
         with _open_temporary_postgres(home, prefix) as postgres:
-            await restore_databases(postgres, backup, dumps)
+            await restore_databases(postgres, backup, dumps, home / "keys")
             lost_events = await stores.prepare_databases(postgres, is_demo)
             for service in SERVICES:
                 events[service], problems = await _check_service(postgres, service, secret)

@@ -99,7 +99,7 @@ def _report_interruption() -> Iterator[None]:
     try:
         yield
     except KeyboardInterrupt:
-        typer.echo("The command was interrupted, and has deleted what was unfinished.", err=True)
+        typer.echo("The command was interrupted before it had finished. Run it again.", err=True)
         raise
 
 

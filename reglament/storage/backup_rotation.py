@@ -29,6 +29,7 @@ FOLDER_NAME_PATTERN = re.compile(r"reglament-\d{8}T\d{6}Z")
 OWNER_FILE = "rotated-by"
 """Identifies the installation that may delete the backup. Without this file, the backup is kept for ever."""
 SERIES_KEY_FILE = "backup-series"
+MACHINE_ID_FILE = Path("/etc/machine-id")
 OTHER_SERIES_WARNING = """\
 warning: {folder} also holds backups of another installation, or of this one before it was restored or moved.
 They are not rotated; delete them when nobody needs them. The newest is {newest}.
@@ -61,12 +62,13 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
 def _identify_owner(home: Path) -> str:
     """Return the text that marks this home's backups.
 
-    It differs for a restored installation, because the key is in no backup, and for a copy of the home at another path.
-    So a clone never deletes the backups of its original.
+    It differs for a restored installation, because the key is in no backup. It also differs for a copy of the home at
+    another path or on another machine. So such a clone does not delete the backups of its original.
     """
     if not (key := home / SERIES_KEY_FILE).exists():
         write_owner_only_file(key, secrets.token_hex(16))
-    return hmac.digest(key.read_bytes(), bytes(home.resolve()), "sha256").hex()
+    machine = MACHINE_ID_FILE.read_bytes() if MACHINE_ID_FILE.exists() else b""
+    return hmac.digest(key.read_bytes(), machine + bytes(home.resolve()), "sha256").hex()
 
 
 def delete_old_backups(new: Path, keep: int) -> None:

@@ -59,8 +59,9 @@ def find_external_postgres(home: Path) -> Settings | None:
 async def should_ignore_postgres_host(home: Path) -> bool:
     """Return True, with the warning of `reglament run`, if the home uses the bundled server despite POSTGRES_HOST.
 
-    Under Docker, a home that once ran the bundled server may now serve the one in POSTGRES_HOST. Its passwords then
-    open that server. Raises RequirementsNotMet if the server that could tell is down.
+    Under Docker, a home that once ran the bundled server may now serve the one in POSTGRES_HOST, and its bundled data is
+    then outdated. So the stopped bundled server is used only if the other one certainly lacks this home's databases.
+    Raises RequirementsNotMet if the other server cannot be asked.
     """
     bundled = EmbeddedPostgres(home)
     if os.environ.get("POSTGRES_HOST", "") in ("", str(bundled.socket)) or not bundled.data.exists():
@@ -68,6 +69,8 @@ async def should_ignore_postgres_host(home: Path) -> bool:
     server = read_postgres_settings(home)
     try:
         if not await _try_service_login(server):
+            return False
+        if bundled.owner_pid is None and await _may_have_databases_of_home(home, server):
             return False
     except CONNECTION_ERRORS as error:
         if bundled.owner_pid is None:
@@ -153,10 +156,20 @@ async def require_server_of_home(home: Path, server: Settings) -> None:
         await _require_no_other_claim(home, server)
 
 
-async def _require_no_other_claim(home: Path, server: Settings) -> None:
+async def _may_have_databases_of_home(home: Path, server: Settings) -> bool:
     async with open_session(server.build_database_dsn("postgres")) as admin:
-        comment = await admin.fetchval(SELECT_DATABASE_COMMENT_SQL, _get_vault_name(server)) or ""
-    if comment.startswith(INSTALLATION_COMMENT_PREFIX) and comment != _build_installation_comment(home):
+        has_databases = await admin.fetchval(SELECT_DATABASE_OWNER_SQL, _get_vault_name(server)) is not None
+    return has_databases and not await _is_claimed_by_another_home(home, server)
+
+
+async def _is_claimed_by_another_home(home: Path, server: Settings) -> bool:
+    async with open_session(server.build_database_dsn("postgres")) as admin:
+        comment: str = await admin.fetchval(SELECT_DATABASE_COMMENT_SQL, _get_vault_name(server)) or ""
+    return comment.startswith(INSTALLATION_COMMENT_PREFIX) and comment != _build_installation_comment(home)
+
+
+async def _require_no_other_claim(home: Path, server: Settings) -> None:
+    if await _is_claimed_by_another_home(home, server):
         raise InstallationHomeUnusable(
             f"the server already has an installation, which is not the one in {home}; {OTHER_INSTALLATION_REMEDY}"
         )

@@ -59,9 +59,7 @@ async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = 
         with open_postgres(staging, new=True) as cluster:
             if isinstance(cluster, Settings):
                 await require_usable_server(cluster)
-            await restore_databases(cluster, backup, files)
-            if isinstance(cluster, Settings):
-                await claim_databases(staging, cluster)
+            await restore_databases(cluster, backup, files, staging)
         write_owner_only_file(staging / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
         staging.rename(home)
     finally:
@@ -128,10 +126,10 @@ async def _replace_database(postgres: PostgresCluster, service: str, backup: Bac
         await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=prefix + owner))
         try:
             backup.restore_dump(file, postgres.build_database_dsn(restored))
+            await repair_event_store_after_cluster_move(postgres.build_database_dsn(restored, owner), prefix + service)
         except BaseException:
             await _drop_unfinished_databases(admin, [staging])
             raise
-        await repair_event_store_after_cluster_move(postgres.build_database_dsn(restored, owner), prefix + service)
         await admin.execute(
             f"begin; alter database {name} rename to {old}; alter database {staging} rename to {name}; end"
         )
@@ -163,8 +161,8 @@ def restore_secrets(backup: BackupFolder, home: Path) -> None:
         (home / name).write_bytes(backup.read_file(f"vault/{name}"))
 
 
-async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str]) -> None:
-    """Create the installation's databases from the dumps. Raises BackupOrRestoreError, and then leaves no database."""
+async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str], home: Path) -> None:
+    """Create the databases of `home` from the dumps. Raises BackupOrRestoreError, and then leaves no database."""
     _require_same_prefix(backup, cluster)
     async with _drop_databases_on_failure(cluster):
         await stores.create_databases(cluster)
@@ -180,6 +178,8 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
             )
         await reapply_personal_data_erasures(cluster)
         await record_backup(cluster, backup.read_description().taken_at, is_encrypted=bool(backup.secret_keys))
+        if isinstance(cluster, Settings):
+            await claim_databases(home, cluster)
 
 
 def _require_same_prefix(backup: BackupFolder, cluster: PostgresCluster) -> None:

@@ -85,9 +85,9 @@ async def test_failed_backup_deletes_nothing_and_leaves_nothing(
     assert sorted((tmp_path / "series").iterdir()) == earlier
 
 
-@pytest.mark.parametrize("is_restored", [True, False], ids=["restored at the same path", "copied to another path"])
+@pytest.mark.parametrize("clone", ["restored", "copied", "on another machine"])
 async def test_clone_never_deletes_the_backups_of_its_original(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], is_restored: bool
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], clone: str
 ) -> None:
     async def write_files(home: Path, folder: Path, encrypt_to: object) -> list[Path]:
         (folder / "vault").mkdir()
@@ -97,7 +97,10 @@ async def test_clone_never_deletes_the_backups_of_its_original(
     home, series = InstallationHome.open(tmp_path / "home").path, tmp_path / "series"
     await create_rotated_backup(home, series, keep=1)
     original = next(series.iterdir()).rename(series / "reglament-20200101T213000Z")
-    if is_restored:
+    if clone == "on another machine":
+        (machine_id := tmp_path / "machine-id").write_text("another")
+        monkeypatch.setattr(backup_rotation, "MACHINE_ID_FILE", machine_id)
+    elif clone == "restored":
         shutil.rmtree(home)
         restore_secrets(BackupFolder(original), home)
     else:

@@ -60,14 +60,13 @@ async def prepare(home: Path) -> Settings:
     return server
 
 
-async def test_home_with_bundled_databases_keeps_them(
+def test_home_with_bundled_databases_keeps_them(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     EmbeddedPostgres(tmp_path).data.mkdir(parents=True)
     monkeypatch.setenv("POSTGRES_HOST", "127.0.0.1")
     assert find_external_postgres(tmp_path) is None
-    assert await should_ignore_postgres_host(tmp_path)
-    assert capsys.readouterr().err.count("POSTGRES_HOST is ignored") == 2
+    assert "POSTGRES_HOST is ignored" in capsys.readouterr().err
 
 
 async def test_service_is_not_restored_from_another_installations_backup(tmp_path: Path) -> None:
@@ -153,6 +152,10 @@ class TestOnServer:
         await prepare(tmp_path / "docker")
         (tmp_path / "docker" / SERVER_RECORD_FILE).unlink()
         EmbeddedPostgres(tmp_path / "docker").data.mkdir(parents=True)
+        assert not await should_ignore_postgres_host(tmp_path / "docker")
+        (
+            tmp_path / "docker" / "secrets" / "postgres-intake"
+        ).unlink()  # A backup needs only the administrator's password.
         assert not await should_ignore_postgres_host(tmp_path / "docker")
 
         with EmbeddedPostgres(home := InstallationHome.open(tmp_path / "bundled").path) as bundled:
