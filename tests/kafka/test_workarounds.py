@@ -172,7 +172,6 @@ class TestProducerShutdown:
         assert is_closed == with_workaround
 
     @pytest.mark.exhaustive
-    @pytest.mark.exhaustive
     async def test_aiokafka_flushes_past_the_request_timeout(
         self, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
     ) -> None:

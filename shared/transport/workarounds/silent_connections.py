@@ -8,11 +8,12 @@ Defects (aiokafka 0.14.0):
 - Closing a TLS connection waits 30 seconds for the broker's answer, and a client cannot stop before that.
 - Connecting has the same timeout as a request, and a client makes only one attempt at a time.
 
-A broker that is merely slow is not affected, because its operating system still acknowledges the packets.
+A broker that merely answers slowly is not affected, because its operating system still acknowledges the packets. One that
+stops reading for four seconds while a large batch is being sent loses the connection, and the batch is sent again.
 """
 
 import socket
-from asyncio import StreamReader, StreamWriter
+from asyncio import StreamReader, StreamWriter, get_running_loop
 from contextlib import suppress
 
 from aiokafka.conn import AIOKafkaConnection
@@ -37,12 +38,11 @@ def detect_silent_connections() -> None:
 
 
 async def _connect_with_timeouts(connection: AIOKafkaConnection) -> tuple[StreamReader, StreamWriter]:
+    """aiokafka reads the timeout for the TCP connection before its first await. The login then has the usual timeout."""
     request_timeout = connection._request_timeout
     connection._request_timeout = min(request_timeout, MAX_CONNECT_SECONDS)
-    try:
-        reader, writer = await unpatched_kafka_connect(connection)
-    finally:
-        connection._request_timeout = request_timeout
+    get_running_loop().call_soon(setattr, connection, "_request_timeout", request_timeout)
+    reader, writer = await unpatched_kafka_connect(connection)
     if not writer.is_closing():
         with suppress(OSError):  # the broker has closed it already, which the first request reports
             for option in _SOCKET_OPTIONS:
