@@ -9,7 +9,7 @@ from tests.benchmarks.costs import CONCURRENCY_LEVELS, run_cases
 from tests.benchmarks.framework import Goal, Metric, RunOptions, run_alternating_rounds
 from tests.benchmarks.processes import read_cpu_milliseconds
 from tests.benchmarks.releases import CHECKOUT
-from tests.benchmarks.steps import BODIES
+from tests.benchmarks.sample_case import BODIES
 from tests.support.agencies import add_agency
 from tests.support.webhooks import run_receiver
 

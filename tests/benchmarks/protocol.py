@@ -14,7 +14,7 @@ from tests.benchmarks.framework import (
 )
 from tests.benchmarks.processes import CpuMeter
 from tests.benchmarks.releases import CHECKOUT, build_release_goal, extract_release
-from tests.benchmarks.steps import VOTER_HANDLES
+from tests.benchmarks.sample_case import VOTER_HANDLES
 from tests.benchmarks.usage import measure_cost
 from tests.benchmarks.whole import (
     COMMISSION_API,

@@ -22,7 +22,7 @@ from tests.benchmarks.case_copies import connect_to_service
 from tests.benchmarks.costs import run_cases
 from tests.benchmarks.crowd import ClientPool, RawSocketClient
 from tests.benchmarks.region_stack import RunningStack
-from tests.benchmarks.steps import next_unused_iin
+from tests.benchmarks.sample_case import next_unused_iin
 from tests.benchmarks.town import make_access_token
 
 APPLICATIONS_API = "/api/intake/v1/applications"

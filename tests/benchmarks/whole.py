@@ -34,7 +34,7 @@ from tests.benchmarks.framework import (
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import start_process
 from tests.benchmarks.releases import CHECKOUT, extract_release
-from tests.benchmarks.steps import BODIES, VOTER_HANDLES, build_registration, next_unused_iin
+from tests.benchmarks.sample_case import BODIES, VOTER_HANDLES, build_registration, next_unused_iin
 from tests.benchmarks.town import make_access_token
 
 ACT_CODE = "benchmarks"
