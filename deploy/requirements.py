@@ -23,7 +23,7 @@ class ServerRequirement:
     to_start: bool = True
     """True if the installation cannot start while this requirement is not met. Otherwise it only causes a warning."""
     warning: bool = False
-    """True if the requirement is met, but the message names a choice of the operator that weakens the protection."""
+    """True if the requirement is met, but the message warns the operator, for example about a setting that weakens security."""
 
 
 class RequirementsNotMet(Exception):

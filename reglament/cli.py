@@ -132,5 +132,5 @@ def demo(
     from reglament.embedded import running
 
     if fill is not None:
-        raise typer.Exit(running.run_filling(fill, mode, as_json, url))
+        raise typer.Exit(running.fill_demo_office_with_cases(fill, mode, as_json, url))
     raise typer.Exit(running.run_demo(procedure, channel, case or outcome, mode, as_json, url))

@@ -1,4 +1,4 @@
-"""The lines of `reglament check` that name published sums which may have lost their thousands."""
+"""The part of `reglament check` that warns about published benefit amounts that may be a thousand times too small."""
 
 from collections.abc import Iterable
 from decimal import Decimal
@@ -10,10 +10,11 @@ from shared.texts.amounts import TIYN_DIGITS
 SMALLEST_SUM_WITH_THOUSANDS_TENGE = 1000
 
 
-def check_published_sums(editions: Iterable[RegulationEdition]) -> list[ServerRequirement]:
-    """Warn about each suspicious sum in the newest edition of a procedure. Pass the editions in order of publication.
+def check_published_benefit_amounts(editions: Iterable[RegulationEdition]) -> list[ServerRequirement]:
+    """Warn about each benefit amount in a procedure's newest edition that may be a thousand times too small.
 
-    Earlier releases read `tenge: 150.000` as 150. The published edition keeps that value, so only a new one corrects it.
+    Earlier releases read `tenge: 150.000` as 150. A published edition keeps that value, so only a new edition corrects
+    it. Pass the editions in order of publication.
     """
     newest = {edition.code: edition.procedure for edition in editions}
     return [
@@ -27,10 +28,10 @@ def check_published_sums(editions: Iterable[RegulationEdition]) -> list[ServerRe
         )
         for code, procedure in sorted(newest.items())
         for benefit in (procedure.gives.what if procedure.gives else ())
-        if benefit.tenge and _may_have_lost_thousands(benefit.tenge)
+        if benefit.tenge and _may_be_misread_thousands_separator(benefit.tenge)
     ]
 
 
-def _may_have_lost_thousands(tenge: Decimal) -> bool:
+def _may_be_misread_thousands_separator(tenge: Decimal) -> bool:
     decimals = len(str(tenge).partition(".")[2])
     return decimals > TIYN_DIGITS or (decimals > 0 and tenge < SMALLEST_SUM_WITH_THOUSANDS_TENGE)

@@ -10,7 +10,7 @@ With Python's default of 700, a loaded process spent a third of its time in the 
 regulations.
 """
 STARTUP_GC_THRESHOLD_OBJECTS = 200_000
-"""The same while a process imports its code. Almost none of those objects become garbage."""
+"""The garbage collector's threshold while a process imports its code. It is high because imports create almost no garbage."""
 THREAD_SWITCH_SECONDS = 0.001
 """How long a CPU-bound thread may hold the GIL.
 

@@ -1,4 +1,7 @@
-"""Checks the data files that environment variables name, so that a mistake stops a start instead of a later request."""
+"""Validates the operator's own data files, such as the calendar and the bank directory, which environment variables name.
+
+A mistake in one of them then stops startup, instead of failing a request later.
+"""
 
 import typer
 
@@ -20,12 +23,14 @@ OPERATOR_FILE_LOADERS = (
 
 
 def validate_operator_files() -> None:
-    """Raise InvalidRegulation with the mistakes in the files of the calendar, figures, requisites, banks and agencies."""
+    """Raise InvalidRegulation for mistakes in the operator's files: calendar, reference amounts, party details, banks,
+    agencies.
+    """
     run_loaders_and_collect_errors(OPERATOR_FILE_LOADERS)
 
 
-def find_unused_figures() -> list[RegulationFileFault]:
-    """Return a warning for each figure of the operator's that no installed act uses. Raise InvalidRegulation."""
+def find_unused_reference_amounts() -> list[RegulationFileFault]:
+    """Return a warning for each reference amount in the operator's file that no installed act uses. Raises InvalidRegulation."""
     if not find_unknown_reference_amounts(()):  # The usual case, which needs no acts to be loaded.
         return []
     procedures = (published.edition.procedure for published in load_all_editions().values())
@@ -33,7 +38,7 @@ def find_unused_figures() -> list[RegulationFileFault]:
 
 
 def validate_operator_files_and_warn() -> None:
-    """Validate the operator's files for a command, and print what is doubtful in them to standard error."""
+    """Validate the operator's data files, and warn on standard error about reference amounts that no act uses."""
     validate_operator_files()
-    for warning in find_unused_figures():
+    for warning in find_unused_reference_amounts():
         typer.echo(f"warning: {warning}", err=True)

@@ -1,6 +1,6 @@
-"""The lines of `reglament check` that name the policies that are off, and suspicious published sums.
+"""The part of `reglament check` that reports switched-off provider policies and suspicious published benefit amounts.
 
-They are read from intake's database, because the command also works while the services are stopped.
+It reads intake's database directly, because the command must also work while the services are stopped.
 """
 
 import asyncpg
@@ -8,7 +8,7 @@ import asyncpg
 from deploy.postgres.provision import PostgresCluster, get_database_name
 from deploy.postgres.session import open_session
 from deploy.requirements import ServerRequirement
-from reglament.editions_check import check_published_sums
+from reglament.editions_check import check_published_benefit_amounts
 from shared.calendar.rules import InvalidCalendar
 from shared.case.policies import POLICIES_SUBJECT, Policy, PolicySettings
 from shared.contracts.intake import EditionPublished, PolicySet
@@ -38,7 +38,7 @@ async def check_policies(cluster: PostgresCluster) -> list[ServerRequirement]:
     providers = sorted({edition.procedure.provider.code for edition in editions})
     settings = PolicySettings.from_events(PolicySet.model_validate_json(row["data"]) for row in policy_rows)
     policy_lines = [_describe_policy(policy, providers, settings) for policy in Policy if providers]
-    return policy_lines + check_published_sums(editions)
+    return policy_lines + check_published_benefit_amounts(editions)
 
 
 def _describe_policy(policy: Policy, providers: list[str], settings: PolicySettings) -> ServerRequirement:

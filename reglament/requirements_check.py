@@ -18,7 +18,7 @@ from deploy.kafka.agencies import (
 from deploy.kafka.agency_listener import load_agency_listener
 from deploy.postgres import requirements as postgres
 from deploy.requirements import ServerRequirement, check_open_file_limit
-from reglament.operator_files import find_unused_figures, validate_operator_files
+from reglament.operator_files import find_unused_reference_amounts, validate_operator_files
 from reglament.policies_check import check_policies
 from reglament.settings import Settings
 from reglament.stack.kafka_variables import find_stack_kafka_variables
@@ -106,10 +106,10 @@ def _check_public_address() -> ServerRequirement:
 
 
 def _check_operator_files(agencies_file: Path) -> list[ServerRequirement]:
-    """Name each mistake in the operator's files, and each entry of the agencies file that weakens the protection."""
+    """Report each mistake in the operator's data files, and warn about unused amounts and insecure entries for agencies."""
     try:
         validate_operator_files()
-        unused_figures, passwords = find_unused_figures(), read_agency_passwords(agencies_file)
+        unused_figures, passwords = find_unused_reference_amounts(), read_agency_passwords(agencies_file)
     except InvalidRegulation as invalid:
         return [ServerRequirement("This installation", "files", False, str(fault)) for fault in invalid.errors]
     warnings = [("figures", str(figure)) for figure in unused_figures]

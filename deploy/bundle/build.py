@@ -27,11 +27,11 @@ INSTALLER = Path(__file__).with_name("install.sh")
 PYTHON_VERSIONS = ("3.11", "3.12", "3.13", "3.14")
 GLIBC_TAG_PATTERN = re.compile(r"manylinux_2_(\d+)_")
 OLDEST_GLIBC_MINOR_VERSION = 17
-"""Wheels with older names for their platform, such as manylinux2014, need at most glibc 2.17."""
+"""The glibc version (2.17) assumed for wheels whose platform tag has an older form, such as manylinux2014."""
 
 
 class BundleBuildFailed(Exception):
-    """A step of the build failed. The message includes what the program that it ran has printed."""
+    """A step of building the installer failed. The message includes the error output of the program that failed."""
 
 
 def build_bundle(folder: Path, python_version: str) -> Path:
@@ -40,7 +40,7 @@ def build_bundle(folder: Path, python_version: str) -> Path:
     folder.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(prefix="reglament-bundle-") as temporary:
         content = Path(temporary)
-        shutil.copytree(fetch_jars(), content / "kafka", ignore=_list_other_than_jars)
+        shutil.copytree(fetch_jars(), content / "kafka", ignore=_list_non_jar_files)
         shutil.copytree(CHECKOUT / "docs", content / "docs")
         _collect_wheels(content, version, python_version)
         return pack_bundle(content, folder, f"{version}-{datetime.now(UTC):%Y%m%d.%H%M%S}", python_version)
@@ -72,7 +72,7 @@ def pack_bundle(content: Path, folder: Path, release: str, python_version: str) 
 
 
 def find_needed_glibc(wheel_names: Iterable[str]) -> str:
-    """Return the oldest glibc on which all of these wheels run. A wheel runs on each platform in its name."""
+    """Return the oldest glibc version on which all of these wheels run, judging by the platform tags in their names."""
     minors = [min(map(int, GLIBC_TAG_PATTERN.findall(name)), default=0) for name in wheel_names]
     return f"2.{max([OLDEST_GLIBC_MINOR_VERSION, *minors])}"
 
@@ -97,7 +97,7 @@ def _run_python_module(arguments: list[str], failure: str) -> None:
         raise BundleBuildFailed(f"{run.stderr[-2000:]}{failure}")
 
 
-def _list_other_than_jars(_: str, names: list[str]) -> list[str]:
+def _list_non_jar_files(_: str, names: list[str]) -> list[str]:
     return [name for name in names if not name.endswith(".jar")]
 
 

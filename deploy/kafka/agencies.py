@@ -51,7 +51,7 @@ class KafkaAgency(BaseModel):
     password: Annotated[str, Field(min_length=1)] | None = None
 
     @model_validator(mode="after")
-    def _require_something_to_read(self) -> Self:
+    def _require_readable_topic(self) -> Self:
         if not self.readable_topics:
             raise ValueError(f"{self.name} may read nothing; write `feed: true`, list its topics, or remove the entry")
         return self
@@ -67,7 +67,7 @@ def find_agencies_file(environment: Mapping[str, str] = os.environ) -> Path:
 
 
 def load_agency_entries(path: Path | None = None) -> list[KafkaAgency]:
-    """Return the file's entries without opening their password files, which few processes need.
+    """Return the entries of the agencies file. Their password files are not opened, because few processes need them.
 
     Raises InvalidRegulation.
     """
@@ -107,9 +107,9 @@ def read_agency_passwords(path: Path | None = None) -> dict[str, str]:
 
 
 def _read_password(file: Path) -> str:
-    """Return the file's one line, or raise ValueError.
+    """Return the password from a file with a single line, or raise ValueError.
 
-    A missing file is not named, because the entry may hold the password itself by mistake.
+    The error for a missing file omits its path, because the operator may have written the password there by mistake.
     """
     if not os.path.isfile(file):  # noqa: PTH113 - Path.is_file raises for a folder that may not be entered
         raise ValueError("no such file can be opened; write the path of a file that holds the password")
@@ -125,26 +125,27 @@ def _read_password(file: Path) -> str:
 
 
 def find_agencies_by_sensitive_topic(path: Path | None = None) -> dict[str, list[str]]:
-    """Return the granted topics that have sensitive fields, each with the agencies that read it.
+    """Return the topics with sensitive fields that agencies may read, each with the names of those agencies.
 
     Raises InvalidRegulation.
     """
     agencies_by_topic: dict[str, list[str]] = {}
     for agency in load_agency_entries(path):
         for topic in agency.topics:
-            if _may_be_encrypted(BY_NAME[topic].fact):
+            if _has_formerly_unencrypted_fields(BY_NAME[topic].fact):
                 agencies_by_topic.setdefault(topic, []).append(agency.name)
     return agencies_by_topic
 
 
 def find_unencrypted_events() -> set[type[PublicFact]]:
-    """Return the events that keep their sensitive fields readable, because an agency's program may depend on them."""
+    """Return the event classes whose sensitive fields stay unencrypted, because an agency reads their topic and may need them."""
     return {BY_NAME[topic].fact for topic in find_agencies_by_sensitive_topic()}
 
 
-def _may_be_encrypted(event: type[PublicFact]) -> bool:
-    """Return whether the event has sensitive fields that an earlier release left readable.
+def _has_formerly_unencrypted_fields(event: type[PublicFact]) -> bool:
+    """Return whether the event has sensitive fields that an earlier release published unencrypted.
 
-    Version 1 of the registration is never a citizen's, and a register's answer has always been encrypted.
+    Two events are excluded. Version 1 of ApplicationRegistered never holds a citizen's data, and QuestionAnswered has
+    always been encrypted.
     """
     return issubclass(event, SensitiveModel) and event not in (ApplicationRegistered, QuestionAnswered)

@@ -1,4 +1,4 @@
-"""Read and check the settings of the TLS listener through which other agencies reach Reglament's own brokers."""
+"""Read and check the settings of the TLS listener through which outside agencies connect to Reglament's Kafka brokers."""
 
 import os
 import re
@@ -18,7 +18,7 @@ _MAX_PORT = 65_535
 
 
 class ListenerAddress(NamedTuple):
-    """The address under which agencies reach one broker."""
+    """The public host and port at which outside agencies connect to one Kafka broker."""
 
     host: str
     port: int
@@ -28,9 +28,10 @@ class ListenerAddress(NamedTuple):
 
     @property
     def bind_address(self) -> "ListenerAddress":
-        """Where the broker listens: on the loopback if the address names it, and otherwise on all interfaces.
+        """The address that the broker binds to: the same one if it is a loopback address, and otherwise all interfaces.
 
-        An empty host means all interfaces. The public host cannot be bound, because it may belong to a firewall.
+        An empty host means all interfaces. The public host itself cannot be bound, because it may be a firewall's
+        address.
         """
         try:
             is_loopback = ip_address(self.host).is_loopback
@@ -41,13 +42,16 @@ class ListenerAddress(NamedTuple):
 
 @dataclass(frozen=True)
 class AgencyListener:
-    """One address for each broker, and the key and certificates that all of them present."""
+    """The Kafka listener for outside agencies: an address for each broker, and the TLS key and certificates that they share."""
 
     addresses: tuple[ListenerAddress, ...]
     keystore: Keystore
 
     def list_certificate_problems(self) -> list[str]:
-        """Return the reasons for which clients will reject the certificate. Cases need none, so they stop no start."""
+        """Return the reasons why clients would reject the listener's certificate.
+
+        They do not prevent startup, because cases can be processed without this listener.
+        """
         problems = self.keystore.list_problems({address.host for address in self.addresses})
         return [f"KAFKA_AGENCIES_PEM: {problem}" for problem in problems]
 

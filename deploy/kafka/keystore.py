@@ -1,4 +1,4 @@
-"""Load a broker's TLS key and certificates from one PEM file, and name the mistakes that Kafka would not explain."""
+"""Load a Kafka broker's TLS key and certificates from one PEM file, with clearer error messages than Kafka would give."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -33,7 +33,7 @@ class Keystore:
         problems = [
             f"the certificate is not issued for {host}; add it as a subject alternative name"
             for host in sorted(hosts)
-            if not self._list_names() & {host, f"*.{host.partition('.')[2]}"}
+            if not self._list_subject_alternative_names() & {host, f"*.{host.partition('.')[2]}"}
         ]
         if self.expires_at < datetime.now(UTC):
             problems.append(f"the certificate expired on {self.expires_at:%Y-%m-%d}; replace it and restart")
@@ -41,7 +41,7 @@ class Keystore:
             problems.append(f"the certificate is not valid before {start:%Y-%m-%d %H:%M} UTC")
         return problems
 
-    def _list_names(self) -> set[str]:
+    def _list_subject_alternative_names(self) -> set[str]:
         try:
             names = self.chain[0].extensions.get_extension_for_class(x509.SubjectAlternativeName).value
         except x509.ExtensionNotFound:
@@ -50,7 +50,7 @@ class Keystore:
 
 
 def load_keystore(path: Path) -> Keystore:
-    """Read the PEM file. Raises ValueError with a message that continues the file's name."""
+    """Read a key and its certificates from a PEM file. Raises ValueError, whose message is meant to follow the file's name."""
     try:
         pem = path.read_bytes()
     except OSError as error:

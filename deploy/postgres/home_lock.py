@@ -1,4 +1,4 @@
-"""The lock that lets only one process at a time run an installation, on the bundled PostgreSQL or on another."""
+"""The lock on an installation's data folder. It lets only one process run the installation, whichever PostgreSQL it uses."""
 
 import fcntl
 import os

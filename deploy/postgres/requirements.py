@@ -133,7 +133,7 @@ def _check_server(server_info: Any) -> list[ServerRequirement]:
 
 
 def _check_encoding(encodings: Mapping[str, str]) -> ServerRequirement:
-    """Check the databases that exist already. The server's default does not matter, because new ones get UTF8."""
+    """Check that the installation's existing databases use UTF8. New ones always get it, whatever the server's default is."""
     wrong = [f"{name} has {encoding}" for name, encoding in encodings.items() if encoding != "UTF8"]
     message = (
         f"{', '.join(wrong)}, but Kazakh texts need UTF8; drop the database if it is empty, and Reglament creates it"

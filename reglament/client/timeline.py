@@ -80,7 +80,7 @@ def until(step: dict[str, Any]) -> str:
 
 
 def format_paragraph_note(step: dict[str, Any]) -> str:
-    """Format a step's paragraph in brackets, to follow other text. An assumed step has none."""
+    """Return the legal paragraph behind a step, in brackets, or an empty string if no legal text prescribes the step."""
     return f" ({step['paragraph']})" if step["paragraph"] else ""
 
 

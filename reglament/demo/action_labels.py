@@ -49,7 +49,10 @@ def get_action_title(kind: str, language: Language) -> str:
 def describe_action(
     act: ScriptedCaseAction, example_case: ExampleCase, procedure: Procedure, language: Language
 ) -> str:
-    """Return the most specific caption of an action: one for its outcome or situation, or else that of its kind."""
+    """Return the caption of a scripted action.
+
+    A caption for the action's outcome or for the type of case is preferred to the general caption for its kind.
+    """
     titles = _load_action_titles()
     situations = {"by-points": procedure.scores, "with-rivals": example_case.rivals, "benefit": not procedure.people}
     variants = (act.outcome, *(name for name, applies in situations.items() if applies))

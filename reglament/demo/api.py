@@ -13,10 +13,10 @@ from pydantic import BaseModel, Field
 from reglament.demo import legal_clock
 from reglament.demo.demonstration import DemoSession
 from reglament.demo.example_case_loading import UnknownExampleCase, load_example_case
-from reglament.demo.filling.example_office import choose_stories, load_example_office
+from reglament.demo.filling.example_office import choose_example_office_stories, load_example_office
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schemas import DemoOfficeResponse, FillingResponse, FillOffice
-from reglament.demo.filling.staff import find_office_of
+from reglament.demo.filling.staff import find_office_by_username
 from reglament.demo.login import request_certificate_session, request_demo_session
 from reglament.demo.people import DEMO_USERS
 from reglament.demo.playback import ExampleCasePlayback
@@ -83,7 +83,7 @@ def _add_demo_user_routes(router: APIRouter, demonstration: DemoSession) -> None
     ) -> Response:
         """Log in as a demo user without a password. The response is the same as for a normal login."""
         headers = {"Accept-Language": language, "User-Agent": request.headers.get("user-agent", "")}
-        if office := find_office_of(handle):
+        if office := find_office_by_username(handle):
             async with demonstration.operator_client_with_office_accounts(address, language, [office]) as operator:
                 response = await request_certificate_session(operator.http, office.people[handle].iin, headers)
         elif user := DEMO_USERS.get(handle):
@@ -177,7 +177,10 @@ def _add_filling_routes(router: APIRouter, demonstration: DemoSession) -> None:
         If the filling has ended, nothing is added, and the legal clock returns to the office's time.
         """
         demonstration.plays.require_nothing_playing()
-        offices = [load_demo_office(), *([load_example_office().office] if choose_stories(command.cases) else ())]
+        offices = [
+            load_demo_office(),
+            *([load_example_office().office] if choose_example_office_stories(command.cases) else ()),
+        ]
         operator = demonstration.operator_client_with_office_accounts(address, language, offices)
         filling = await demonstration.filler.start_filling(command.cases, operator, command.example_office)
         return FillingResponse.from_filling(filling)

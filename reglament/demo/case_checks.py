@@ -78,14 +78,19 @@ def _check_scripted_actions(example_case: ExampleCase, procedure: Procedure) -> 
         if act.do != "register" and all(other.refused_with for other in example_case.acts[:i]) and i:
             yield RegulationFault(("acts", i, "do"), "nothing is registered yet: add a register that is accepted")
         earlier = {other.do for other in example_case.acts[:i]}
-        faults = (*_check_scripted_action(act, procedure), *_check_ground(act, procedure, earlier))
+        faults = (*_check_scripted_action(act, procedure), *_check_refusal_ground(act, procedure, earlier))
         yield from (RegulationFault(("acts", i, key), message) for key, message in faults)
         if act.do == "decide-complaint" and "complain" not in earlier:
             yield RegulationFault(("acts", i, "do"), "decide-complaint waits for a complaint: add complain before it")
 
 
-def _check_ground(act: ScriptedCaseAction, procedure: Procedure, earlier: Collection[str]) -> Iterator[tuple[str, str]]:
-    """Check that the ground exists. A refusal may omit it if it was announced."""
+def _check_refusal_ground(
+    act: ScriptedCaseAction, procedure: Procedure, earlier: Collection[str]
+) -> Iterator[tuple[str, str]]:
+    """Check that a scripted refusal names one of the procedure's grounds for refusal.
+
+    The action may omit the ground if an earlier `intend-refusal` action has announced the refusal.
+    """
     grounds = {ground.code for ground in list_refusal_grounds(procedure, _parse_time(act.at).date())}
     is_missing = act.ground is None and act.outcome == "refused" and "intend-refusal" not in earlier
     takes_ground = act.outcome == "refused" or act.do in ("intend-refusal", "decide", SCORE_ACTION)
@@ -144,7 +149,7 @@ def _check_step_prerequisites(example_case: ExampleCase, procedure: Procedure) -
     outcome, unless the earlier step is skipped in this case.
     """
     for i, act in enumerate(example_case.acts):
-        earlier = _list_effective_actions(example_case.acts[:i])
+        earlier = _list_accepted_actions(example_case.acts[:i])
         done, skipped = {a.do: a.outcome for a in earlier}, _find_skipped_steps(earlier, procedure)
         kind = "decide" if act.do == SCORE_ACTION else act.do
         for after in (a for step in _find_unique_step(procedure, kind) for a in step.after if not act.refused_with):
@@ -161,8 +166,8 @@ def _check_step_prerequisites(example_case: ExampleCase, procedure: Procedure) -
                 )
 
 
-def _list_effective_actions(acts: Sequence[ScriptedCaseAction]) -> list[ScriptedCaseAction]:
-    """Return the actions that are not meant to be refused. Scoring counts as the body's decision."""
+def _list_accepted_actions(acts: Sequence[ScriptedCaseAction]) -> list[ScriptedCaseAction]:
+    """Return the scripted actions that the API is expected to accept, with each `score` action turned into `decide`."""
     accepted = (act for act in acts if not act.refused_with)
     return [act.model_copy(update={"do": "decide"}) if act.do == SCORE_ACTION else act for act in accepted]
 
@@ -194,12 +199,15 @@ def _check_vote_counts(example_case: ExampleCase) -> Iterator[RegulationFault]:
         elif min(act.in_favour, act.against) < 0 or act.in_favour + act.against > present_count:
             yield RegulationFault(("acts", i, "in_favour"), message)
         elif act.do == SCORE_ACTION:
-            too_many = (path for path, points in _list_points(example_case, i) if len(points) > present_count)
+            too_many = (path for path, points in _list_member_points(example_case, i) if len(points) > present_count)
             yield from (RegulationFault(path, message) for path in too_many)
 
 
-def _list_points(example_case: ExampleCase, index: int) -> list[tuple[tuple[str | int, ...], tuple[int, ...]]]:
-    """Return the points that the `score` action at this index gives, each list with its place in the file."""
+def _list_member_points(example_case: ExampleCase, index: int) -> list[tuple[tuple[str | int, ...], tuple[int, ...]]]:
+    """Return the members' points for the `score` action at this index: first for the case itself, then for each rival.
+
+    Each list of points is paired with its path in the YAML file, for error messages.
+    """
     own = ("acts", index, "points"), example_case.acts[index].points or ()
     return [own, *((("rivals", i, "points"), rival.points) for i, rival in enumerate(example_case.rivals))]
 
@@ -215,13 +223,15 @@ def _check_competition(example_case: ExampleCase, procedure: Procedure) -> Itera
         elif act.do == SCORE_ACTION and not scores:
             yield RegulationFault(("acts", i, "do"), message)
         elif act.do == SCORE_ACTION and scores and not act.refused_with:
-            too_high = (path for path, points in _list_points(example_case, i) if max(points, default=0) > scores.most)
+            too_high = (
+                path for path, points in _list_member_points(example_case, i) if max(points, default=0) > scores.most
+            )
             yield from (RegulationFault(path, f"a member gives at most {scores.most} points") for path in too_high)
     yield from _check_rivals(example_case)
 
 
 def _check_rivals(example_case: ExampleCase) -> Iterator[RegulationFault]:
-    """Check that the rivals have distinct names, and are filed before the steps that they share with the case."""
+    """Check that the competing applications have distinct names and are filed before the script's first other step."""
     names = [rival.name for rival in example_case.rivals]
     shared = next((act for act in example_case.acts if act.do != "register"), None)
     for i, rival in enumerate(example_case.rivals):
@@ -249,7 +259,7 @@ def _check_call_for_applications_is_open(example_case: ExampleCase, procedure: P
 
 
 def _check_expected_outcome(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
-    acts = _list_effective_actions(example_case.acts)
+    acts = _list_accepted_actions(example_case.acts)
     chosen = [OUTCOME_BY_OPTIONAL_ACTION[act.do] for act in acts if act.do in OUTCOME_BY_OPTIONAL_ACTION]
     possible_outcomes = chosen[-1:] or ["refused", procedure.result]
     if example_case.expect.outcome not in (*possible_outcomes, RUNNING_CASE_OUTCOME):
@@ -285,7 +295,7 @@ def _check_expected_actions(example_case: ExampleCase, procedure: Procedure) -> 
 
 
 def _is_action_started(action: PrescribedAction, example_case: ExampleCase) -> bool:
-    done = {act.do for act in _list_effective_actions(example_case.acts)}
+    done = {act.do for act in _list_accepted_actions(example_case.acts)}
     return any(step.automatic or step.kind in done for step in action.steps)
 
 
@@ -294,7 +304,7 @@ def _is_action_completed(action: PrescribedAction, example_case: ExampleCase, pr
 
     Steps that cannot happen, because of the outcome of an earlier step, are ignored.
     """
-    done = {act.do: act.outcome for act in _list_effective_actions(example_case.acts)}
+    done = {act.do: act.outcome for act in _list_accepted_actions(example_case.acts)}
     timed = action.term is not None and action.term_for is None
     reachable_steps = [
         step for step in action.steps if not _is_step_skipped_due_to_earlier_outcome(step, done, procedure)
@@ -308,7 +318,7 @@ def _is_action_completed(action: PrescribedAction, example_case: ExampleCase, pr
 
 
 def _is_step_completed_by_example_case(step: ProcedureStep, example_case: ExampleCase, procedure: Procedure) -> bool:
-    times = sum(act.do == step.kind for act in _list_effective_actions(example_case.acts))
+    times = sum(act.do == step.kind for act in _list_accepted_actions(example_case.acts))
     return step.automatic or (times >= max(1, len(step.parts)) and len(_find_steps_of_kind(procedure, step.kind)) == 1)
 
 

@@ -88,7 +88,10 @@ def _describe_actions(state: dict[str, Any]) -> dict[str, Any]:
 
 
 def _list_payments(chain: list[dict[str, Any]]) -> list[str]:
-    """Return the sums that were sent in these cases, oldest first. A successor may repeat its predecessor's."""
+    """Return the amounts paid in a case and in the cases that it replaced, oldest first.
+
+    A payment is listed once, even if both a cancelled case and its replacement show it.
+    """
     payments = (payment for case in chain if case["given"] for payment in case["given"]["payments"])
     return [amount for _, amount in dict.fromkeys((p["at"], p["sum"]) for p in payments if not p["back"])]
 
@@ -99,7 +102,7 @@ def compare_case_with_expected_result(
     """Return the differences between an example case's actual result and its expected result, which was calculated by
     hand.
 
-    While a successor is still running, the outcome of the case that it replaces is accepted too.
+    If a cancelled case was replaced by one that is still running, the cancelled case's outcome is accepted too.
     """
     expect, zone = example_case.expect, published.edition.act.zone
     chain, outcome = [*result["predecessors"], result], result["outcome"] or RUNNING_CASE_OUTCOME
@@ -109,11 +112,14 @@ def compare_case_with_expected_result(
     actual = [escalation for case in chain for escalation in _list_escalations(case, published, escalations)]
     if escalations and escalations != actual:
         differences.append(f"escalations {actual}, expected {escalations}")
-    return [*differences, *_compare_actions(chain, expect, zone), *_compare_details(result, expect, zone)]
+    return [*differences, *_compare_actions(chain, expect, zone), *_compare_optional_expectations(result, expect, zone)]
 
 
 def _compare_actions(chain: list[dict[str, Any]], expect: ExpectedCaseResult, zone: str) -> Iterator[str]:
-    """Compare the completed actions. After a cancellation, each expected one may belong to any case of the chain."""
+    """Yield the differences between the completed actions and the expected ones.
+
+    `chain` holds the case and the cancelled cases that it replaced. An expected action may belong to any of them.
+    """
     if expect.actions is None:
         return
     actions = [action for case in chain for action in case["actions"]]
@@ -123,17 +129,17 @@ def _compare_actions(chain: list[dict[str, Any]], expect: ExpectedCaseResult, zo
         return
     for expected in expect.actions:
         namesakes = (action for action in reversed(actions) if action["code"] == expected.code)
-        yield from min((_compare_times(action, expected, zone) for action in namesakes), key=len)
+        yield from min((_compare_action_times(action, expected, zone) for action in namesakes), key=len)
 
 
-def _compare_times(action: dict[str, Any], expected: ExpectedAction, zone: str) -> list[str]:
+def _compare_action_times(action: dict[str, Any], expected: ExpectedAction, zone: str) -> list[str]:
     keys = ("started_at", "due_at", "completed_at")
     times = ((key, action[key][:16], _format_minute(getattr(expected, key), zone)) for key in keys)
     return [f"{expected.code}: {key} {actual}, expected {wanted}" for key, actual, wanted in times if actual != wanted]
 
 
-def _compare_details(result: dict[str, Any], expect: ExpectedCaseResult, zone: str) -> Iterator[str]:
-    """Compare the hearing, the complaint, the ranking and the money, as far as the file states them."""
+def _compare_optional_expectations(result: dict[str, Any], expect: ExpectedCaseResult, zone: str) -> Iterator[str]:
+    """Yield the differences from the expected hearing, complaint, ranking and amounts, where the example states them."""
     pairs: list[tuple[str, object, object]] = []
     for part, model in (("hearing", expect.hearing), ("complaint", expect.complaint)):
         for key, wanted in model.model_dump(exclude_none=True).items() if model else ():
@@ -163,10 +169,11 @@ def _format_minute(local_time: str, zone: str) -> str:
 def _list_escalations(
     case: dict[str, Any], published: PublishedEdition, expected: Sequence[tuple[str, str, str]]
 ) -> list[tuple[str, str, str]]:
-    """Return the case's escalations. One of an action whose turn had not come counts only if it is expected.
+    """Return the escalations of the case that are to be compared with the expected ones.
 
-    No act of a script waits for such an escalation, so whether it happens depends on timing. The same holds for a
-    deadline beside the steps, such as a complaint's.
+    An escalation of an action that had not started yet is left out, unless the example expects it. The script does not
+    wait for such an escalation, so whether it happens depends on timing. The same holds for a deadline that belongs to
+    no step, such as the deadline for answering a complaint.
     """
     actions = {code: action.code for code, (action, _) in published.edition.procedure.steps.items()}
     found = [((e["event"], e["action"], e["due"]), actions.get(e["step"])) for e in case["escalations"]]

@@ -23,7 +23,7 @@ ORGANISATION_NAME = "«Көрсетілім» ЖШС"
 
 
 def _find_holder_name(iin: str) -> str:
-    """Return the name of the demo user with this IIN. A stranger gets the name of the demo's applicant."""
+    """Return the name of the demo user with this IIN. For an unknown IIN, return the demo applicant's name."""
     names = {person.number: person.name for person in DEMO_USERS.values()}
     names |= {person.iin: person.name for person in load_demo_office().people.values()}
     return names.get(iin, DEMO_APPLICANT.name)

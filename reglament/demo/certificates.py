@@ -22,8 +22,8 @@ It covers every year to which the demo's simulated clock can be set.
 """
 SIGNER_KEY_USAGE = {"digital_signature", "non_repudiation"}
 CERTIFICATE_AUTHORITY_KEY_USAGE = {"key_cert_sign", "crl_sign"}
-FIELD_0_TAG = 0xA0
-FIELD_1_TAG = 0xA1
+CONTEXT_SPECIFIC_0_TAG = 0xA0
+CONTEXT_SPECIFIC_1_TAG = 0xA1
 OCTET_STRING_TAG = 0x04
 TIME_STAMP_POLICY_OID = "1.2.398.3.3.2.6.4"
 
@@ -84,7 +84,8 @@ class GostKey:
 class CertificateWithKey:
     """A certificate together with its private key.
 
-    Whatever contains a certificate is put together from bytes, because asn1crypto would encode it a second time.
+    The methods assemble structures that contain a certificate from raw bytes, because asn1crypto would encode the
+    certificate a second time.
     """
 
     certificate: Certificate
@@ -133,16 +134,16 @@ class CertificateWithKey:
                 {"type": "message_digest", "values": [self.key.digest(content)]},
             ]
         ).contents
-        attached = encode_der(FIELD_0_TAG, encode_der(OCTET_STRING_TAG, content)) if attach else b""
+        attached = encode_der(CONTEXT_SPECIFIC_0_TAG, encode_der(OCTET_STRING_TAG, content)) if attach else b""
         body = encode_der(
             SEQUENCE_TAG,
             cms.CMSVersion("v1" if content_type == "data" else "v3").dump(),
             cms.DigestAlgorithms([{"algorithm": self.key.hashing}]).dump(),
             encode_der(SEQUENCE_TAG, cms.ContentType(content_type).dump(), attached),
-            encode_der(FIELD_0_TAG, self.certificate.der),
+            encode_der(CONTEXT_SPECIFIC_0_TAG, self.certificate.der),
             encode_der(SET_TAG, self._build_signer_info(attributes, at, time_stamping_service)),
         )
-        return encode_der(SEQUENCE_TAG, cms.ContentType("signed_data").dump(), encode_der(FIELD_0_TAG, body))
+        return encode_der(SEQUENCE_TAG, cms.ContentType("signed_data").dump(), encode_der(CONTEXT_SPECIFIC_0_TAG, body))
 
     def _build_signer_info(
         self, attributes: bytes, at: datetime, time_stamping_service: "CertificateWithKey | None"
@@ -151,14 +152,14 @@ class CertificateWithKey:
         if time_stamping_service:
             kind = cms.CMSAttributeType("signature_time_stamp_token").dump()
             token = encode_der(SET_TAG, time_stamping_service.build_time_stamp(signature_value, at))
-            unsigned_attributes = encode_der(FIELD_1_TAG, encode_der(SEQUENCE_TAG, kind, token))
+            unsigned_attributes = encode_der(CONTEXT_SPECIFIC_1_TAG, encode_der(SEQUENCE_TAG, kind, token))
         issuer_name = get_original_bytes(self.certificate.parsed_certificate.issuer)
         return encode_der(
             SEQUENCE_TAG,
             cms.CMSVersion("v1").dump(),
             encode_der(SEQUENCE_TAG, issuer_name, core.Integer(self.certificate.serial_number).dump()),
             algos.DigestAlgorithm({"algorithm": self.key.hashing}).dump(),
-            encode_der(FIELD_0_TAG, attributes),
+            encode_der(CONTEXT_SPECIFIC_0_TAG, attributes),
             algos.SignedDigestAlgorithm({"algorithm": self.key.signing}).dump(),
             encode_der(OCTET_STRING_TAG, signature_value),
             unsigned_attributes,
@@ -179,11 +180,13 @@ class CertificateWithKey:
         return self.sign_ocsp_response_data(data.dump())
 
     def sign_ocsp_response_data(self, data: bytes) -> bytes:
-        """Return a successful OCSP response with this body, which includes the responder's certificate."""
-        certificates = encode_der(FIELD_0_TAG, encode_der(SEQUENCE_TAG, self.certificate.der))
+        """Sign the response data, and return a successful OCSP response that includes the responder's certificate."""
+        certificates = encode_der(CONTEXT_SPECIFIC_0_TAG, encode_der(SEQUENCE_TAG, self.certificate.der))
         basic = encode_der(OCTET_STRING_TAG, append_signature(data, self.key, certificates))
         response = encode_der(SEQUENCE_TAG, ocsp.ResponseType("basic_ocsp_response").dump(), basic)
-        return encode_der(SEQUENCE_TAG, ocsp.OCSPResponseStatus("successful").dump(), encode_der(FIELD_0_TAG, response))
+        return encode_der(
+            SEQUENCE_TAG, ocsp.OCSPResponseStatus("successful").dump(), encode_der(CONTEXT_SPECIFIC_0_TAG, response)
+        )
 
 
 def append_signature(body: bytes, key: SigningKey, trailer: bytes = b"") -> bytes:

@@ -9,8 +9,8 @@ from reglament.demo.scripted_case import ScriptedCase
 from shared.procedure.scores import ScoringCriterion
 
 
-def split_points(total: int, criteria: Sequence[ScoringCriterion]) -> dict[str, int]:
-    """Divide a member's total among the criteria, in proportion to their maximums."""
+def split_score_among_criteria(total: int, criteria: Sequence[ScoringCriterion]) -> dict[str, int]:
+    """Divide a commission member's total score among the criteria, in proportion to each criterion's maximum."""
     points, most = {}, sum(criterion.most for criterion in criteria)
     for criterion in criteria:
         points[criterion.code] = -(-total * criterion.most // most)
@@ -20,21 +20,21 @@ def split_points(total: int, criteria: Sequence[ScoringCriterion]) -> dict[str, 
 
 @dataclass
 class CompetitionActions:
-    """`ranking` is set when the ranking is closed."""
+    """Performs the scripted actions of a competition. `ranking` holds the result once the ranking is closed."""
 
     case: ScriptedCase
     ranking: dict[str, Any] | None = None
     _scored_sitting: str = ""
 
     async def score(self, act: ScriptedCaseAction) -> str:
-        """Give the points. Close the ranking too, unless the script goes on to do that or to score again."""
+        """Enter the members' points, and close the ranking unless a later scripted action will close it or score again."""
         after, acts = await self._give_all_points(act.points), self.case.example_case.acts
         later = [other.do for other in acts[acts.index(act) + 1 :]] if act in acts else []
         following = next((do for do in later if do in (SCORE_ACTION, "decide", "draw-protocol")), None)
         return after if following in (SCORE_ACTION, "decide") else await self.close_ranking(act)
 
     async def close_ranking(self, act: ScriptedCaseAction) -> str:
-        """Close the ranking. If the script has given no points, the case gets the most."""
+        """Close the ranking. If the script has entered no points at this sitting, the case first gets the maximum score."""
         case, path = self.case, f"/api/commission/v1/sittings/{self.case.sitting}/ranking"
         if self._scored_sitting != case.sitting:
             await self._give_all_points(None)
@@ -44,11 +44,11 @@ class CompetitionActions:
         keys = ("number", "title", "points", "place", "sum", "outcome", "ground_title")
         rows = [{"name": names.get(row["application"]), **{key: row[key] for key in keys}} for row in ranking["rows"]]
         self.ranking = {"rows": rows, "left": ranking["left"]}
-        await case.wait_until_known_to("commission", after)
+        await case.wait_until_received_by("commission", after)
         return after
 
     async def _give_all_points(self, own_points: Sequence[int] | None) -> str:
-        """Score every application on the agenda, except a successor that keeps its predecessor's points."""
+        """Score every application on the sitting's agenda, except one that keeps the points of a cancelled case."""
         case, after = self.case, ""
         assert case.procedure.scores
         totals = {application: rival.points for rival, application in case.running_rivals.items()}
@@ -65,7 +65,7 @@ class CompetitionActions:
         assert case.procedure.scores
         path = f"/api/commission/v1/sittings/{case.sitting}/items/{application}"
         for member, total in zip(case.present, totals, strict=False):
-            points = split_points(total, case.procedure.scores.criteria)
+            points = split_score_among_criteria(total, case.procedure.scores.criteria)
             after = await case.send_command(member, f"{path}/points", {"points": points})
         for member in case.present[len(totals) :]:
             recusal = f"{path}/recusals/{case.stage.accounts[member]}"

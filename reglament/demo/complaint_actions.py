@@ -16,7 +16,7 @@ REASONS_BY_OUTCOME = {
 
 @dataclass
 class ComplaintActions:
-    """`latest` is the API's view of the script's last complaint."""
+    """Performs the scripted actions of a complaint. `latest` is the script's last complaint, as the API returns it."""
 
     case: ScriptedCase
     latest: dict[str, Any] | None = None
@@ -24,15 +24,17 @@ class ComplaintActions:
 
     async def complain(self, act: ScriptedCaseAction) -> str:
         self._path = f"/api/intake/v1/applications/{self.case.application}/complaints"
-        await self._fetch_latest(self.case.after)  # Intake must know how the case has ended.
+        await self._fetch_latest_complaint(self.case.after)  # Intake must know how the case has ended.
         after = await self.case.send_applicant_request(self._path, COMPLAINT_TEXT)
-        await self._fetch_latest(after)
+        await self._fetch_latest_complaint(after)
         return after
 
     async def decide_complaint(self, act: ScriptedCaseAction) -> str:
-        """Satisfy the complaint as the head, or pass it on and record the higher body's decision as the clerk.
+        """Decide the latest complaint with the scripted outcome.
 
-        If that cancels the case's decision, the script goes on with the successor.
+        For the outcome `cancelled`, the head of the office upholds the complaint. If the complaint was about the case's
+        decision, the script continues with the new case that replaces the cancelled one. For any other outcome, the
+        clerk forwards the complaint to the higher authority and records that authority's decision.
         """
         assert self.latest, "the script has no complaint"
         case, outcome = self.case, act.outcome or "cancelled"
@@ -46,25 +48,26 @@ class ComplaintActions:
             after = await case.send_command(
                 "clerk", f"{path}/decisions", {**payload, "outcome": outcome, "scans": scans}
             )
-        await self._fetch_latest(after)
+        await self._fetch_latest_complaint(after)
         if outcome == "cancelled" and self.latest["about"] == "decision":
             await self._continue_with_successor(after)
             return ""
         return after
 
     async def _continue_with_successor(self, after: str) -> None:
-        """Leave the case whose decision was just cancelled, and go on with the one that replaces it.
+        """Switch the script from the case whose decision was just cancelled to the new case that replaces it.
 
-        If a contract was waiting, the successor comes a moment later.
+        If the old case had a contract waiting for signatures, the new case appears only a moment later, so this waits
+        for it.
         """
         case = self.case
         ended = await case.wait_for_state(after, lambda state: bool((state.get("succession") or {}).get("cancelled")))
         case.predecessors.append(ended)
         case.application = ended["succession"]["cancelled"]["successor"]["id"]
         case.sitting, case.announced_ground = "", None
-        await case.wait_until_known_to("commission", after)
+        await case.wait_until_received_by("commission", after)
 
-    async def _fetch_latest(self, after: str) -> None:
+    async def _fetch_latest_complaint(self, after: str) -> None:
         clerk = await self.case.stage.get_client("clerk")
         listed = await clerk.get(self._path, **({"after": after} if after else {}))
         self.latest = listed["items"][-1] if listed["items"] else None

@@ -40,7 +40,8 @@ def _get_ssl_context() -> SSLContext:
 
 @dataclass
 class DemoSession:
-    """State of the demo API: the example cases being played, the filling of an office, and the one-time creation of demo data.
+    """State of the demo API: the example cases being played, the job that generates sample cases, and the one-time
+    creation of demo data.
 
     `token` returns the operator's access token.
     """
@@ -84,7 +85,7 @@ class DemoSession:
     async def operator_client_with_office_accounts(
         self, address: str, language: Language, offices: Iterable[DemoOffice]
     ) -> AsyncIterator[Client]:
-        """Yield the operator's client once the people of these filled offices have their accounts too."""
+        """Create accounts for the people of these demo offices, if not done yet, and yield the operator's API client."""
         async with self.operator_client_with_demo_data(address, language) as operator:
             async with self._seeding_lock:
                 for office in offices:

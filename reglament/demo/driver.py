@@ -28,7 +28,7 @@ RIVAL_APPLICANT_NAMES = ("Бауыржан Қасымов", "Ольга Вебе
 STEP_KINDS_SHARED_WITH_RIVALS = (
     "assign", "check", "send", "bring", "examine", "report", "pass-on", "inquire", "compute-income", "notify",
 )  # fmt: skip
-"""Whenever the script does one of these steps, the rivals do it too. The sitting is common to all anyway."""
+"""The kinds of step that the script repeats for each competing application. A sitting covers all of them at once."""
 
 ActionMethod = Callable[[ScriptedCaseAction], Awaitable[str]]
 CaseStateCallback = Callable[[dict[str, Any]], None]
@@ -40,13 +40,13 @@ class ScriptedRefusalMissing(Exception):
 
 @dataclass
 class ExampleCaseDriver(ScriptedCase):
-    """Plays the script of one example case, and keeps its rivals in step.
+    """Plays the script of one example case, and takes its competing applications (rivals) through the same steps.
 
     Each kind of scripted action has a method of the same name in one of the groups of actions, such as `intake`. The
     method returns the consistency token (`after`) of its last command, or an empty string.
 
-    `seen` is called after each action with the case's state, as the applicant sees it. Its key `script` holds what the
-    script has caused beside the case's steps.
+    `seen` is called after each action with the case's state, as the applicant sees it. The state's extra key `script`
+    holds the latest complaint, the ranking, the cancelled cases and the actions that were refused as expected.
     """
 
     seen: CaseStateCallback = lambda _: None
@@ -61,8 +61,9 @@ class ExampleCaseDriver(ScriptedCase):
         self.sittings = SittingActions(self, self.hearing, self.competition)
 
     async def play_all_actions(self) -> dict[str, Any]:
-        """Perform every action in the example case's script, under its policies, and return the final state of the
-        case, as the applicant sees it.
+        """Perform every action in the example case's script, and return the case's final state as the applicant sees it.
+
+        The policies that the example names are switched on while the script runs.
         """
         state: dict[str, Any] = {}
         reserved_before = await self._fetch_reserved_budget()
@@ -75,9 +76,9 @@ class ExampleCaseDriver(ScriptedCase):
         return state
 
     async def _fetch_reserved_budget(self) -> Decimal | None:
-        """Return what the budget of the script's first year has reserved, if the script expects something of it.
+        """Return the amount reserved in the budget of the script's first year, or None if the example does not check it.
 
-        Other cases share that budget, so only a difference can be compared.
+        Other cases use the same budget, so the caller compares the amounts before and after the script.
         """
         gives = self.procedure.gives
         if self.example_case.expect.reserved is None or not (gives and gives.budget):
@@ -89,7 +90,7 @@ class ExampleCaseDriver(ScriptedCase):
         """Move the simulated clock to the time of one scripted action, perform it, and return the case's state as the
         applicant sees it.
 
-        Raise Answered if the API refuses the action other than expected, and ScriptedRefusalMissing if it should have.
+        Raise Answered on an unexpected refusal, and ScriptedRefusalMissing if an expected refusal does not happen.
         """
         await self._file_rivals_before(act)
         await self.move_clock(act.at)
@@ -138,7 +139,10 @@ class ExampleCaseDriver(ScriptedCase):
         return method
 
     async def _file_rivals_before(self, act: ScriptedCaseAction) -> None:
-        """Register the rivals whose time comes before this action. The case's own registration wins a tie."""
+        """Register the competing applications that are due before this action.
+
+        If one is due at the same time as the example's own application, the example's own is registered first.
+        """
         rivals = self.example_case.rivals
         if len(self.rivals) == len(rivals):
             return
@@ -168,5 +172,5 @@ class ExampleCaseDriver(ScriptedCase):
 
 
 def _list_error_codes(error: Answered) -> list[str]:
-    """Return the code of an error, and those of its single fields."""
+    """Return the code of an API error, followed by the codes of the errors in individual fields."""
     return [problem["code"] for problem in (error.problem, *(error.problem.get("errors") or ())) if "code" in problem]

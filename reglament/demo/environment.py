@@ -15,7 +15,7 @@ import httpx
 
 from reglament.client.client import Client
 from reglament.demo.example_case import ExampleCase, parse_local_time
-from reglament.demo.form_answers import fill_project_form, limit_request_to_ceiling
+from reglament.demo.form_answers import cap_requested_amount, fill_project_form
 from reglament.demo.login import log_in_demo_user
 from reglament.demo.people import COMMISSION_MEMBER_USERNAMES, DEMO_OFFICIALS, make_valid_iin_or_bin
 from reglament.demo.seed_data import (
@@ -24,7 +24,7 @@ from reglament.demo.seed_data import (
     ensure_demo_budgets_exist,
     ensure_subsistence_minimum_is_set,
     list_provider_codes,
-    renew_used_call,
+    replace_used_call_for_applications,
 )
 from shared.case.payment_details import pays_money_to_applicant
 from shared.documents.sample_scan import make_scan_pdf
@@ -72,17 +72,19 @@ class DemoEnvironment:
         return self
 
     async def prepare_for_case(self, example_case: ExampleCase) -> "DemoEnvironment":
-        """Prepare the demo data for the first day of the script, and a call that no earlier case has used."""
+        """Prepare the demo data for the first day of the script. A competition also gets an unused call for applications."""
         first = example_case.acts[0]
         day = parse_local_time(first.receipt or first.at, self.time_zone)
         await self.prepare_demo_data(day)
         if self.published.edition.procedure.scores:
             clerk = await self.get_client("clerk")
-            await renew_used_call(self.operator, clerk, self.published.edition.code, day, self.move_demo_clock)
+            await replace_used_call_for_applications(
+                self.operator, clerk, self.published.edition.code, day, self.move_demo_clock
+            )
         return self
 
-    async def find_body(self, members: Sequence[str], day: datetime) -> str:
-        """Return the id of the commission or council with these members. A smaller one is formed when needed."""
+    async def find_deciding_body(self, members: Sequence[str], day: datetime) -> str:
+        """Return the id of the commission or council with these members. Create it if it is smaller than the usual one."""
         if len(members) == len(COMMISSION_MEMBER_USERNAMES):
             return self.body
         procedure = self.published.edition.procedure
@@ -128,7 +130,7 @@ class FictionalApplicant:
             _generate_bin(rng) if kind == "legal-entity" else number,
             "Алия Серікқызы",
             documents,
-            limit_request_to_ceiling(
+            cap_requested_amount(
                 fill_project_form(published.edition.procedure.form.project), published.edition.procedure
             ),
             kind,
@@ -164,6 +166,6 @@ def _generate_bin(rng: random.Random) -> str:
 
 
 def make_fictional_iban(number: str) -> str:
-    """Return an account with valid check digits that is unique to this IIN, at a bank that does not exist."""
+    """Return an IBAN with valid check digits that is unique to this IIN, at a bank that does not exist."""
     digits = f"0000{number}"
     return f"KZ{98 - int(digits + '203500') % 97:02d}{digits}"

@@ -26,7 +26,7 @@ HEARING_ACTIONS = ("intend-refusal", "object", "waive-hearing")
 COMPLAINT_ACTIONS = ("complain", "decide-complaint")
 COMPLAINT_OUTCOMES = ("cancelled", "dismissed", "unconsidered")
 SCORE_ACTION = "score"
-ACTIONS_BESIDE_STEPS = (*HEARING_ACTIONS, *COMPLAINT_ACTIONS, SCORE_ACTION)
+NON_STEP_ACTIONS = (*HEARING_ACTIONS, *COMPLAINT_ACTIONS, SCORE_ACTION)
 RUNNING_CASE_OUTCOME = "in-progress"
 """The expected outcome of a script that stops before its case has ended."""
 BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
@@ -37,7 +37,7 @@ def _validate_action_kind(do: str) -> str:
         *STEP_KINDS,
         *OUTCOME_BY_OPTIONAL_ACTION,
         *CORRECTION_ACTIONS,
-        *ACTIONS_BESIDE_STEPS,
+        *NON_STEP_ACTIONS,
         WAIT_FOR_ESCALATION_ACTION,
     )
     if do not in known:
@@ -63,7 +63,7 @@ ScriptedOutcome = Literal[
 ]  # fmt: skip
 Tenge = Annotated[Decimal, Field(ge=0, max_digits=15, decimal_places=2)]
 MemberPoints = tuple[Annotated[int, Field(ge=0)], ...]
-"""Each member's total for one application. Members beyond the end of the list recuse themselves."""
+"""Each commission member's total score for one application. Members who have no entry in the list recuse themselves."""
 
 
 class ScriptedCaseAction(RegulationModel):
@@ -105,7 +105,7 @@ class ScriptedCaseAction(RegulationModel):
 
 
 class Rival(RegulationModel):
-    """Another application in the same competition. It is filed at `at`, by default right after the case's own."""
+    """A competing application in the same competition. It is filed at `at`, by default right after the example's own."""
 
     name: str = Field(min_length=1, max_length=100)
     amount: Tenge | None = None
@@ -132,14 +132,14 @@ class ExpectedEscalation(RegulationModel):
 
 
 class ExpectedHearing(RegulationModel):
-    """The dates of the last announcement of a refusal. What is omitted is not compared."""
+    """The expected deadlines of the hearing that follows the last announced refusal. Omitted fields are not compared."""
 
     object_until: LocalTime | None = None
     refuse_from: LocalTime | None = None
 
 
 class ExpectedComplaint(RegulationModel):
-    """The dates of the last complaint. What is omitted is not compared."""
+    """The expected deadlines of the script's last complaint. Omitted fields are not compared."""
 
     complain_by: date | None = None
     late: bool | None = None
@@ -148,7 +148,7 @@ class ExpectedComplaint(RegulationModel):
 
 
 class ExpectedPlace(RegulationModel):
-    """One line of a ranking. `name` is a rival's, and is omitted for the case's own application."""
+    """One expected row of a ranking. `name` names a competing application, and is omitted for the example's own."""
 
     name: str | None = None
     points: Decimal
@@ -156,12 +156,12 @@ class ExpectedPlace(RegulationModel):
 
 
 class ExpectedCaseResult(RegulationModel):
-    """The expected result of an example case.
+    """The expected result of an example case. Omitted fields are not compared.
 
     `escalations` lists the expected escalations of overdue actions, in order. It is omitted if the script does not wait
-    for any. `payments` are the sums that the script's `pay` actions sent. `ranking` starts with the first place, and
-    `left` is the call's money after it. `reserved` is how much of the first year's budget the script has used. What is
-    omitted is not compared.
+    for any. `payments` are the amounts that the script's `pay` actions sent. `ranking` starts with the first place, and
+    `left` is the money that the call for applications has left after the awards. `reserved` is how much of the first
+    year's budget the script has used.
     """
 
     outcome: str

@@ -48,8 +48,8 @@ def fill_project_form(form: dict[str, Any]) -> dict[str, str]:
     return {name: text for name, text in answers.items() if text is not None}
 
 
-def limit_request_to_ceiling(answers: dict[str, str], procedure: Procedure) -> dict[str, str]:
-    """Return the answers with the requested sum lowered to the procedure's ceiling, if it has one."""
+def cap_requested_amount(answers: dict[str, str], procedure: Procedure) -> dict[str, str]:
+    """Return the form's answers with the requested amount lowered to the procedure's maximum, if there is a maximum."""
     with suppress(ReferenceAmountNotSet):
         if procedure.asks and "amount" in answers:
             most = procedure.asks.to_tenge(procedure.demonstration.starts_on)

@@ -16,7 +16,7 @@ class HearingActions:
     case: ScriptedCase
 
     async def intend_refusal(self, act: ScriptedCaseAction) -> str:
-        """Announce the refusal of the check or of the official's decision, whichever the case has reached."""
+        """Announce the intention to refuse, at the step that the case has reached: the document check or the decision."""
         case, ground = self.case, act.ground or self._choose_ground(act)
         kinds = {step.kind for _, step in case.procedure.steps.values()}
         if "check" in kinds and not any(entry["kind"] == "check" for entry in case.state["timeline"]):
@@ -24,14 +24,18 @@ class HearingActions:
         elif "determine" in kinds:
             kind, path = "determine", f"/api/commission/v1/determinations/{case.application}/announcements"
         else:
-            return await self._name_ground_of_body(act.ground)
+            return await self._record_commission_refusal_ground(act.ground)
         payload = {"ground": ground, "reasons": ANNOUNCEMENT_REASONS}
         after = await case.send_signed_command(case.find_username_for_step_kind(kind), path, payload)
         case.announced_ground = ground
         return after
 
-    async def _name_ground_of_body(self, ground: str | None) -> str:
-        """Give the ground to a body that has the last word. Its vote is the announcement, so no other is sent."""
+    async def _record_commission_refusal_ground(self, ground: str | None) -> str:
+        """Record the ground for refusal in a procedure where the commission makes the final decision.
+
+        The commission's vote itself announces the refusal, so this only corrects the ground of an announcement already
+        made.
+        """
         case, earlier = self.case, self.case.announced_ground
         case.announced_ground = ground or earlier
         if case.state["hearing"] is None or ground in (None, earlier) or case.procedure.scores:
@@ -41,47 +45,50 @@ class HearingActions:
         return await case.send_command("secretary", path, payload)
 
     def _choose_ground(self, act: ScriptedCaseAction) -> str:
-        """Return the ground of the script's next refusal, or else the first one that needs no earlier outcome."""
+        """Return the ground that the script's next refusal names, or else a ground that applies to any case."""
         acts = self.case.example_case.acts
         later = acts[acts.index(act) :] if act in acts else ()
         scripted = (other.ground for other in later if other.outcome == "refused" and other.ground)
         return next(scripted, None) or self.choose_default_ground()
 
     def choose_default_ground(self, shown_by: str | None = None) -> str:
-        """Return a ground that follows from a step of the kind `shown_by`, or else one that applies to any case."""
+        """Return a ground for refusal that a step of the kind `shown_by` establishes, or else one that applies to any case."""
         procedure = self.case.procedure
         kinds = {g.code: g.shown_by and procedure.steps[g.shown_by.step][1].kind for g in procedure.refusal_grounds}
         return min(kinds, key=lambda code: (kinds[code] != shown_by, kinds[code] is not None))
 
     async def object(self, act: ScriptedCaseAction) -> str:
-        return await self._reply("objections", OBJECTION_TEXT)
+        return await self._send_applicant_reply("objections", OBJECTION_TEXT)
 
     async def waive_hearing(self, act: ScriptedCaseAction) -> str:
-        return await self._reply("waiver", None)
+        return await self._send_applicant_reply("waiver", None)
 
-    async def _reply(self, route: str, text: str | None) -> str:
-        """Send the applicant's reply to intake, which must know of the announcement, and let it reach the decider."""
+    async def _send_applicant_reply(self, route: str, text: str | None) -> str:
+        """Send the applicant's objection or waiver to intake, and wait until the commission service has received it.
+
+        First wait until intake has received the announcement of the refusal.
+        """
         case = self.case
-        await case.wait_until_known_to("intake", case.after)
+        await case.wait_until_received_by("intake", case.after)
         after = await case.send_applicant_request(
             f"/api/intake/v1/applications/{case.application}/hearing/{route}", text
         )
-        await case.wait_until_known_to("commission", after)
+        await case.wait_until_received_by("commission", after)
         return after
 
     def build_refusal_fields(self, act: ScriptedCaseAction) -> dict[str, Any]:
-        """Return a refusal's ground, by default the announced one, and an answer to each objection."""
-        answers = self.build_answers()
+        """Return the request fields of a refusal: the ground, by default the announced one, and an answer to each objection."""
+        answers = self.build_objection_answers()
         return {"ground": act.ground or self.case.announced_ground, **({"answers": answers} if answers else {})}
 
-    def build_answers(self) -> dict[str, str]:
+    def build_objection_answers(self) -> dict[str, str]:
         hearing = self.case.state.get("hearing")
         objections = hearing["objections"] if hearing and hearing["state"] == "open" else ()
         return {objection["id"]: ANSWER_TO_OBJECTION for objection in objections}
 
     async def answer_objections_to_vote(self) -> None:
-        """Record the body's answers, without which its protocol cannot become final."""
+        """Record the commission's answers to the applicant's objections. The protocol cannot become final without them."""
         case = self.case
-        if (answers := self.build_answers()) and case.has_body_last_word:
+        if (answers := self.build_objection_answers()) and case.is_commission_decision_final:
             path = f"/api/commission/v1/sittings/{case.sitting}/items/{case.application}/answers"
             await case.send_command("secretary", path, {"answers": answers})

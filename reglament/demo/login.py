@@ -1,4 +1,4 @@
-"""Login of demo users, also under the `strong-login` policy."""
+"""Log in demo users, even when the `strong-login` policy makes a password insufficient."""
 
 import httpx
 

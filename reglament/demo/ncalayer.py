@@ -49,8 +49,8 @@ def handle_ncalayer_message(message: Any, authority: DemoCertificateAuthority, n
 def _sign_all_payloads(arguments: Any, authority: DemoCertificateAuthority, now: datetime) -> str | list[str]:
     """Return one signature for each text. Like NCALayer, return a list even for a single text.
 
-    Programs written for earlier releases of this emulator expect a string. Unlike NCALayer's clients, they send no
-    `locale`.
+    Programs written for earlier releases of this emulator expect a string for a single text, and still get one. They
+    are recognised by the missing `locale` argument, which clients of the real NCALayer send.
     """
     signer = arguments.get("signerParams", {})
     holder = authority.get_certificate_and_key(signer.get("iin"), signer.get("bin"))

@@ -12,7 +12,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.example_case import ExampleCase
 from reglament.demo.people import DEMO_APPLICANT
-from reglament.demo.policies import switch_policies_off, switch_policies_on
+from reglament.demo.policies import disable_provider_policies, enable_provider_policies
 from shared.procedure.editions import PublishedEdition
 from shared.refusal import NotFound, Refused
 from shared.telemetry.log import log_failure
@@ -37,7 +37,7 @@ class AnotherExampleCaseAlreadyPlaying(Refused, code="case-under-way"):
 
 
 def describe_api_error(error: Exception) -> str:
-    """Return the API's explanation of an error, or an empty string if the error is not an answer of the API."""
+    """Return the API's explanation of an error, or an empty string if the error did not come from an API response."""
     problem = error.problem if isinstance(error, Answered) else {}
     return " ".join(problem[key] for key in ("title", "detail", "fix") if problem.get(key))
 
@@ -115,20 +115,24 @@ class ExampleCasePlayback:
             self.state, self.problem = "failed", describe_api_error(error) or get_action_title("failed", self.language)
 
     async def _play_under_policies(self, operator: Client) -> None:
-        await switch_policies_off(operator, self.policies_on)
+        await disable_provider_policies(operator, self.policies_on)
         stage = await DemoEnvironment(operator.http, operator, self.published).prepare_for_case(self.example_case)
-        self.policies_on = await switch_policies_on(operator, stage.provider_code, self.example_case.policies)
+        self.policies_on = await enable_provider_policies(operator, stage.provider_code, self.example_case.policies)
         try:
             await self._perform_scripted_actions(await self._create_driver(stage))
         finally:
             if self.state != "stopped":
-                await switch_policies_off(operator, self.policies_on)
+                await disable_provider_policies(operator, self.policies_on)
                 self.policies_on = []
         if self.state == "playing":
             self.state = "ended"
 
     async def _create_driver(self, stage: DemoEnvironment) -> ExampleCaseDriver:
-        """Let the demo applicant apply, or a namesake if the benefit is given once a year and so could not be replayed."""
+        """Return a driver that plays the example case with the standard demo applicant.
+
+        If the benefit is given only once a year and that applicant has already applied, use a new applicant with the
+        same name.
+        """
         await stage.add_user(DEMO_APPLICANT.handle, DEMO_APPLICANT.number, "")
         driver, gives = ExampleCasePlaybackDriver(stage, self.example_case), self.published.edition.procedure.gives
         if gives and gives.once_a_year and not driver.procedure.people:
@@ -176,7 +180,7 @@ class ExampleCasePlaybackRegistry:
         return play
 
     def find_applicant(self, handle: str) -> str | None:
-        """Return the IIN of a run's applicant, for a handle that `applicant_handle` has made."""
+        """Return the IIN of the applicant in a recent demo run whose login name is `handle`, or None."""
         return next((play.applicant for play in self.recent if play.applicant_handle == handle), None)
 
     def require_nothing_playing(self) -> None:

@@ -1,4 +1,6 @@
-"""Switch on the policies that an example case names, and off again, so that they do not reach other cases."""
+"""Switch on the provider policies that an example case needs, and switch them off afterwards so that other cases are
+unaffected.
+"""
 
 from collections.abc import AsyncIterator, Collection, Iterable
 from contextlib import asynccontextmanager
@@ -6,7 +8,7 @@ from contextlib import asynccontextmanager
 from reglament.client.client import Client
 
 
-async def switch_policies_on(operator: Client, provider: str, policies: Collection[str]) -> list[str]:
+async def enable_provider_policies(operator: Client, provider: str, policies: Collection[str]) -> list[str]:
     """Switch the provider's policies on. Return the API paths of those that were off before."""
     if not policies:
         return []
@@ -18,16 +20,16 @@ async def switch_policies_on(operator: Client, provider: str, policies: Collecti
     return paths
 
 
-async def switch_policies_off(operator: Client, paths: Iterable[str]) -> None:
+async def disable_provider_policies(operator: Client, paths: Iterable[str]) -> None:
     for path in paths:
         await operator.command(path, {"on": False}, method="PUT")
 
 
 @asynccontextmanager
 async def apply_policies(operator: Client, provider: str, policies: Collection[str]) -> AsyncIterator[None]:
-    """Keep the provider's policies on inside the block, and leave them afterwards as they were."""
-    switched_on = await switch_policies_on(operator, provider, policies)
+    """Switch the provider's policies on for the duration of the block, and restore their previous state afterwards."""
+    switched_on = await enable_provider_policies(operator, provider, policies)
     try:
         yield
     finally:
-        await switch_policies_off(operator, switched_on)
+        await disable_provider_policies(operator, switched_on)

@@ -1,4 +1,4 @@
-"""Print what an example case causes beside its steps: a hearing's and a complaint's dates, a ranking, refused actions."""
+"""Print an example case as it is played: its timeline, hearing and complaint deadlines, ranking and refused actions."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -10,7 +10,10 @@ from reglament.client.timeline import ASIDE, Show
 
 
 class ExampleCasePrinter:
-    """Call it with each new state of the script's case. It prints what is new, and follows a successor."""
+    """A callback that receives each new state of an example case and prints what has changed.
+
+    If the case is cancelled and replaced, the printer continues with the new case.
+    """
 
     def __init__(self, console: Console) -> None:
         self._console, self._timeline = console, Show(console)

@@ -1,4 +1,4 @@
-"""The demonstration's agency `register`, which answers the executor's questions by itself."""
+"""A simulated state register for demo installations. It is an agency that automatically answers officials' questions."""
 
 from contextlib import suppress
 from datetime import UTC, datetime
@@ -27,11 +27,11 @@ ANSWER_BY_QUESTION: dict[str, AnswerCode] = {
     "small-business": "yes",
     "tax-arrears": "yes",
 }
-"""Everybody qualifies but owes taxes, which shows that an unfavourable answer refuses nobody."""
+"""Every applicant qualifies but owes taxes. This shows that an unfavourable answer does not by itself refuse a case."""
 
 
 async def add_demo_register(node: ServiceNode) -> None:
-    """Add the agency to a demonstration's intake service, unless an agency has or had its name."""
+    """Add the simulated register to intake's agencies, unless an agency with the same name exists or once existed."""
     with suppress(RestoredBehind):
         await node.execute_command(_add_register, SYSTEM_ACTOR)
 
@@ -52,9 +52,10 @@ async def _add_register(work: UnitOfWork) -> str:
 
 
 async def when_question_is_asked_then_answer_as_demo_register(work: UnitOfWork, row: EventRow) -> None:
-    """Answer the question, unless somebody is trying a connector of their own.
+    """Answer an official's question as the simulated register, unless a developer is testing a real connector.
 
-    That is so if another agency answers this question for the procedure, or if the register's secrets were renewed.
+    A developer is assumed to be testing if another agency answers this question for the procedure, or if the register's
+    secrets were renewed.
     """
     case = await load_case(work, row.subject or "")
     question = work.parse_event(QuestionAsked, row).question
@@ -64,7 +65,7 @@ async def when_question_is_asked_then_answer_as_demo_register(work: UnitOfWork, 
         question in ANSWER_BY_QUESTION
         and accepts_agency_answers(case)
         and agencies
-        and all(map(_is_untouched_mock, agencies))
+        and all(map(_is_unmodified_demo_register, agencies))
     ):
         today, reference = case.calendar.to_local_date(work.now), f"DEMO-{row.id.hex[:8].upper()}"
         command = AnswerQuestion(answer=ANSWER_BY_QUESTION[question], as_of=today, reference=reference)
@@ -73,7 +74,7 @@ async def when_question_is_asked_then_answer_as_demo_register(work: UnitOfWork, 
         work.actor = actor  # the other reactions of this batch share the unit of work
 
 
-def _is_untouched_mock(agency: Agency) -> bool:
+def _is_unmodified_demo_register(agency: Agency) -> bool:
     return (agency.name, agency.settings.ground) == (REGISTER_NAME, REGISTER_GROUND) and not (
         agency.renewed_at or agency.is_ended
     )

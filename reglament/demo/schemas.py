@@ -140,15 +140,19 @@ class ExampleCasePlaybackResponse(BaseModel):
             application=play.application,
             number=play.number,
             problem=play.problem,
-            people=[_build_actor_response(play, person, language) for person in _list_people_to_take_over(play)],
+            people=[_build_actor_response(play, person, language) for person in _list_users_who_can_take_over(play)],
             acts=[
                 _build_action_response(play, index, act, language) for index, act in enumerate(play.example_case.acts)
             ],
         )
 
 
-def _list_people_to_take_over(play: ExampleCasePlayback) -> list[DemoUser]:
-    """Return the applicant, a member of the body if there is one, the head, and whoever acts next."""
+def _list_users_who_can_take_over(play: ExampleCasePlayback) -> list[DemoUser]:
+    """Return the demo users as whom a visitor can continue the case by hand.
+
+    These are the applicant, a commission member if the procedure has a commission, the head, and the next user in the
+    script.
+    """
     procedure, example_case = play.published.edition.procedure, play.example_case
     upcoming = example_case.acts[play.done : play.done + 1]
     actors = [list_demo_users_for_action(act, procedure, example_case.channel)[:1] for act in upcoming]

@@ -1,4 +1,4 @@
-"""The case that an example's script is played on: what is known of it, and how requests about it are sent."""
+"""The case on which an example script is played: its current state, and helpers that send API requests about it."""
 
 import asyncio
 from collections.abc import Callable
@@ -59,7 +59,7 @@ class ScriptedCase:
 
     @property
     def running_rivals(self) -> dict[Rival, str]:
-        """The rivals that still share the case's steps. They take no part in the case of a successor."""
+        """The competing applications that still go through the script's steps. There are none after the case is replaced."""
         return {} if self.predecessors else self.rivals
 
     @property
@@ -71,7 +71,7 @@ class ScriptedCase:
         return self.stage.published.edition.procedure
 
     @property
-    def has_body_last_word(self) -> bool:
+    def is_commission_decision_final(self) -> bool:
         return all(step.kind != "determine" for _, step in self.procedure.steps.values())
 
     async def move_clock(self, at: str) -> None:
@@ -80,7 +80,7 @@ class ScriptedCase:
             await self.stage.move_demo_clock(self.parse_local_time(at))
         self._last_action_time = at
 
-    async def wait_until_known_to(self, service: str, after: str) -> None:
+    async def wait_until_received_by(self, service: str, after: str) -> None:
         """Wait until a service has received the events of the command that returned `after`."""
         if after:
             clerk = await self.stage.get_client("clerk")
@@ -105,7 +105,7 @@ class ScriptedCase:
             await asyncio.sleep(0.02)
 
     async def fetch_case_state(self, after: str) -> dict[str, Any]:
-        """Return the case's state from the applicant's cabinet. A rival has none, so the clerk reads its state."""
+        """Return the case's state as the applicant sees it. For a competing application, the clerk reads it instead."""
         api = "notification" if self.is_rival else "cabinet"
         reader = await (self.stage.get_client("clerk") if self.is_rival else self.get_applicant_client())
         path, params = f"/api/{api}/v1/applications/{self.application}", {"after": after} if after else {}
@@ -159,7 +159,10 @@ class ScriptedCase:
         return str(done["after"])
 
     async def send_applicant_request(self, path: str, text: str | None) -> str:
-        """Send a request from the cabinet if the case was filed online, or else as the clerk, with a scan of it."""
+        """Send an applicant's request, such as a complaint, and return its consistency token.
+
+        If the case was filed online, the applicant sends the request. Otherwise the clerk enters it with a scan.
+        """
         payload: dict[str, Any] = {"text": text} if text else {}
         if self.is_filed_online:
             return str((await (await self.get_applicant_client()).command(path, payload))["after"])

@@ -89,13 +89,13 @@ async def ensure_subsistence_minimum_is_set(operator: Client, edition: Regulatio
             await operator.command(f"{LEGAL_ACTS_API_PATH}/{edition.act.code}/figures", figure_entry)
 
 
-async def renew_used_call(
+async def replace_used_call_for_applications(
     operator: Client, clerk: Client, procedure: str, day: datetime, move_clock: Callable[[datetime], Awaitable[None]]
 ) -> None:
-    """Replace the call that is open on this day by a new one with the same dates and money, if it has applications.
+    """If the call for applications that is open on this day has applications, replace it with an empty copy.
 
-    A call is ranked as a whole and its money is spent once, so a second playing would otherwise end differently. Only
-    a call that has not opened can be replaced, so the demo's clock goes back before its opening for that.
+    All applications of a call are ranked together and share its money, so playing an example twice in one call would
+    give another result. A call can be replaced only before it opens, so the demo clock is briefly moved back.
     """
     path = f"/api/intake/v1/procedures/{procedure}"
     calls = (await operator.get(path))["calls"] or ()

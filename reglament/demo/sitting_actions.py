@@ -33,7 +33,7 @@ class SittingActions:
         """Schedule a commission sitting with the application on its agenda."""
         starts_at = self.case.parse_local_time(act.sitting or act.at).isoformat()
         items = [self.case.application, *self.case.running_rivals.values()]
-        body = await self.case.stage.find_body(
+        body = await self.case.stage.find_deciding_body(
             self.case.example_case.member_usernames, self.case.parse_local_time(act.at)
         )
         agenda = {"body": body, "starts_at": starts_at, "place": "3-кабинет", "agenda": items}
@@ -62,7 +62,7 @@ class SittingActions:
             choice = "for" if index < act.in_favour else "against" if index < act.in_favour + act.against else "abstain"
             await self.case.send_command(member, f"{self.item_path}/votes", {"choice": choice})
         payload = {"reasons": "Шарттарға сәйкестігі талқыланды."}
-        if self.case.has_body_last_word and (
+        if self.case.is_commission_decision_final and (
             act.ground or find_complaint_rule(self.case.parse_local_time(act.at).date())
         ):
             ground = act.ground or self.case.announced_ground or self.hearing.choose_default_ground("decide")

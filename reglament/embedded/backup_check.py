@@ -63,7 +63,7 @@ async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, 
 
 @contextmanager
 def _open_temporary_postgres(home: Path, prefix: str) -> Iterator[PostgresCluster]:
-    """Start a bundled server, and use it under the backup's prefix, because the dumps name their roles with it."""
+    """Start a temporary PostgreSQL server with the backup's name prefix, because the dumps name their roles with it."""
     write_postgres_passwords(home)
     with EmbeddedPostgres(home) as server:
         variables = {"POSTGRES_HOST": str(server.socket), "POSTGRES_PREFIX": prefix}
@@ -98,7 +98,7 @@ async def _check_service(
 
 
 async def _find_problems(node: ServiceNode) -> AsyncIterator[ConsistencyProblem]:
-    """Check the hash chains and the documents' files, and build every read model, as the first start would."""
+    """Yield the problems in one service's restored data: broken hash chains, missing document files and failing read models."""
     link: HashChainLink | None = HashChainLink()
     while link is not None:
         problems, link = await check_stream_integrity(node.store, link, ROWS_PER_PAGE)

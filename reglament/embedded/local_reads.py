@@ -1,4 +1,4 @@
-"""Answers the portal's reads inside the process, because HTTP over a socket would take a third of a page's CPU time."""
+"""Handles the portal's API reads in process, because sending them over a socket would cost a third of a page's CPU time."""
 
 import asyncio
 
@@ -10,9 +10,10 @@ from services.portal.main import CONNECTION_LIMITS
 
 
 class LocalReadsTransport(httpx.AsyncHTTPTransport):
-    """Passes a request for JSON straight to the APIs' app, with all its middleware. Other requests use the socket.
+    """An HTTP transport that passes GET requests for JSON directly to the API's ASGI app, including its middleware.
 
-    Files must be streamed, which httpx cannot do inside a process, and a timeout must not cancel a command.
+    Other requests use the socket. Downloads do so because httpx cannot stream in process, and commands because a
+    timeout in process would cancel them.
     """
 
     def __init__(self, apis: ASGIApp) -> None:

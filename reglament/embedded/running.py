@@ -127,8 +127,8 @@ def run_demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, 
     return 1 if mismatches else 0
 
 
-def run_filling(cases: int, mode: str, as_json: bool, url: str | None) -> int:
-    """Fill the office of the running demo at `url`, or of the demo in `REGLAMENT_HOME`. Return the exit code."""
+def fill_demo_office_with_cases(cases: int, mode: str, as_json: bool, url: str | None) -> int:
+    """Create sample cases in the running demo at `url`, or else in the demo in `REGLAMENT_HOME`. Return the exit code."""
     console = Console(stderr=as_json, quiet=as_json)
     try:
         if url:

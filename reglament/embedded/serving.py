@@ -90,7 +90,7 @@ async def _serve_embedded_system(
     servers: Sequence[EmbeddedPostgres | LocalKafkaBroker],
     progress: ExitStack,
 ) -> None:
-    """Serve while `work` runs. `progress` shows the start at first, and in the end the stop."""
+    """Serve HTTP until `work` ends. `progress` holds the terminal's progress line, first for startup and later for shutdown."""
     url = f"http://127.0.0.1:{listener.getsockname()[1]}"
     watchdog = asyncio.ensure_future(_restart_dead_servers(servers, LogRotator(system.home.path)))
     try:

@@ -47,7 +47,7 @@ class ServiceProxies:
         return self._proxies[PORTAL_UPSTREAM_NAME]
 
     async def find_unready_services(self) -> dict[str, str]:
-        """Return the services that have no ready process, and the full disks that they report."""
+        """Return a reason for each service that has no ready process, plus any full disk that such a service reports."""
         reports = await asyncio.gather(*(proxy.find_failing_checks() for proxy in self._proxies.values()))
         problems: dict[str, str] = {}
         for service, failing in zip(self._proxies, reports, strict=True):

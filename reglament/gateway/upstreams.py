@@ -19,7 +19,7 @@ UPSTREAM_NAMES: tuple[str, ...] = get_args(UpstreamName)
 
 @cache
 def load_upstream_tls_context() -> ssl.SSLContext:
-    """Return the context that verifies a process with an https URL, by SSL_CERT_FILE or the system's authorities."""
+    """Return the TLS context for connecting to services over HTTPS. It trusts SSL_CERT_FILE, or else the system's authorities."""
     return allow_self_made_certificate_authority(ssl.create_default_context())
 
 

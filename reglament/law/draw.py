@@ -37,14 +37,14 @@ def write_diagram(
     extension = file_format or (_infer_format(output) if output else "svg")
     if extension == "pdf" and output is None and sys.stdout.isatty():
         raise InvalidArgument("a terminal cannot show a PDF; add -o FILE, or redirect the output")
-    content = _render_file(code, kind, extension, parse_language(language))
+    content = _render_diagram(code, kind, extension, parse_language(language))
     try:
         if output is None:
             _print_bytes(content)
         else:
             _replace_file(output, content)
     except BrokenPipeError:
-        raise  # The reader has had enough, as `head` does. Typer then exits quietly.
+        raise  # The reader, such as `head`, has closed the pipe. Typer then exits quietly.
     except OSError as error:
         raise InvalidArgument(f"{output or 'standard output'}: cannot write the file: {error.strerror}") from None
 
@@ -83,7 +83,7 @@ def _replace_file(path: Path, content: bytes) -> None:
 
 
 def _load_edition(code: str) -> RegulationEdition:
-    """Return the procedure. One that is given by its path gets its folder's display names, as it does when published."""
+    """Load the procedure named by a code or a YAML file's path. For a path, its folder's display names are loaded too."""
     try:
         edition, path = find_procedure_edition(code), Path(code)
     except OSError as error:
@@ -97,13 +97,13 @@ def _load_edition(code: str) -> RegulationEdition:
 
 
 @track_progress("Drawing the diagram")
-def _render_file(code: str, kind: DiagramKind, extension: DiagramFormat, language: Language) -> bytes:
-    """Draw a procedure from its files. One that was only uploaded has none here, so its installation draws it."""
+def _render_diagram(code: str, kind: DiagramKind, extension: DiagramFormat, language: Language) -> bytes:
+    """Render a procedure's diagram from its YAML files. If there are none locally, download it from the running installation."""
     try:
         edition = _load_edition(code)
     except InvalidArgument as unknown:
         is_code = PROCEDURE_CODE_PATTERN.fullmatch(code)
-        if is_code and (content := asyncio.run(_download_file(code, kind, extension, language))):
+        if is_code and (content := asyncio.run(_download_diagram(code, kind, extension, language))):
             return content
         raise InvalidArgument(f"{unknown}\n{OWN_PROCEDURE_HINT}") from None
     if kind not in list_diagram_kinds(edition):
@@ -111,8 +111,11 @@ def _render_file(code: str, kind: DiagramKind, extension: DiagramFormat, languag
     return render_diagram_file(edition, kind, extension, language)
 
 
-async def _download_file(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes | None:
-    """Return None if no installation is running, or if it does not have the procedure. Raises InvalidArgument."""
+async def _download_diagram(code: str, kind: DiagramKind, extension: str, language: Language) -> bytes | None:
+    """Download a procedure's diagram from the running installation. Raises InvalidArgument.
+
+    Return None if no installation is running, or if it does not have the procedure.
+    """
     import httpx  # These imports are slow, and most runs do not need them.
 
     from reglament.client.client import Answered

@@ -24,7 +24,7 @@ from shared.texts.texts import render_problem_text
 ModelT = TypeVar("ModelT", bound=BaseModel)
 ResultT = TypeVar("ResultT")
 EXIT_INVALID_INPUT = 2
-MAX_LOCATED_JSON_LENGTH = 100_000
+MAX_JSON_LENGTH_FOR_LINE_NUMBERS = 100_000
 HINT_BY_ERROR_TYPE = {
     "extra_forbidden": ": unknown field; correct its spelling or remove it",
     "missing": ": add it here",
@@ -114,7 +114,11 @@ def _require_unique_keys(path: Path, text: str, pairs: list[tuple[str, object]])
 def _find_line(text: str, loc: strict_yaml.YamlKeyPath) -> int | None:
     """Return the line of a key path, using the YAML parser, which reads nearly all JSON. Long files get no line."""
     with suppress(yaml.YAMLError):
-        return strict_yaml.find_line_of_key_path(text, loc) if loc and len(text) <= MAX_LOCATED_JSON_LENGTH else None
+        return (
+            strict_yaml.find_line_of_key_path(text, loc)
+            if loc and len(text) <= MAX_JSON_LENGTH_FOR_LINE_NUMBERS
+            else None
+        )
     return None
 
 

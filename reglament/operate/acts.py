@@ -61,7 +61,10 @@ def _prompted_text_option(prompt: str) -> Any:
 
 
 def _prompt_for_registration_day(ctx: typer.Context, param: typer.CallbackParam, day: datetime | None) -> Any:
-    """Ask for a day that was not given. A script that gives the other dates is not asked: its act has no registration."""
+    """Prompt for the day on which the act was registered, if the option was not given.
+
+    A script that passes `--since` and no registration number is not prompted: its act is taken to need no registration.
+    """
     if day or not (sys.stdin.isatty() or "since" not in ctx.params or ctx.params.get("registered_as")):
         return day
     return typer.prompt(

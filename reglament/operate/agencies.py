@@ -35,14 +35,14 @@ def _require_name_for_path(name: str) -> str:
 
 
 def _require_decoded_text(text: str | None) -> str | None:
-    """Refuse bytes that are not UTF-8, which Python passes on as surrogates and no request can carry."""
+    """Reject an argument that is not valid UTF-8. Python turns such bytes into surrogates, which a JSON request cannot hold."""
     if text and re.search("[\ud800-\udfff]", text):
         raise typer.BadParameter("the text isn't in UTF-8; switch the terminal or the script to UTF-8")
     return text
 
 
 def _require_known_codes(option: typer.CallbackParam, codes: list[str] | None) -> list[str] | None:
-    """Name an unknown right or question, which the API's refusal does not."""
+    """Reject an unknown access right or question code and name it, because the API's error would not say which one is wrong."""
     from shared.identity.agencies import AgencyRight, RegisterQuestion
 
     known = list(map(str, AgencyRight if option.name == "right" else RegisterQuestion))
@@ -109,7 +109,7 @@ def add_agency(
     secrets = call_api(lambda client: client.command(AGENCIES_PATH, body))
     print_result(secrets, as_json, lambda _: _format_secrets(f"Added {name}.", secrets))
     if kafka:
-        _print_kafka_steps(name)
+        _print_kafka_setup_steps(name)
 
 
 @app.command("list")
@@ -155,7 +155,7 @@ def change_agency(
     call_api(lambda client: client.command(f"{AGENCIES_PATH}/{name}", body, method="PATCH"))
     print_result(_fetch_agency(name), as_json, _format_agency)
     if kafka:
-        _print_kafka_steps(name)
+        _print_kafka_setup_steps(name)
 
 
 @app.command("renew")
@@ -183,7 +183,7 @@ def resume_hook(name: NameArgument, as_json: JsonOutputOption = False) -> None:
 def end_agency(name: NameArgument, as_json: JsonOutputOption = False) -> None:
     """End an agency's access. This cannot be undone, and its name cannot be used again."""
     call_api(lambda client: client.command(f"{AGENCIES_PATH}/{name}/end"))
-    print_result(_fetch_agency(name), as_json, _format_end)
+    print_result(_fetch_agency(name), as_json, _format_agency_ended_message)
 
 
 def _fetch_agency(name: str) -> dict[str, Any]:
@@ -234,8 +234,8 @@ With these variables set, the developer can read the first events:
 The API is described at {url}/api/agencies/v1/docs"""
 
 
-def _print_kafka_steps(name: str) -> None:
-    """Say what else the topic needs. This goes to standard error, so that it also suits --json."""
+def _print_kafka_setup_steps(name: str) -> None:
+    """Print the remaining steps for setting up an agency's Kafka topic. They go to stderr, to keep --json output valid."""
     steps = f"""
 The Kafka topic agency.{name} needs an installation with Kafka (`reglament stack` or Docker), and these steps:
 
@@ -248,7 +248,7 @@ Other machines reach Kafka only if KAFKA_AGENCIES and KAFKA_AGENCIES_PEM are set
     typer.echo(steps, err=True)
 
 
-def _format_end(agency: dict[str, Any]) -> str:
+def _format_agency_ended_message(agency: dict[str, Any]) -> str:
     notes = [f"Ended {agency['name']}. Its secrets no longer work, and it gets no more events."]
     if "pay" in agency["rights"]:
         notes.append("Tokens that it already has for payment orders expire within five minutes.")
@@ -265,14 +265,14 @@ def _format_agency(agency: dict[str, Any]) -> str:
 
 
 def _format_detail(label: str, text: str) -> str:
-    """Wrap the text in its own column. A code or an address is never split."""
+    """Format one labelled line of an agency's description, wrapping the text without splitting codes or URLs."""
     head = f"  {label:12}"
     lines = textwrap.wrap(text, LINE_COLUMNS - len(head), break_long_words=False, break_on_hyphens=False)
     return head + f"\n{' ' * len(head)}".join(lines)
 
 
 def _list_agency_details(agency: dict[str, Any]) -> Iterator[tuple[str, str | None]]:
-    """Yield the label and the text of each line. A line without a text is left out."""
+    """Yield (label, text) for each line of an agency's description. The caller omits lines without text."""
     yield "ended", _format_time(agency["ended_at"])
     yield "ground", agency["ground"]
     for name in ("rights", "procedures", "questions"):

@@ -75,7 +75,7 @@ def download_archived_revocation_list(
     """Download a revocation list that confirmed a signature, but is too large to be embedded in the signed document."""
     if not re.fullmatch("[0-9a-f]{64}", sha256):
         raise typer.BadParameter("give the 64 hexadecimal digits that `reglament paper check` prints")
-    content = call_api(lambda client: _fetch_archived_list(client, sha256), "Downloading the list")
+    content = call_api(lambda client: _fetch_archived_revocation_list(client, sha256), "Downloading the list")
     if content is None:
         raise typer.BadParameter("this installation has no revocation list with that digest")
     try:
@@ -86,7 +86,7 @@ def download_archived_revocation_list(
     print_lines([str(path)])
 
 
-async def _fetch_archived_list(client: "Client", sha256: str) -> bytes | None:
+async def _fetch_archived_revocation_list(client: "Client", sha256: str) -> bytes | None:
     from http import HTTPStatus
 
     from reglament.client.client import Answered
@@ -102,7 +102,7 @@ async def _fetch_archived_list(client: "Client", sha256: str) -> bytes | None:
 
 
 def describe_time_stamp(signed: "VerifiedSignature") -> str:
-    """Return what is known of a signature's time stamp, as the end of a line. It is empty if there is none."""
+    """Describe a signature's time stamp, as a suffix for a line of output. Return an empty string if there is no time stamp."""
     if stamp := signed.time_stamp:
         return f"; time stamp of {stamp.at:%d.%m.%Y %H:%M} UTC by {stamp.service.certificate_holder.name}"
     return "; its time stamp could not be verified" if signed.has_time_stamp else ""
@@ -162,14 +162,14 @@ async def _check_revocation_lists(
     for sources in trust.revocation_lists:
         for source in sources:
             await source.refresh()
-            yield str(source.location), *_check_loaded_list(source, sources[0])
+            yield str(source.location), *_check_loaded_revocation_list(source, sources[0])
     covered = {base.latest.issuer for base, *_ in trust.revocation_lists if base.latest}
     for issuer in trust.issuers:
         if must_cover_all_issuers and issuer not in covered:
             yield issuer.certificate_holder.name, False, "it has no revocation list, and `ocsp` is not set"
 
 
-def _check_loaded_list(source: "RevocationListSource", base: "RevocationListSource") -> tuple[bool, str]:
+def _check_loaded_revocation_list(source: "RevocationListSource", base: "RevocationListSource") -> tuple[bool, str]:
     from shared.eds.streebog import load_nettle_library
 
     if (found := source.latest) is None:

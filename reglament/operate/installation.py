@@ -92,7 +92,7 @@ def create_backup_key(
 
 @contextmanager
 def _report_interruption() -> Iterator[None]:
-    """Make SIGTERM act like Ctrl-C, so that the command deletes its unfinished work, and say why it has ended."""
+    """Make SIGTERM act like Ctrl-C, so that the command deletes its unfinished work. Tell the user if either happens."""
     from reglament.foreground import stop_on_sigterm
 
     stop_on_sigterm()

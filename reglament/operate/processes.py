@@ -131,7 +131,10 @@ def restart(
 
 
 def prepare_process_command(context: typer.Context) -> None:
-    """Let `process topics` find the running stack. The processes themselves know nothing about their supervisor."""
+    """Before `reglament process topics` runs, point it at the Kafka brokers of the locally running stack.
+
+    This is done here because the code of the processes knows nothing about the stack that supervises them.
+    """
     if context.invoked_subcommand == "topics":
         from reglament.stack.kafka_variables import use_kafka_of_running_stack
 

@@ -1,4 +1,4 @@
-"""The variables that point a process at the stack's own Kafka brokers."""
+"""The environment variables that point a process at the Kafka brokers that `reglament stack` runs."""
 
 import os
 from collections.abc import Sequence
@@ -22,10 +22,10 @@ def build_kafka_variables(ports: Sequence[int]) -> dict[str, str]:
 
 
 def find_stack_kafka_variables(home: Path) -> dict[str, str]:
-    """Return the variables with which a command in another terminal administers the Kafka of the stack in `home`.
+    """Return the environment variables that a separate command needs to administer the Kafka of the stack running in `home`.
 
-    There are none if no stack runs there, or if KAFKA_BOOTSTRAP names other brokers. The stack's agencies file matters
-    most: without it, `reglament process topics` would take every agency's access away.
+    The result is empty if no stack runs there, or if KAFKA_BOOTSTRAP is set. It includes the path of the stack's
+    agencies file, without which `reglament process topics` would revoke every agency's access.
     """
     try:
         state = None if os.environ.get("KAFKA_BOOTSTRAP") else read_stack_state(home)
@@ -38,9 +38,9 @@ def find_stack_kafka_variables(home: Path) -> dict[str, str]:
 
 
 def use_kafka_of_running_stack() -> None:
-    """Configure this process for the stack that runs in the home folder, unless KAFKA_BOOTSTRAP names other brokers.
+    """Point this process at the Kafka brokers of the locally running stack, unless KAFKA_BOOTSTRAP is set.
 
-    Agencies that were added to the file since the stack started get their generated passwords.
+    Also generate passwords for the agencies that were added to the agencies file after the stack started.
     """
     with suppress(InstallationHomeUnusable):  # A process under another process manager needs no home folder.
         if variables := find_stack_kafka_variables(find_data_folder()):

@@ -16,8 +16,8 @@ from shared.contracts.topics import SERVICES
 SMTP_PASSWORD_FILE = "smtp-password"  # noqa: S105 - a file name
 """The mail server's password. The file is empty until the operator fills it in."""
 
-NO_KEYSTORE_FILE = "agencies.pem"
-"""An empty file. Compose mounts it in the broker's container unless KAFKA_AGENCIES_PEM names the operator's own."""
+PLACEHOLDER_KEYSTORE_FILE = "agencies.pem"
+"""An empty placeholder that Compose mounts as the broker's TLS keystore when KAFKA_AGENCIES_PEM is not set."""
 
 DEMO_OPERATOR_TOKEN_FILE = "demonstration-operator"  # noqa: S105 - a file name
 """The token with which a demo creates its data. The file is empty in a real installation."""
@@ -33,7 +33,7 @@ def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:
     write_postgres_passwords(home.path)
     write_missing_passwords(folder, ["postgres-admin", "grafana-admin"])
     write_kafka_passwords(folder, ("admin", *SERVICES, *agencies))
-    for name in (SMTP_PASSWORD_FILE, NO_KEYSTORE_FILE):
+    for name in (SMTP_PASSWORD_FILE, PLACEHOLDER_KEYSTORE_FILE):
         if not (folder / name).exists():
             write_secret(folder / name, "")
     write_secret(folder / "secret", home.secret.hex())

@@ -90,7 +90,7 @@ class Supervisor:
 
     @property
     def readiness_by_process(self) -> dict[str, bool]:
-        """Whether each process serves, or as a one-time job has finished."""
+        """Whether each process is ready, by name. A one-time job counts as ready once it has finished."""
         return {m.child.name: m.child.phase in (ProcessPhase.READY, ProcessPhase.DONE) for m in self._replicas}
 
     def find_failing_process(self, min_failures: int) -> str | None:
@@ -206,11 +206,11 @@ class Supervisor:
                 "".join(f"http://127.0.0.1:{port}\n" for port in ready),
             )
         if rows != self._state.processes:
-            self._write_if_changed(self._home / PROMETHEUS_TARGETS_FILE, self._list_prometheus_targets())
+            self._write_if_changed(self._home / PROMETHEUS_TARGETS_FILE, self._format_prometheus_targets())
             write_stack_state(self._home, state := replace(self._state, processes=rows))
             self._state = state
 
-    def _list_prometheus_targets(self) -> str:
+    def _format_prometheus_targets(self) -> str:
         return json.dumps(
             [
                 {"targets": [f"127.0.0.1:{m.port}"], "labels": {"process": m.definition.name, "instance": m.child.name}}

@@ -35,7 +35,7 @@ from reglament.storage.backup_encryption import (
     encrypt_to_file,
     parse_public_keys,
 )
-from reglament.storage.external_postgres import require_server_of_home, should_ignore_postgres_host
+from reglament.storage.external_postgres import require_no_foreign_databases, should_ignore_postgres_host
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
@@ -48,7 +48,7 @@ STAGING_FOLDER = "unfinished"
 RECORD_BACKUP_SQL = "insert into backups(taken_at, is_encrypted) values($1, $2) on conflict do nothing"
 LOCK_EVENTS_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin; lock table events in exclusive mode"
 BEGIN_SNAPSHOT_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin isolation level repeatable read read only"
-PipeUser = Callable[[IO[bytes]], None]
+PipeHandler = Callable[[IO[bytes]], None]
 
 
 async def create_backup(
@@ -67,7 +67,7 @@ async def create_backup(
     with open_postgres(home, ignore_host=ignore_host) as cluster:
         await require_connection(cluster)
         if isinstance(cluster, Settings):
-            await require_server_of_home(home, cluster)
+            await require_no_foreign_databases(home, cluster)
         with lock_backup_folder(folder), _use_staging_folder(folder) as staging:
             taken_at, files = await _dump_databases(home, cluster, services, staging, keys)
             if is_full:
@@ -82,7 +82,7 @@ async def create_backup(
 
 @contextlib.contextmanager
 def lock_backup_folder(folder: Path) -> Iterator[None]:
-    """Create and lock the folder. A second backup would take the one in progress for abandoned, and delete it."""
+    """Create and lock the backup folder. Without the lock, a concurrent backup would delete this one's unfinished files."""
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         TemporaryFile(dir=folder).close()
@@ -189,7 +189,8 @@ async def _dump_databases(
 ) -> tuple[datetime, list[Path]]:
     """Dump the databases as of one instant, and return that instant and the files.
 
-    The small vault is dumped at once. A snapshot of it would keep the key of a person who is erased meanwhile on the disk.
+    The small key vault is dumped immediately instead of from a snapshot. An open snapshot would keep a person's
+    encryption key on disk even if that person's data is erased during the backup.
     """
     is_full = set(services) == set(SERVICES)
     names = [*services, *(_list_demo_clock_databases(home) if is_full else ())]
@@ -210,7 +211,7 @@ async def _dump_databases(
 
 @contextlib.asynccontextmanager
 async def _hold_snapshot(cluster: PostgresCluster, name: str) -> AsyncIterator[str]:
-    """Yield the id under which pg_dump can read the database as it is now. It delays no writer and no subscriber."""
+    """Yield the id of a snapshot from which pg_dump can read the database as it is now. Holding it blocks no other work."""
     async with open_session(cluster.build_database_dsn(get_database_name(name))) as connection:
         await connection.execute(BEGIN_SNAPSHOT_SQL)
         yield await connection.fetchval("select pg_export_snapshot()")
@@ -243,7 +244,7 @@ def _list_demo_clock_databases(home: Path) -> list[str]:
 def _write_vault_files(
     home: Path, folder: Path, public_keys: Sequence[Recipient], taken_at: datetime, prefix: str
 ) -> None:
-    """Write the installation's secrets, the time of the backup and the prefix of the roles that its dumps name."""
+    """Write the installation's secrets into the backup, with the backup's time and the name prefix of its database roles."""
     contents = {name: (home / name).read_bytes() for name in SECRET_FILES}
     contents[BACKUP_TIME_FILE] = json.dumps({"at": taken_at.isoformat(), "postgres_prefix": prefix}).encode()
     for name, content in contents.items():
@@ -254,7 +255,11 @@ def _write_vault_files(
 
 
 def run_postgres_tool(
-    program: str, dsn: str, *arguments: str, write_input: PipeUser | None = None, read_output: PipeUser | None = None
+    program: str,
+    dsn: str,
+    *arguments: str,
+    write_input: PipeHandler | None = None,
+    read_output: PipeHandler | None = None,
 ) -> None:
     """Run a PostgreSQL client program, such as pg_dump, against a database. Raises BackupOrRestoreError if it fails.
 

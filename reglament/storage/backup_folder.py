@@ -28,7 +28,7 @@ VAULT_NAME_PATTERN = re.compile(rb"\0(?P<prefix>\w*)reglament_vault")
 
 
 class BackupDescription(NamedTuple):
-    """What a full backup says about itself."""
+    """The metadata of a full backup: whether it is of a demo, when it was taken, and the name prefix of its databases."""
 
     is_demo: bool
     taken_at: datetime
@@ -98,7 +98,7 @@ class BackupFolder:
             ) from None
 
     def _read_prefix_from_dump(self) -> str:
-        """Return the prefix of the database that the vault's dump names. Earlier releases recorded it nowhere else."""
+        """Read the database name prefix from the header of the key vault's dump. Older backups record it nowhere else."""
         with suppress(FileNotFoundError), self.locate_file("vault/vault.dump").open("rb") as dump:
             if name := VAULT_NAME_PATTERN.search(dump.read(DUMP_HEADER_BYTES)):
                 return name["prefix"].decode()

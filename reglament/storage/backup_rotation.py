@@ -27,7 +27,7 @@ from reglament.storage.home_folder import write_owner_only_file
 FOLDER_NAME_FORMAT = "reglament-%Y%m%dT%H%M%SZ"
 FOLDER_NAME_PATTERN = re.compile(r"reglament-\d{8}T\d{6}Z")
 OWNER_FILE = "rotated-by"
-"""Identifies the installation that may delete the backup. Without this file, the backup is kept for ever."""
+"""The file in a backup that identifies the installation allowed to delete it. A backup without this file is never deleted."""
 SERIES_KEY_FILE = "backup-series"
 MACHINE_ID_FILE = Path("/etc/machine-id")
 OTHER_SERIES_WARNING = """\
@@ -42,7 +42,7 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
     Raises BackupOrRestoreError.
     """
     require_installation(home)
-    owner = _identify_owner(home)
+    owner = _compute_owner_id(home)
     with lock_backup_folder(folder):
         new = folder / datetime.now(UTC).strftime(FOLDER_NAME_FORMAT)
         new.mkdir(mode=0o700)
@@ -59,11 +59,11 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
     return files
 
 
-def _identify_owner(home: Path) -> str:
-    """Return the text that marks this home's backups.
+def _compute_owner_id(home: Path) -> str:
+    """Return the id that marks this installation's backups as its own.
 
-    It differs for a restored installation, because the key is in no backup. It also differs for a copy of the home at
-    another path or on another machine. So such a clone does not delete the backups of its original.
+    A restored installation gets another id, because the key behind it is never backed up. So does a copy of the home at
+    another path or on another machine. Such a clone therefore does not delete the backups of its original.
     """
     if not (key := home / SERIES_KEY_FILE).exists():
         write_owner_only_file(key, secrets.token_hex(16))
@@ -72,10 +72,11 @@ def _identify_owner(home: Path) -> str:
 
 
 def delete_old_backups(new: Path, keep: int) -> None:
-    """Delete the unfinished backups beside `new`, and the oldest complete ones beyond `keep`.
+    """Delete this installation's interrupted backups next to `new`, and its oldest complete ones beyond `keep`.
 
-    `new` always stays, even if the clock was set back and its name is not the latest. A backup that has lost files since
-    it was finished displaces no complete one. But it stays for its time, because its vault may be stored elsewhere.
+    `new` is always kept, even if the clock was set back and its name is not the latest. A finished backup that has
+    since lost files does not count as complete. It is still kept while it is among the newest `keep`, because the
+    operator may have moved its key vault elsewhere.
     """
     owner = _read_owner(new)
     earlier = [backup for backup in _list_backups(new.parent) if backup != new and _read_owner(backup) == owner]
@@ -118,7 +119,7 @@ def _is_complete(backup: Path) -> bool:
 
 
 def _was_finished(backup: Path) -> bool:
-    """Return False for a backup that was interrupted: it has no dumps in their place yet, or still has its staging folder."""
+    """Return whether the backup ran to its end. An interrupted one has no `services` folder, or still has its staging folder."""
     return os.access(backup / "services", os.F_OK) and not os.access(backup / STAGING_FOLDER, os.F_OK)
 
 

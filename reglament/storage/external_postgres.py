@@ -1,6 +1,6 @@
 """Use a PostgreSQL server that the operator installed, for `reglament run` and `reglament stack`.
 
-The home folder remembers its server, and the vault's database has a comment that identifies its installation. A
+The home folder records which server it uses, and a comment on the key vault's database identifies the installation. A
 forgotten or mistyped variable then stops the start, instead of starting an empty installation or taking over the
 databases of another one.
 """
@@ -26,7 +26,7 @@ from shared.environment import ConfigurationError
 SERVER_RECORD_FILE = "postgres-server"
 SELECT_DATABASE_OWNER_SQL = "select pg_get_userbyid(datdba)::text from pg_database where datname = $1"
 SELECT_DATABASE_COMMENT_SQL = "select shobj_description(oid, 'pg_database') from pg_database where datname = $1"
-WAS_LOGIN_CHECKED_SQL = "select coalesce(system_user ~ '^(scram-sha-256|md5|password):', false)"
+WAS_LOGIN_AUTHENTICATED_SQL = "select coalesce(system_user ~ '^(scram-sha-256|md5|password):', false)"
 LOGIN_REFUSALS = (
     asyncpg.InvalidAuthorizationSpecificationError,
     asyncpg.InvalidCatalogNameError,
@@ -57,7 +57,7 @@ def find_external_postgres(home: Path) -> Settings | None:
 
 
 async def should_ignore_postgres_host(home: Path) -> bool:
-    """Return True, with the warning of `reglament run`, if the home uses the bundled server despite POSTGRES_HOST.
+    """Return True, and print a warning, if this installation uses the bundled PostgreSQL although POSTGRES_HOST is set.
 
     Under Docker, a home that once ran the bundled server may now serve the one in POSTGRES_HOST, and its bundled data is
     then outdated. So the stopped bundled server is used only if the other one certainly lacks this home's databases.
@@ -98,10 +98,12 @@ def record_server(home: Path, server: Settings) -> None:
 
 
 async def claim_databases(home: Path, server: Settings) -> None:
-    """Record on both sides that the databases on this server belong to this home."""
+    """Link the databases on this server to this installation, with a file in its home folder and a database comment."""
     record_server(home, server)
     async with open_session(server.build_database_dsn("postgres")) as admin:
-        await admin.execute(f"comment on database {_get_vault_name(server)} is '{_build_installation_comment(home)}'")
+        await admin.execute(
+            f"comment on database {_get_vault_database_name(server)} is '{_build_installation_comment(home)}'"
+        )
 
 
 async def prepare_external_postgres(home: Path, server: Settings) -> None:
@@ -123,7 +125,7 @@ async def prepare_external_postgres(home: Path, server: Settings) -> None:
 
 
 async def require_usable_server(server: Settings) -> None:
-    """Raise RequirementsNotMet if Reglament cannot run on the server, and print a warning for each lesser fault."""
+    """Raise RequirementsNotMet if Reglament cannot run on this PostgreSQL server. Print a warning for each lesser problem."""
     requirements = await check_postgres_requirements(server, stores.DATABASES)
     if unmet := [f"PostgreSQL, {r.name}: {r.says}" for r in requirements if r.to_start and not r.met]:
         raise RequirementsNotMet("\n".join(unmet))
@@ -131,8 +133,8 @@ async def require_usable_server(server: Settings) -> None:
 
 
 async def require_own_databases(home: Path, server: Settings) -> None:
-    """Raise InstallationHomeUnusable if this installation's databases are missing, or the server has another's."""
-    recorded, current, name = _read_recorded_server(home), _describe_server(server), _get_vault_name(server)
+    """Raise InstallationHomeUnusable if the server lacks this installation's databases, or has those of another installation."""
+    recorded, current, name = _read_recorded_server(home), _describe_server(server), _get_vault_database_name(server)
     async with open_session(server.build_database_dsn("postgres")) as admin:
         has_databases = await admin.fetchval(SELECT_DATABASE_OWNER_SQL, name) is not None
     if recorded and not has_databases:
@@ -142,10 +144,10 @@ async def require_own_databases(home: Path, server: Settings) -> None:
         )
     await _require_no_other_claim(home, server)
     if has_databases and recorded != current:
-        await _require_passwords_of_home(home, server)
+        await _require_stored_password_works(home, server)
 
 
-async def require_server_of_home(home: Path, server: Settings) -> None:
+async def require_no_foreign_databases(home: Path, server: Settings) -> None:
     """Raise InstallationHomeUnusable if the databases on this server are known to be another installation's.
 
     A backup with the keys of one installation and the databases of another would look complete, but be useless.
@@ -158,13 +160,13 @@ async def require_server_of_home(home: Path, server: Settings) -> None:
 
 async def _may_have_databases_of_home(home: Path, server: Settings) -> bool:
     async with open_session(server.build_database_dsn("postgres")) as admin:
-        has_databases = await admin.fetchval(SELECT_DATABASE_OWNER_SQL, _get_vault_name(server)) is not None
+        has_databases = await admin.fetchval(SELECT_DATABASE_OWNER_SQL, _get_vault_database_name(server)) is not None
     return has_databases and not await _is_claimed_by_another_home(home, server)
 
 
 async def _is_claimed_by_another_home(home: Path, server: Settings) -> bool:
     async with open_session(server.build_database_dsn("postgres")) as admin:
-        comment: str = await admin.fetchval(SELECT_DATABASE_COMMENT_SQL, _get_vault_name(server)) or ""
+        comment: str = await admin.fetchval(SELECT_DATABASE_COMMENT_SQL, _get_vault_database_name(server)) or ""
     return comment.startswith(INSTALLATION_COMMENT_PREFIX) and comment != _build_installation_comment(home)
 
 
@@ -175,15 +177,15 @@ async def _require_no_other_claim(home: Path, server: Settings) -> None:
         )
 
 
-async def _require_passwords_of_home(home: Path, server: Settings) -> None:
-    """Raise InstallationHomeUnusable unless the server checks a service's password, and accepts the one in the home."""
+async def _require_stored_password_works(home: Path, server: Settings) -> None:
+    """Raise InstallationHomeUnusable unless the server requires a password for a service, and accepts this installation's."""
     if error := await _try_service_login(server):
         raise InstallationHomeUnusable(
             f"the server already has an installation, and the passwords in {home} do not open it ({error});"
             f" {OTHER_INSTALLATION_REMEDY}"
         )
     async with open_session(server.build_database_dsn(get_database_name("intake"), "intake")) as service:
-        if not await service.fetchval(WAS_LOGIN_CHECKED_SQL):
+        if not await service.fetchval(WAS_LOGIN_AUTHENTICATED_SQL):
             raise InstallationHomeUnusable(
                 f"the server already has an installation, and checks no passwords, so it may not be the one in {home};"
                 " in pg_hba.conf, use the method scram-sha-256, or choose another POSTGRES_PREFIX"
@@ -191,7 +193,7 @@ async def _require_passwords_of_home(home: Path, server: Settings) -> None:
 
 
 async def _require_expected_owners(server: Settings) -> None:
-    """Raise RequirementsNotMet for a database that somebody created by hand, in which the migrations may create nothing."""
+    """Raise RequirementsNotMet if a database has an unexpected owner, as when created by hand. Migrations could not use it."""
     async with open_session(server.build_database_dsn("postgres")) as admin:
         for name in stores.DATABASES:
             database, expected = (
@@ -213,7 +215,7 @@ async def _try_service_login(server: Settings) -> Exception | None:
         return error
 
 
-def _get_vault_name(server: Settings) -> str:
+def _get_vault_database_name(server: Settings) -> str:
     return server.database_name_prefix + get_database_name("vault")
 
 

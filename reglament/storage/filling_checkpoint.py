@@ -1,4 +1,4 @@
-"""The progress of the filling of a demo's office. It is stored beside the demo clock, so it survives a restart."""
+"""The saved progress of the job that fills a demo office with sample cases, so that the job can resume after a restart."""
 
 from dataclasses import astuple, dataclass, field
 from datetime import datetime
@@ -30,11 +30,11 @@ SAVE_CHECKPOINT_SQL = """
 
 @dataclass
 class FillingCheckpoint:
-    """How far the filling has come.
+    """How far the job that creates the demo's sample cases has got.
 
-    - `done_until`: the legal time of the last planned action that was sent, with all before it.
-    - `abandoned`: the positions in the plan of the cases whose course a user has changed meanwhile.
-    - `office_time`: the legal time at which visitors last left the filled office. It is None until the filling ends.
+    - `done_until`: the simulated time up to which all planned actions have been sent.
+    - `abandoned`: the indexes of the planned cases that the job gave up, because a user changed them meanwhile.
+    - `office_time`: the latest simulated time reached in the main office. It is None until the job ends.
     - `example_office_time`: the same for the example office. It is None until that office is filled, which happens first.
     """
 

@@ -27,6 +27,6 @@ def write_missing_passwords(folder: Path, names: Iterable[str]) -> None:
 
 
 def write_secret(path: Path, text: str) -> None:
-    """Write a secret that a container with another user id can read. Its folder keeps other users out."""
+    """Write a secret file that is world-readable, so that containers can read it. Only its private folder protects it."""
     write_owner_only_file(path, text)
     path.chmod(0o644)

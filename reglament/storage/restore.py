@@ -80,7 +80,7 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
     backup.require_intact_files([file])
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation; restore all services into it")
-    _require_backup_of_home(backup, home)
+    _require_backup_of_same_installation(backup, home)
     if pid := find_home_owner(home):
         raise BackupOrRestoreError(f"{home} is in use by a running installation (process {pid}); stop it first")
     with open_postgres(home, new=True, ignore_host=await should_ignore_postgres_host(home)) as postgres:
@@ -96,7 +96,7 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
         return (await stores.prepare_databases(postgres, InstallationHome.open(home).demonstration))[service]
 
 
-def _require_backup_of_home(backup: BackupFolder, home: Path) -> None:
+def _require_backup_of_same_installation(backup: BackupFolder, home: Path) -> None:
     """Raise BackupOrRestoreError if the backup has another installation's secret. A partial backup has none."""
     if (
         backup.locate_file("vault/secret").exists()
@@ -183,7 +183,7 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
 
 
 def _require_same_prefix(backup: BackupFolder, cluster: PostgresCluster) -> None:
-    """Raise BackupOrRestoreError if the dumps would give their tables to the roles of another prefix."""
+    """Raise BackupOrRestoreError if the backup was taken with another POSTGRES_PREFIX: its dumps would name the wrong roles."""
     prefix = backup.read_description().postgres_prefix
     if prefix != cluster.database_name_prefix:
         remedy = f"set POSTGRES_HOST and POSTGRES_PREFIX={prefix}" if prefix else "unset POSTGRES_PREFIX"

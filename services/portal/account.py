@@ -49,7 +49,7 @@ async def _render_account(
 
 
 async def fetch_account_security(visit: PortalRequestContext) -> dict[str, Any]:
-    """Fetch the limits of the user's login and the notices about the account."""
+    """Fetch what the user's current login is restricted to, and the notices about changes to the user's account."""
     security = await none_if_forbidden_or_not_found(visit.api.get(f"{MY_ACCOUNT_PATH}/security"))
     return security or {"limited_to": None, "by_certificate": False, "notices": []}
 

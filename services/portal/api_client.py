@@ -93,7 +93,7 @@ def read_token_claims(token: str | None) -> Mapping[str, Any]:
 async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> ResultT | None:
     """Await an API call. Return None if the user may not see the resource (403 or 404).
 
-    The user did not ask for that resource, so the API is told not to record a refusal in the security log.
+    The page makes the call on its own initiative, so the API is told not to record a refusal in the security log.
     """
     token = _is_call_optional.set(True)
     try:

@@ -1,7 +1,7 @@
 """Upload the files that a user chose for the documents of a form.
 
-An uploaded file stays in the form as a ticked checkbox, `<field>.<code>.kept`. So the user can add files one after
-another, remove each of them, and loses none when the form comes back with an error.
+Each uploaded file stays in the form as a ticked checkbox named `<field>.<code>.kept`. This lets the user add files one
+by one and remove any of them, and no file is lost when the form is shown again with an error.
 """
 
 from collections.abc import Iterator, Mapping
@@ -16,13 +16,13 @@ from services.portal.forms import KEPT_FILE_SEPARATOR, FormField, list_chosen_fi
 from services.portal.visit import PortalRequestContext
 
 MAX_SHOWN_FILE_NAME_CHARACTERS = 80
-FILE_REFUSAL_STATUSES = (413, 422)
+FILE_REFUSED_HTTP_STATUSES = (413, 422)
 
 
 async def upload_chosen_files(
     visit: PortalRequestContext, fields: list[FormField], submitted: dict[str, list[Any]]
 ) -> None:
-    """Upload the chosen files, and move each accepted one to its document's kept files in `submitted`.
+    """Upload the files chosen in a form, and record each accepted file in `submitted`, under its document's `.kept` input.
 
     A refused file does not stop the others. Afterwards, raise an ApiError that names every refused file.
     """
@@ -45,13 +45,13 @@ async def upload_chosen_files(
         if chosen:
             submitted[f"{name}.uploaded"] = ["yes"]
     if refusals:
-        raise _combine_refusals(refusals)
+        raise _merge_upload_errors(refusals)
 
 
-async def copy_kept_files(
+async def copy_files_from_other_case(
     visit: PortalRequestContext, fields: list[FormField], submitted: Mapping[str, list[Any]]
 ) -> None:
-    """Upload again, for the applicant in the form, the ticked files that came from another case (`copy_from`)."""
+    """Copy the files that a form takes over from another case (`copy_from`), by uploading them for the new applicant."""
     for form_field, option in _iter_document_options(fields):
         source, kept = (
             form_field.schema.get("copy_from"),
@@ -82,8 +82,8 @@ async def _upload_file(visit: PortalRequestContext, submitted: Mapping[str, list
 
     If there is no application yet, the applicant is identified by the identification number typed in the form.
 
-    Each upload gets a new idempotency key, because the same file may be sent under another name or for another person.
-    The API stores the file only once.
+    Each upload gets a new idempotency key, because the same file may be sent again under another name or for another
+    person. The API still stores identical content only once.
     """
     number = submitted.get("applicant.number")
     files = {"file": (file.filename, await file.read(), file.content_type)}
@@ -92,15 +92,21 @@ async def _upload_file(visit: PortalRequestContext, submitted: Mapping[str, list
 
 
 def _raise_unless_file_is_refused(problem: ApiError) -> None:
-    """Raise an error that would stop every upload. An invalid identification number is shown at the applicant's field."""
+    """Raise the error unless it concerns only the one file, because any other error would fail every upload.
+
+    An error about the identification number is moved to the applicant's field of the form.
+    """
     if any(error["pointer"] == "/number" for error in problem.details.get("errors") or ()):
         raise problem.with_prefixed_error_field_paths("/applicant") from problem
-    if not problem.details or problem.status not in FILE_REFUSAL_STATUSES:
+    if not problem.details or problem.status not in FILE_REFUSED_HTTP_STATUSES:
         raise problem
 
 
-def _combine_refusals(refusals: list[ApiError]) -> ApiError:
-    """Return one error with all these errors, because a form shows one message per field. Advice follows its files."""
+def _merge_upload_errors(refusals: list[ApiError]) -> ApiError:
+    """Merge the errors of several refused files into one, because a form shows only one message per field.
+
+    Errors with the same advice are listed together, followed by that advice.
+    """
     errors = [refusal.details["errors"][0] for refusal in refusals]
     causes_by_advice: dict[str, list[str]] = {}
     for error in errors:

@@ -13,11 +13,11 @@ from services.portal.conversation.sections import (
     COMMANDS_IN_OWN_SECTIONS,
     fetch_conversation,
     group_mistake_commands,
-    prepare_forms_in_place,
+    prepare_inline_forms,
 )
 from services.portal.diagrams.progress import render_case_figure
 from services.portal.hearing.commands import HEARING_COMMANDS
-from services.portal.person.sections import fetch_person
+from services.portal.person.sections import fetch_applicant_and_office
 from services.portal.visit import PortalRequestContext
 
 CONTRACTS_PATH = "/api/commission/v1/contracts"
@@ -32,8 +32,8 @@ async def case_page(visit: PortalRequestContext) -> Response:
         fetch_expert_opinions(visit, application),
         fetch_case_documents(visit, application),
         _fetch_notice_channels(visit, application),
-        _fetch_verdict(visit, application),
-        fetch_person(visit, application, after),
+        _fetch_commission_verdict(visit, application),
+        fetch_applicant_and_office(visit, application, after),
         fetch_conversation(visit, application),
     )
     barred = [c for c in commands if c["blocked"] and c["blocked"].get("barred")]
@@ -52,7 +52,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
         conversation=conversation,
         hearing_commands=hearing_commands,
         complaints=complaints,
-        forms=await prepare_forms_in_place(visit, other_commands),
+        forms=await prepare_inline_forms(visit, other_commands),
         mistakes=group_mistake_commands(other_commands),
         opinions=opinions,
         contract=await _fetch_signed_contract(visit, state),
@@ -71,7 +71,7 @@ async def _fetch_notice_channels(visit: PortalRequestContext, application: str) 
     return await _none_if_unavailable(visit.api.get(f"/api/{api}/v1/applications/{application}/channels"))
 
 
-async def _fetch_verdict(visit: PortalRequestContext, application: str) -> Any:
+async def _fetch_commission_verdict(visit: PortalRequestContext, application: str) -> Any:
     """Return what the commission decided, or None if it has not voted or the user may not know."""
     if not {"head", "executor", "chancellery", "auditor"} & set(visit.roles):
         return None
@@ -79,7 +79,7 @@ async def _fetch_verdict(visit: PortalRequestContext, application: str) -> Any:
 
 
 async def _fetch_unfinished_granting(visit: PortalRequestContext, application: str, state: dict[str, Any]) -> Any:
-    """Return how far the granting to an approved list of people has got, or None unless it is under way."""
+    """Return the progress of granting a benefit to the people on the case's approved list, or None if that is not under way."""
     if not (visit.is_official and state.get("people")):
         return None
     granting = await _none_if_unavailable(visit.api.get(f"/api/commission/v1/lists/{application}/granting"))
@@ -115,7 +115,7 @@ async def fetch_case_state(visit: PortalRequestContext, application: str, after:
 async def fetch_case_commands(
     visit: PortalRequestContext, application: str, after: str | None = None
 ) -> list[dict[str, Any]]:
-    """Collect the user's commands from all services. Pages treat a command with a `caution` as blocked."""
+    """Collect from all services the commands that the user can run on a case. A command with a `caution` is marked as blocked."""
 
     async def fetch_commands_from_service(service: str) -> Any:
         path = f"/api/{service}/v1/applications/{application}/commands"

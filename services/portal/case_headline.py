@@ -1,7 +1,8 @@
-"""Chooses the message that heads an applicant's case page.
+"""Chooses the message to show at the top of an applicant's case page.
 
-The latest message is not always the state of the case: it may be about a password, or ask for a signature that has been
-given since. So a running case is headed by its open step, unless a message says why it stands still.
+The latest message does not always describe the case: it may be about a password, or ask for a signature that has since
+been given. So the page of a running case shows the open step instead, unless a message explains what the case is
+waiting for.
 """
 
 from collections.abc import Mapping
@@ -18,16 +19,16 @@ INCIDENTAL_MESSAGE_TEMPLATES = frozenset(
         *("action-escalated", "outcome-escalated", "escalation-withdrawn", "escalation-moved"),
     }
 )
-"""The messages that do not say how far a case has come."""
+"""The kinds of message that say nothing about a case's progress, and so are never shown as its headline."""
 
 
 def select_headline_message(state: Mapping[str, Any]) -> Mapping[str, Any] | None:
-    """Return the latest message if it describes the case as it is now, or None if the open step does."""
+    """Return the latest message if it still describes the case. Otherwise return None, and the page shows the open step."""
     messages = [m for m in state.get("messages", ()) if m["template"] not in INCIDENTAL_MESSAGE_TEMPLATES]
-    return messages[-1] if messages and _is_still_true(messages[-1]["template"], state) else None
+    return messages[-1] if messages and _is_message_still_true(messages[-1]["template"], state) else None
 
 
-def _is_still_true(template: str, state: Mapping[str, Any]) -> bool:
+def _is_message_still_true(template: str, state: Mapping[str, Any]) -> bool:
     if state["result"]:
         return True
     open_kinds = {step["kind"] for step in state["open"]}

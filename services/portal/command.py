@@ -13,21 +13,21 @@ from starlette.responses import JSONResponse, Response
 
 from services.portal import eds, session
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
-from services.portal.attachments import copy_kept_files, upload_chosen_files
+from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
 from services.portal.award.pages import BUDGETS_PATH
 from services.portal.case import fetch_case_commands, fetch_case_state, fetch_expert_opinions
 from services.portal.forms import (
     FormField,
-    asks_for_a_person,
     attach_errors_to_fields,
     build_form_fields,
     build_request_body,
     drop_unneeded_confirmations,
+    has_identification_number_field,
     restore_submitted_values,
 )
 from services.portal.incomplete.prefill import prefill_turn_away_form
 from services.portal.money.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
-from services.portal.questions.sections import COMMANDS_BESIDE_ANSWERS, fetch_questions
+from services.portal.questions.sections import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
 from shared.texts.texts import load_display_names
@@ -112,7 +112,10 @@ def _find_form_field_url(offer: Mapping[str, Any], key: str) -> str | None:
 
 
 async def _find_available_command(visit: PortalRequestContext, name: str | None = None) -> dict[str, Any] | None:
-    """Return the command that the URL names, or its neighbour `name`. Return None if it is not available to the user."""
+    """Return the command that the URL names, or None if it is not available to the user.
+
+    With `name`, return the command of that name for the same resource instead.
+    """
     params, item = visit.request.path_params, visit.request.query_params.get("item")
     if "application" in params:
         commands = await fetch_case_commands(visit, params["application"])
@@ -189,7 +192,7 @@ async def _fetch_form_context(visit: PortalRequestContext, offer: dict[str, Any]
         state, opinions, questions = await asyncio.gather(
             fetch_case_state(visit, application),
             fetch_expert_opinions(visit, application),
-            fetch_questions(visit, application, is_wanted=offer["name"] in COMMANDS_BESIDE_ANSWERS),
+            fetch_questions(visit, application, is_wanted=offer["name"] in COMMANDS_SHOWING_AGENCY_ANSWERS),
         )
         return {"state": state, "opinions": opinions, "questions": questions, "case": f"/cases/{application}"}
     if "act" in params:
@@ -200,7 +203,11 @@ async def _fetch_form_context(visit: PortalRequestContext, offer: dict[str, Any]
 
 
 async def _fetch_service_context(visit: PortalRequestContext, code: str) -> dict[str, Any]:
-    """Fetch the service that a form is about. Only an example offers a command although it is not published."""
+    """Fetch the public service that a command's form is about.
+
+    If the service is not found, it belongs to an example act, because only those offer commands before they are
+    published.
+    """
     try:
         service = await visit.api.get(f"{INTAKE_API_PATH}/procedures/{code}")
     except ApiError as problem:
@@ -225,7 +232,7 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
         if "upload-only" in submitted:
             return await render_command_form(visit, offer, submitted, back)
         if not dry_run:
-            await copy_kept_files(visit, fields, submitted)
+            await copy_files_from_other_case(visit, fields, submitted)
         body = build_request_body(offer["form"], fields, submitted, offer["zone"])
         result = await visit.api.send_command(
             offer["method"], offer["href"], key, dry_run, **_build_request_arguments(offer, body)
@@ -236,25 +243,31 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
             return JSONResponse({f.name: f.wrong for top in fields for f in top.self_and_nested_fields if f.wrong})
         if dry_run and "text" in problem.details:
             return await eds.signing_request_for_command(visit, problem.details)
-        if problem.is_idempotency_key_reused and asks_for_a_person(fields):
+        if problem.is_idempotency_key_reused and has_identification_number_field(fields):
             return await _render_cleared_form(visit, offer, back, problem.status)
         return await _handle_rejected_command(visit, offer, submitted, back, problem)
     if dry_run:
         return JSONResponse({})
-    return _report_success(visit, offer, result, back)
+    return _respond_to_successful_command(visit, offer, result, back)
 
 
 async def _render_turn_away_form(
     visit: PortalRequestContext, register: dict[str, Any], submitted: dict[str, list[Any]], back: str
 ) -> Response:
-    """Show the form for an incomplete package in place of the registration form. No scan is stored."""
+    """Replace the registration form with the form that turns away an incomplete set of documents. No scan is stored."""
     if (offer := await _find_available_command(visit, "turn-away")) is None:
         return visit.redirect(back)
     return await render_command_form(visit, offer, prefill_turn_away_form(register, submitted), back)
 
 
-def _report_success(visit: PortalRequestContext, offer: dict[str, Any], result: dict[str, Any], back: str) -> Response:
-    """Redirect to the next page, or show the result first if it has a one-time code or remarks on a table."""
+def _respond_to_successful_command(
+    visit: PortalRequestContext, offer: dict[str, Any], result: dict[str, Any], back: str
+) -> Response:
+    """Redirect to the page that follows a successful command.
+
+    If the result has a one-time code or remarks on an uploaded table, show the result instead, so that it stays out of
+    URLs.
+    """
     if "code" in result:  # Show a one-time code in the response body, never in a URL.
         return visit.render_page("operator/code.html", code=result, says=offer["says"], back=back)
     if offer["name"] == "import-staff":
@@ -288,9 +301,9 @@ def _build_success_message(visit: PortalRequestContext, offer: Mapping[str, Any]
 
 
 async def _render_cleared_form(visit: PortalRequestContext, offer: dict[str, Any], back: str, status: int) -> Response:
-    """Show an empty form in place of one that was sent before and then typed over.
+    """Show an empty form, because the user has reused an already submitted form for another person.
 
-    Whatever the user did not overwrite, such as scans and consent, is the previous person's.
+    Anything that the user did not overwrite, such as scans and consent, would still belong to the previous person.
     """
     fresh = await _find_available_command(visit) or offer  # its defaults, such as the time of receipt, have moved on
     return await render_command_form(visit, fresh, {}, back, visit.build_portal_error("sent-for-another"), status)

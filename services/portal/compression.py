@@ -18,10 +18,11 @@ def compress_long_page(request: Request, page: HTMLResponse) -> HTMLResponse:
 
 
 def _may_compress(request: Request) -> bool:
-    """Return True if the browser accepts gzip and the compressed length gives nothing away.
+    """Return True if the browser accepts gzip and the compressed length cannot leak the page's content.
 
-    A page repeats its query string, so another site could guess an encrypted page's text from the lengths of the pages
-    that it makes the browser load (BREACH). Over HTTPS, only the user's own navigation is therefore compressed.
+    A page echoes its query string. Another site could make the browser load it with chosen queries, and guess its text
+    from the compressed lengths (the BREACH attack). Over HTTPS, a page is therefore compressed only if the request
+    comes from the portal itself or from the address bar.
     """
     is_own_navigation = request.headers.get("sec-fetch-site") in ("same-origin", "none")
     is_safe = is_own_navigation or not is_https_request(request.scope)

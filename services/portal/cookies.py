@@ -16,7 +16,7 @@ def is_https_request(scope: Scope) -> bool:
 
 
 class HostCookiesMiddleware:
-    """Over HTTPS, passes on only the cookies with the prefix, under their names without it."""
+    """Over HTTPS, drops request cookies that lack the `__Host-` prefix, and strips the prefix from the others."""
 
     def __init__(self, app: ASGIApp) -> None:
         self.app = app

@@ -11,9 +11,10 @@ DOWNLOAD_TIMEOUT_SECONDS = 600.0
 
 
 class RelayedDownload(StreamingResponse):
-    """Streams an API response whose body is unread, and closes it even if the browser leaves early.
+    """Streams an API response to the browser, and closes that response even if the browser disconnects early.
 
-    If the API breaks off, so does this response. The browser then reports a failed download and keeps no partial file.
+    If the API's stream fails, this response is aborted too. The browser then reports a failed download and keeps no
+    partial file.
     """
 
     def __init__(self, source: httpx.Response, headers: Mapping[str, str]) -> None:

@@ -48,10 +48,11 @@ async def signing_request_for_login(visit: PortalRequestContext, number: str) ->
 async def _build_signing_request(
     visit: PortalRequestContext, text: str, number: str, organisation: str | None, stamp: bool
 ) -> Response:
-    """Return the text to sign, whose key must sign it, and whether to ask for a time stamp.
+    """Return the JSON for the browser's signing script: the text, whose key must sign it, and whether to add a time stamp.
 
-    A login needs no time stamp, because its signature is not kept. NCALayer checks a key against the production
-    authorities before it signs. An empty `chain` switches that off, which keys of any other authority need.
+    A login needs no time stamp, because its signature is not stored. By default, the signing program NCALayer accepts
+    only keys from the production certificate authorities. An empty `chain` disables that check, so it is sent if the
+    installation uses another authority.
     """
     authority = await none_if_forbidden_or_not_found(visit.api.get(f"{INTAKE_API_PATH}/sessions/authority"))
     chain: dict[str, list[str]] = {} if authority and authority["production"] else {"chain": []}

@@ -10,7 +10,10 @@ from services.portal.visit import PortalRequestContext
 
 
 class FormLimit(NamedTuple):
-    """The greatest size of a form, the translation key of the error, and whether only a logged-in user may use it all."""
+    """A form's maximum size in bytes, and the translation key of the error for exceeding it.
+
+    With `requires_login`, a user who is not logged in may send at most `MAX_TYPED_FORM_BYTES`.
+    """
 
     max_bytes: int
     error: str = "not-read"
@@ -18,9 +21,9 @@ class FormLimit(NamedTuple):
 
 
 MAX_TYPED_FORM_BYTES = 250_000
-"""Enough for the texts of a command. They are read even after the session has ended, so that the user loses nothing."""
+"""Enough for all the text of a command's form. A form of this size is read even after the session ends, so no input is lost."""
 DEFAULT_FORM_LIMIT = FormLimit(24_000)
-"""Enough for a few short fields and an electronic signature with its certificates."""
+"""The size limit of most forms. It allows a few short fields and an electronic signature with its certificates."""
 FORM_LIMIT_BY_PATH_ENDING = {
     "/{command}": FormLimit(100_000_000, "too-large", requires_login=True),
     "/acts": FormLimit(100_000_000, "too-large", requires_login=True),

@@ -11,11 +11,11 @@ from services.portal.account import fetch_account_security
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
 from services.portal.catalogue.pages import catalogue_page
 from services.portal.codes import is_new_installation
-from services.portal.deadlines.sittings import add_refusal_schedules
+from services.portal.deadlines.sittings import add_hearing_deadlines_to_tasks
 from services.portal.demonstration.pages import demonstration_page
 from services.portal.evaluation.evaluations import evaluations_page
 from services.portal.formatting import PageFormatter
-from services.portal.incomplete.pages import PACKAGES_PATH
+from services.portal.incomplete.pages import INCOMPLETE_PACKAGES_PATH
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.audit import audit_page
 from services.portal.operator.policies import fetch_recently_switched_off_policies
@@ -26,13 +26,17 @@ from services.portal.register.pages import REGISTER_PATH
 from services.portal.visit import PortalRequestContext
 
 ROWS_PER_PAGE = 30
-WARNING_PERIOD = timedelta(days=14)
-MAX_WARNINGS = 3
+ACCOUNT_WARNING_PERIOD = timedelta(days=14)
+MAX_ACCOUNT_WARNINGS = 3
 NO_DEADLINE_SORT_KEY = "9999-01-01T00:00:00Z"
 TASK_URGENCY_BY_QUEUE_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
 """The tabs of the work queue, each with the urgency of the tasks that it shows."""
 API_PART_BY_QUEUE_TAB = {"all": "all", "overdue": "late", "today": "today", "colleagues": "colleagues"}
-"""Every running time limit counts on the page, while the API's `overdue` describes only the open step."""
+"""The API's `part` parameter for each tab of the work queue.
+
+The overdue tab uses `late`, which covers every running deadline. The API's `overdue` covers only the open step's
+deadline.
+"""
 WorkQueueRow = dict[str, Any]
 START_PAGES = {
     "overview": overview_page,
@@ -56,7 +60,7 @@ async def home_page(visit: PortalRequestContext) -> Response:
         _fetch_own_applications(visit),
         visit.api.get("/api/cabinet/v1/received"),
         visit.api.get(f"{INTAKE_API_PATH}/drafts"),
-        visit.api.get(f"{PACKAGES_PATH}/mine"),
+        visit.api.get(f"{INCOMPLETE_PACKAGES_PATH}/mine"),
         fetch_account_security(visit),
     )
     return visit.render_page(
@@ -67,26 +71,26 @@ async def home_page(visit: PortalRequestContext) -> Response:
         rows=applications["items"],
         next=applications["next"],
         limited_to=security["limited_to"],
-        warnings=_select_warnings(visit, security["notices"]),
+        warnings=_select_account_warnings(visit, security["notices"]),
     )
 
 
 async def work_queue_page(visit: PortalRequestContext) -> Response:
-    """Show the work queue at an address of its own, for a head, whose start page is the overview."""
+    """Show the work queue at `/work`. Heads of offices need this URL, because their start page is the overview."""
     if not visit.roles:
         return visit.redirect("/login", to=visit.request.url.path)
     return await _render_work_queue(visit) if visit.has_work_queue else visit.redirect("/")
 
 
-def _select_warnings(visit: PortalRequestContext, notices: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Return the recent notices about the account that the holder may not expect: an official's acts and a voiding."""
-    since = datetime.fromisoformat(visit.api.now) - WARNING_PERIOD if visit.api.now else None
+def _select_account_warnings(visit: PortalRequestContext, notices: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the recent account notices to warn the user about: changes made by an official, and a voided password."""
+    since = datetime.fromisoformat(visit.api.now) - ACCOUNT_WARNING_PERIOD if visit.api.now else None
     return [
         notice
         for notice in notices
         if (notice["official"] or notice["change"] == "password-voided")
         and (since is None or datetime.fromisoformat(notice["at"]) > since)
-    ][:MAX_WARNINGS]
+    ][:MAX_ACCOUNT_WARNINGS]
 
 
 async def _render_work_queue(visit: PortalRequestContext) -> Response:
@@ -101,12 +105,12 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/sittings", mine="true")),
         none_if_forbidden_or_not_found(visit.api.get(PAYMENTS_PATH)),
         _fetch_own_applications(visit),
-        _fetch_counter_requests(visit),
+        _fetch_account_change_requests(visit),
         fetch_recently_switched_off_policies(visit),
         _count_unanswered_cases(visit),
     )
     queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(API_PART_BY_QUEUE_TAB.values(), 0)}
-    waiting = await add_refusal_schedules(visit, waiting["items"] if waiting else [])
+    waiting = await add_hearing_deadlines_to_tasks(visit, waiting["items"] if waiting else [])
     at_sittings = group_commission_sitting_tasks_by_tab(visit, waiting)
     rows = queue["items"] + ([] if cursor else at_sittings[part])
     coming = [s for s in (sittings or {"items": []})["items"] if s["state"] in ("scheduled", "begun", "recorded")]
@@ -133,7 +137,7 @@ def _is_escalated_to_user(visit: PortalRequestContext, task: WorkQueueRow) -> bo
 
 
 def _group_tasks_by_step(tasks: Iterable[WorkQueueRow]) -> list[tuple[str, list[WorkQueueRow]]]:
-    """Return each step's title with its tasks. The most urgent task comes first, and so does its group."""
+    """Group tasks by step, as (step title, tasks) pairs. Both the groups and the tasks in them are sorted by urgency."""
     groups: dict[tuple[str, str], list[WorkQueueRow]] = {}
     for task in sorted(tasks, key=_get_urgency_sort_key):
         groups.setdefault((task.get("step_title") or task["title"], task["kind"]), []).append(task)
@@ -146,16 +150,16 @@ def _get_urgency_sort_key(task: WorkQueueRow) -> datetime:
 
 
 def _list_selectable_cases(visit: PortalRequestContext, tasks: Iterable[WorkQueueRow]) -> list[str]:
-    """Return the cases that can be ticked for one common action. A single case needs no checkbox.
+    """Return the ids of the cases that get a checkbox for a bulk action. The list is empty if there is only one such case.
 
-    Only steps have common actions, and only a task beside the steps explains its deadline with `why`.
+    Bulk actions exist only for procedure steps. Tasks with a `why` field are not steps, so they are left out.
     """
     cases = list(dict.fromkeys(task["application"] for task in tasks if not task.get("why")))
     return cases if visit.handles_cases and len(cases) > 1 else []
 
 
 async def _count_unanswered_cases(visit: PortalRequestContext) -> int:
-    """Count the cases whose applicant waits for an answer. A question is no step, so the queue has no task for it."""
+    """Count the cases in which the applicant's message awaits an answer. Answering is not a step, so the queue omits them."""
     if not visit.oversees_cases and "chancellery" not in visit.roles:
         return 0
     request = visit.api.get(f"{REGISTER_PATH}/counts", unanswered="true")
@@ -163,7 +167,7 @@ async def _count_unanswered_cases(visit: PortalRequestContext) -> int:
     return int(counts["all"]) if counts else 0
 
 
-async def _fetch_counter_requests(visit: PortalRequestContext) -> Any:
+async def _fetch_account_change_requests(visit: PortalRequestContext) -> Any:
     """Fetch colleagues' requests to change an account, which heads and clerks confirm."""
     if "head" not in visit.roles and "chancellery" not in visit.roles:
         return None

@@ -11,20 +11,20 @@ from services.portal import eds, session
 from services.portal.agencies.pages import AGENCY_FORM_INPUT, restore_agency_form
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.command import render_command_form
-from services.portal.competition.points_form import SEAL_FIELD as POINTS_FORM_INPUT
+from services.portal.competition.points_form import SIGNED_FORM_ID_INPUT as POINTS_FORM_INPUT
 from services.portal.competition.routes import restore_points_after_login
 from services.portal.form_signing import ForgedForm
 from services.portal.person.offices import OFFICE_INPUT, restore_office_page
-from services.portal.region.pages import SUBJECT_INPUT, restore_values_page
+from services.portal.region.pages import VALUES_FORM_INPUT, restore_values_page
 from services.portal.second_factor.pages import render_second_factor_step
-from services.portal.sitting.results import restore_table_after_login
+from services.portal.sitting.results import restore_results_form_after_login
 from services.portal.visit import SECONDS_PER_YEAR, PortalRequestContext
 from shared.texts.pasted import compact_pasted_number
 
 LOCAL_PATH_PATTERN = re.compile(r"/(?![/\\])[^\s\\]*")
 """Matches a path on this site. Browsers treat a second slash or a backslash as the start of another host."""
 DEVICE_TOKEN_PATTERN = re.compile(r"[0-9a-f.]{1,300}")
-"""Another site on this host may use the same cookie name, and its value must not make the login fail."""
+"""Matches a well-formed device cookie. Another site on this host may set a cookie of that name, which must not break login."""
 LOGIN_FORM_FIELDS = ("to", "number", "password", "text", "signature", "step", "ticket", "code")
 SECOND_FACTOR_STEP_BY_ERROR_CODE = {"second-factor-needed": "code", "second-factor-not-set-up": "enrol"}
 API_PATH_BY_SECOND_FACTOR_STEP = {"code": "/sessions/second-factor", "enrol": "/second-factor/confirmations"}
@@ -66,7 +66,7 @@ async def _authenticate(visit: PortalRequestContext, form: Mapping[str, str]) ->
 
 
 async def _start_session_on_this_device(visit: PortalRequestContext, tokens: dict[str, Any]) -> None:
-    """Start the session, and keep the device token, which outlasts a logout."""
+    """Start the session, and store the token that identifies this device in a cookie that survives logout."""
     await session.start_session(visit, tokens)
     if tokens.get("device"):
         visit.cookies["device"] = tokens["device"], SECONDS_PER_YEAR
@@ -75,7 +75,7 @@ async def _start_session_on_this_device(visit: PortalRequestContext, tokens: dic
 async def _render_refused_login(
     visit: PortalRequestContext, problem: ApiError, form: Mapping[str, str], saved_input: Mapping[str, list[Any]]
 ) -> Response:
-    """Render the step that follows a right password, or else the refused step again with its error."""
+    """Render the second-factor step if the password was right but not enough. Otherwise show the failed step with its error."""
     carried: dict[str, Any] = {"to": form["to"], "kept": saved_input}
     if next_step := SECOND_FACTOR_STEP_BY_ERROR_CODE.get(problem.details.get("code", "")):
         return await render_second_factor_step(visit, next_step, problem.details["ticket"], **carried)
@@ -93,7 +93,7 @@ async def _restore_interrupted_form(
     Return None if that form belongs to a different account.
     """
     try:
-        if SUBJECT_INPUT in saved_input:
+        if VALUES_FORM_INPUT in saved_input:
             return await restore_values_page(visit, saved_input)
         if AGENCY_FORM_INPUT in saved_input:
             return await restore_agency_form(visit, saved_input)
@@ -102,7 +102,7 @@ async def _restore_interrupted_form(
         if POINTS_FORM_INPUT in saved_input:
             return await restore_points_after_login(visit, saved_input)
         if "table" in saved_input and "command" not in saved_input:
-            return await restore_table_after_login(visit, saved_input)
+            return await restore_results_form_after_login(visit, saved_input)
         return (
             await render_command_form(
                 visit, visit.signer.verify(visit.account_id, saved_input.get("command", [""])[0]), saved_input, back

@@ -55,7 +55,7 @@ from services.portal.sitting import routes as sitting
 from services.portal.static_files import STATIC_ROUTES
 from services.portal.text_cipher import TextCipher
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
-from services.portal.waiting.cookie import end_wait
+from services.portal.waiting.cookie import stop_waiting_indicator
 from shared.identity.source_address import SourceAddressMiddleware
 from shared.telemetry.http_client import TracedHttpClient
 
@@ -204,7 +204,7 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormLimit) -> Calla
             response = visit.render_page("problem.html", 403, problem=visit.build_portal_error("not-from-here"))
         finally:
             await request.close()  # Closes the uploaded files.
-        end_wait(visit, response)
+        stop_waiting_indicator(visit, response)
         visit.apply_cookies(response)
         return response
 

@@ -38,7 +38,7 @@ async def verify_document_page(visit: PortalRequestContext) -> Response:
 
 
 async def document_by_verification_code_page(visit: PortalRequestContext) -> Response:
-    """Open a link with the code in its path, as documents and e-mails of earlier releases have it."""
+    """Show or download the document whose verification code is in the URL path. Earlier releases printed such links."""
     code = visit.request.path_params["code"]
     open_document = _download_document if code.endswith("/file") else _show_document
     return await open_document(visit, code.removesuffix("/file")[:MAX_CODE_LENGTH])
@@ -63,9 +63,9 @@ async def _download_document(visit: PortalRequestContext, code: str) -> Response
 
 
 async def _fetch_from_issuing_service(fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
-    """Call `fetch` with each service's lookup path in turn, because a code does not say which service issued it.
+    """Call `fetch` with each service's document lookup path until one succeeds, and return that result.
 
-    Raises ApiError.
+    A verification code does not say which service issued the document. Raises ApiError if no service has it.
     """
     last_error = ApiError(404, {})
     for service in DOCUMENT_ISSUING_SERVICES:

@@ -54,10 +54,10 @@ async def renew_session(visit: PortalRequestContext) -> None:
 
 
 async def serve_page_with_current_token(visit: PortalRequestContext, page: PageHandler) -> Response:
-    """Serve a page, and refresh the token if the API reports on the way that it is outdated.
+    """Serve a page, and refresh the access token if an API response meanwhile reports it as outdated.
 
-    A page chooses its menu and its API calls by the roles in the token, so it is then built again. A submitted form is
-    not handled again: the API has already judged it by the user's current roles.
+    A page chooses its menu and API calls by the roles in the token, so it is built again after a refresh. A submitted
+    form is not handled again, because the API has already checked it against the user's current roles.
     """
     is_form = visit.request.method == "POST"
     try:

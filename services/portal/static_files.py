@@ -45,7 +45,7 @@ class StaticFile:
         return f"/static/{sha256(self.content).hexdigest()[:12]}{self.suffix}"
 
     async def serve(self, request: Request) -> Response:
-        """Return the file. A page from before an upgrade asks for another fingerprint, and that answer is not cached."""
+        """Return the file. If the URL has an outdated fingerprint, as on a page loaded before an upgrade, forbid caching."""
         headers = {
             "Cache-Control": CACHE_FOR_EVER if request.url.path == self.url else "no-store",
             "Vary": "Accept-Encoding",

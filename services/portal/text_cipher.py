@@ -1,4 +1,4 @@
-"""Encrypts the texts that the portal leaves with a browser, so that its cookies and addresses hold no personal data."""
+"""Encrypts the texts that the portal puts into cookies and URLs, so that these reveal no personal data."""
 
 import base64
 import hashlib
@@ -7,13 +7,13 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESSIV
 
 TEXT_PREFIX = b"."
-"""It stands before every text, because some versions of OpenSSL refuse to encrypt an empty one."""
+"""Prepended to every text before encryption, because some versions of OpenSSL refuse to encrypt an empty text."""
 
 
 class TextCipher:
     """Encrypts a text for one account. `secret` must be the same in all portal processes.
 
-    The same text always gives the same result, so a browser can cache a picture whose address is encrypted.
+    The same text always gives the same result, so a browser can cache an image whose URL holds encrypted text.
     """
 
     def __init__(self, secret: bytes) -> None:

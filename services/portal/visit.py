@@ -46,7 +46,7 @@ cases.
 """
 SECONDS_PER_YEAR = 365 * 86_400
 ACCESS_TOKEN_PATTERN = re.compile(r"[!-~]+")
-"""Matches what fits into an Authorization header. Another site on this host may use the session cookie's name."""
+"""Matches a value that is valid in an Authorization header. Another site on this host may set a cookie named like ours."""
 FIELD_LABEL_KEYS = {
     **{name: name for name in ("number", "password", "email")},
     "application": "application-number",
@@ -153,11 +153,13 @@ class PortalRequestContext:
 
     @property
     def oversees_cases(self) -> bool:
-        """True if the user answers for an office's cases as a whole, or writes its reports."""
+        """True if the user supervises or reports on a whole office's cases: a head, an auditor, or an executor above
+        settlement level.
+        """
         return "head" in self.roles or "auditor" in self.roles or self._holds_role_above_settlement("executor")
 
     def _holds_role_above_settlement(self, role: str) -> bool:
-        """Return whether the user has this role at an office that is not a settlement's, such as `akim/taukent`."""
+        """Return whether the user has this role above settlement level. A settlement's office has a code like `akim/taukent`."""
         offices = (g["provider"] for g in self.token_claims.get("grants", ()) if g["role"] == role and "provider" in g)
         return any("/" not in office for office in offices)
 
@@ -267,7 +269,11 @@ class PortalRequestContext:
     async def proxy_file_download(
         self, path: str, method: str = "GET", *, is_saved: bool = False, **options: Any
     ) -> Response:
-        """Return a file from the API unchanged. Unless `is_saved`, it may be displayed in a frame of the portal's pages."""
+        """Stream a file from the API to the browser.
+
+        With `is_saved`, and for spreadsheets, the browser saves the file. Otherwise it may show the file in a frame of
+        a portal page.
+        """
         response = await self.api.send_request(method, path, stream=True, timeout=DOWNLOAD_TIMEOUT_SECONDS, **options)
         content_type = response.headers["content-type"]
         is_saved |= "spreadsheet" in content_type  # Browsers cannot display it, so it is saved under its name.
@@ -282,7 +288,7 @@ class PortalRequestContext:
         return self.redirect(path, done=self.signer.sign(self.account_id, message), **query)
 
     def set_encrypted_cookie(self, name: str, text: str, seconds: int | None = None) -> None:
-        """Set a cookie whose text can name a person. Without `seconds`, it ends when the browser closes."""
+        """Set an encrypted cookie, for text that may hold personal data. Without `seconds`, it ends when the browser closes."""
         self.cookies[name] = self.cipher.encrypt(self.account_id, text), seconds
 
     def read_encrypted_cookie(self, name: str) -> str:

@@ -35,7 +35,7 @@ from reglament.demo.environment import LOGIN_REUSE_SECONDS, make_fictional_iban
 from reglament.demo.example_case import ScriptedCaseAction
 from reglament.demo.login import log_in_demo_user
 from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
-from reglament.demo.policies import switch_policies_on
+from reglament.demo.policies import enable_provider_policies
 from reglament.demo.seed_data import LEGAL_ACTS_API_PATH
 from services.intake.act.archive import pack_act_archive
 from shared.contracts.payment_orders import build_pay_list_order_path
@@ -288,8 +288,8 @@ async def _prepare_stages(operator: Client) -> dict[str, SharedStage]:
     await hardship.begin(START)
     grant = SharedStage(operator.http, operator, await _publish_grant_act(operator), clock_lock=hardship.clock_lock)
     await grant.prepare_demo_data(START)
-    await hardship.find_body(COMMISSION_MEMBER_USERNAMES[:MEMBER_COUNT], START)
-    await switch_policies_on(operator, hardship.provider_code, ["hearing"])
+    await hardship.find_deciding_body(COMMISSION_MEMBER_USERNAMES[:MEMBER_COUNT], START)
+    await enable_provider_policies(operator, hardship.provider_code, ["hearing"])
     head = await hardship.get_client("head")
     await head.command(_build_budget_path(hardship), {"amount": BUDGET_TENGE}, method="PUT")
     return {HARDSHIP_PROCEDURE: hardship, GRANT_PROCEDURE: grant}

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from reglament.demo.case_checks import find_example_case_errors
-from reglament.demo.competition_actions import split_points
+from reglament.demo.competition_actions import split_score_among_criteria
 from reglament.demo.example_case import ExampleCase
 from reglament.demo.example_case_loading import find_example_case_files
 from reglament.demo.seed_data import ensure_subsistence_minimum_is_set
@@ -55,7 +55,7 @@ def test_a_members_total_is_split_within_each_criterions_maximum() -> None:
     scores = EDITIONS["example-2026/competition"].edition.procedure.scores
     criteria = [scores.criteria[0].model_copy(update={"most": 3}), scores.criteria[1]]
     for total in range(14):
-        points = split_points(total, criteria)
+        points = split_score_among_criteria(total, criteria)
         assert (sum(points.values()), 0 <= points["need"] <= 3, 0 <= points["plan"] <= 10) == (total, True, True)
 
 

@@ -10,8 +10,8 @@ from reglament.demo.example_case_loading import load_example_case
 from services.intake.diagram.changes import build_edition_preview
 from services.intake.diagram.schemas import list_diagram_responses
 from services.portal.diagrams.changes import mark_changes
-from services.portal.diagrams.load import find_bottleneck, format_working_time
-from services.portal.diagrams.progress import CaseMarker
+from services.portal.diagrams.load import find_bottleneck, format_working_duration
+from services.portal.diagrams.progress import CaseProgressMarker
 from services.portal.formatting import PageFormatter
 from services.portal.visit import WORDS_BY_LANGUAGE
 from shared.case.case import Case
@@ -39,7 +39,9 @@ def build_state(case: Case, **fields: Any) -> dict[str, Any]:
 
 def mark_case(case: Case, today: str = "11-23", **fields: Any) -> dict[str, Mark]:
     say = PageFormatter("en", at(today).isoformat(), WORDS_BY_LANGUAGE["en"])
-    return CaseMarker(build_state(case, **fields), build_diagram(case.edition, "directory", "en"), say).mark_nodes()
+    return CaseProgressMarker(
+        build_state(case, **fields), build_diagram(case.edition, "directory", "en"), say
+    ).mark_nodes()
 
 
 def simulate_case(name: str, without_last_acts: int = 0) -> Case:
@@ -152,7 +154,7 @@ class TestLoadOfOffice:
         assert (find_bottleneck(lines), find_bottleneck(lines[:1])) == (lines[2], None)
 
     def test_time_is_given_in_the_largest_unit_that_it_reaches(self) -> None:
-        times = [format_working_time(SAY, minutes, 480) for minutes in (None, 0, 90, 481, 720)]
+        times = [format_working_duration(SAY, minutes, 480) for minutes in (None, 0, 90, 481, 720)]
         assert times == ["", "0 min", "1.5 h", "1 working day", "1.5 working days"]
 
 

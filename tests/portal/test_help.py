@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from services.portal.help.guides import GUIDE_LANGUAGES, GUIDE_NAMES, GUIDES_DIR, load_guide
-from services.portal.help.links import SECTIONS_BY_PATH, find_help_section
+from services.portal.help.links import GUIDE_SECTIONS_BY_PATH, find_help_section
 from services.portal.visit import TRANSLATIONS
 from shared.texts.bundled_yaml import load_bundled_yaml
 from tests.architecture.sources import ROOT
@@ -91,7 +91,7 @@ async def test_links_lead_to_sections_and_pictures_are_those_of_the_script(brows
     }
     articles = {path: html.partition("<article")[2].partition("</article>")[0] for path, html in pages.items()}
     targets = {urljoin(path, target) for path, html in articles.items() for target in find_targets(html)}
-    targets |= {base + section for sections in SECTIONS_BY_PATH.values() for section in sections.values()}
+    targets |= {base + section for sections in GUIDE_SECTIONS_BY_PATH.values() for section in sections.values()}
     pictures = {f"{shot.name}.webp" for shots in SCREENSHOTS_BY_PERSON.values() for shot in shots}
     assert targets - anchors == {base + picture for picture in pictures}
     assert {file.name for file in (GUIDES_DIR / language).glob("*.webp")} == pictures

@@ -5,7 +5,7 @@ import json
 from services.intake.act.values.changes import apply_values
 from services.intake.act.values.commands import ProcedureValues
 from services.intake.act.values.current import read_procedure_values
-from services.portal.region.value_form import fold_rows, to_inputs, to_values, unfold_row
+from services.portal.region.value_form import collapse_rows, expand_row, to_inputs, to_values
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES
 
@@ -27,10 +27,10 @@ def test_folded_row_keeps_its_details_and_unfolding_keeps_what_was_typed() -> No
         json.loads(published.text)["procedure"],
         to_inputs(read_procedure_values(published.edition.procedure, {}), "ru"),
     )
-    apply_values(data, ProcedureValues(**to_values(fold_rows(original))))
+    apply_values(data, ProcedureValues(**to_values(collapse_rows(original))))
     assert data == json.loads(published.text)["procedure"]
-    typed = fold_rows(original) | {"gives/hardship/amount": "120"}
-    gives = to_values(unfold_row(typed, original, "gives/hardship"))["gives"]
+    typed = collapse_rows(original) | {"gives/hardship/amount": "120"}
+    gives = to_values(expand_row(typed, original, "gives/hardship"))["gives"]
     assert gives["hardship"] == to_values(original)["gives"]["hardship"] | {"mci": "120"}
     assert gives["low-income"] == {"mci": "15"}
 

@@ -25,7 +25,7 @@ def test_three_hundred_cases_make_a_busy_office() -> None:
     assert len({person.name for person in applications_by_person}) == len(applications_by_person) > 270
     assert Counter(applications_by_person.values())[2] >= 15
     assert [len(action.cases) for action in last_sitting] == [30]
-    assert sum(case.course.late for case in cases) == 30
+    assert sum(case.scenario.late for case in cases) == 30
 
 
 @pytest.mark.parametrize(
@@ -42,7 +42,7 @@ def test_plan_fits_the_period_and_gives_everybody_a_valid_iin_of_their_own(count
     assert all(compute_check_digit(number[:11]) == int(number[11]) for number in numbers)
     for case in cases:
         earlier = [other.need for other in cases[: case.index] if other.resident == case.resident]
-        assert (case.need in earlier) == (case.course.earlier_help == "same")
+        assert (case.need in earlier) == (case.scenario.earlier_help == "same")
 
 
 @pytest.mark.parametrize(("count", "applications"), [(12, 0), (99, 0), (100, 8), (300, 23), (1000, 23)])

@@ -9,7 +9,7 @@ from pydantic import BaseModel
 from typer.testing import CliRunner
 
 from reglament import cli
-from reglament.editions_check import check_published_sums
+from reglament.editions_check import check_published_benefit_amounts
 from reglament.law.input import read_json
 from reglament.operator_files import validate_operator_files, validate_operator_files_and_warn
 from reglament.requirements_check import check_requirements
@@ -95,7 +95,7 @@ def test_check_names_the_mistake(path: Path, monkeypatch: pytest.MonkeyPatch) ->
 def test_check_warns_about_a_published_sum_that_may_have_lost_its_thousands(stored: str, warnings: int) -> None:
     text = load_procedure_file(BUILT_IN_LEGAL_ACTS_DIR / "sozak-2015/memorial-days.yaml").text
     published = parse_edition(text.replace('"mci":"3"', f'"tenge":"{stored}"', 1))
-    assert len(check_published_sums([published.edition])) == warnings
+    assert len(check_published_benefit_amounts([published.edition])) == warnings
 
 
 class Report(BaseModel):

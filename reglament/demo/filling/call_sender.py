@@ -1,11 +1,11 @@
-"""Send the actions of the example office's competition, from announcing a call to its contracts."""
+"""Send the API commands for the example office's competition, from announcing a call for applications to the contracts."""
 
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any
 
 from reglament.client.client import Client
-from reglament.demo.competition_actions import split_points
+from reglament.demo.competition_actions import split_score_among_criteria
 from reglament.demo.filling.example_office import CALL_ACTION_TIME, ExamplePlan, load_example_office
 from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
@@ -18,10 +18,11 @@ from shared.procedure.editions import load_all_editions
 
 
 @dataclass
-class CallSender:
-    """Each kind of action has a method of the same name. A call has at most one action a day.
+class CompetitionSender:
+    """Sends the planned actions of calls for applications. Each kind of action has a method of the same name.
 
-    The commands state no time, so they take effect at the time of the day's last action.
+    A call has at most one action a day. The commands carry no time of their own, so they take effect at the time of
+    that day's last action in the office.
     """
 
     office: DemoOffice
@@ -35,8 +36,8 @@ class CallSender:
     def _edition(self) -> RegulationEdition:
         return load_all_editions()[load_example_office().competition].edition
 
-    async def load_earlier_work(self) -> None:
-        """Find the commission, and the applications and sittings from before an interruption."""
+    async def load_existing_records(self) -> None:
+        """Look up the commission, and the applications and sittings that an interrupted run has already created."""
         self._body = await ensure_commission_exists(self.office, self.logins, self._edition.procedure)
         head, to_date = await self._get_client(Role.HEAD), self._edition.provider_calendar.to_local_date
         async for page in head.pages(f"{INTAKE_PATH}/applications", procedure=self._edition.code, limit=200):
@@ -45,10 +46,10 @@ class CallSender:
             self._sittings_by_day |= {to_date(datetime.fromisoformat(r["starts_at"])): r["id"] for r in page["items"]}
 
     async def _get_client(self, role: Role) -> Client:
-        return await self.logins.get_official(self.office.find_official(role))
+        return await self.logins.get_official_client(self.office.find_official(role))
 
     async def _send(self, action: Action, client: Client, path: str, body: Any = None, **options: Any) -> str:
-        """Send a command and return the id in its answer. Repeating it changes nothing."""
+        """Send a command and return the id in its response. An idempotency key makes it safe to send again."""
         key = f"filling-{action.step}-{action.at.date()}-{'-'.join(path.split('/')[-2:])}"
         return str((await client.command(path, body, key=key, **options))["id"])
 
@@ -63,7 +64,7 @@ class CallSender:
         await self._send(action, self.logins.operator, f"{INTAKE_PATH}/procedures/{self._edition.code}/calls", body)
 
     async def enter(self, action: Action) -> None:
-        """Register the day's project, and admit it."""
+        """Register the application that is planned for the action's day, and admit it to the competition."""
         project = next(p for p in self.plan.calls[action.step].projects if p.day == action.at.date())
         clerk, entrant, documents = await self._get_client(Role.CHANCELLERY), self.plan.entrants[project], []
         person = {"number": entrant.person.number, "name": entrant.person.name}
@@ -97,28 +98,32 @@ class CallSender:
         )
 
     async def score(self, action: Action) -> None:
-        """Hold the roll call, and enter the members' points from their sheets."""
+        """Record who attends the sitting, and enter each member's points as the secretary."""
         secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
-        members = [await self.logins.get_account_id(handle) for handle in self.office.member_handles]
+        members = [await self.logins.get_account_id(handle) for handle in self.office.member_usernames]
         await self._send(action, secretary, f"{path}/roll-call", {"present": members})
         scores = self._edition.procedure.scores
         assert scores
         rows = [
-            {"application": self._ids_by_day[p.day], "member": member, "points": split_points(total, scores.criteria)}
+            {
+                "application": self._ids_by_day[p.day],
+                "member": member,
+                "points": split_score_among_criteria(total, scores.criteria),
+            }
             for p in self.plan.calls[action.step].projects
             for member, total in zip(members, p.points, strict=False)
         ]
         await self._send(action, secretary, f"{path}/points", {"rows": rows})
 
     async def rank(self, action: Action) -> None:
-        """Close the ranking, and draw up and sign its protocol."""
+        """Close the ranking, then draw up and sign the sitting's protocol."""
         secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
         await self._send(action, secretary, f"{path}/ranking", {})
         await self._send(action, secretary, f"{path}/protocol", {})
         await sign_protocol(self.office, self.logins, f"{path}/protocol", {})
 
     async def approve(self, action: Action) -> None:
-        """Approve the protocol, now that the losers could be heard, and tell everybody the result."""
+        """Approve the protocol, and notify every applicant of the result. By now the losers' time to object has passed."""
         chair, path = await self._get_client(Role.CHAIR), f"{self._get_sitting_path(action)}/protocol"
         await self._send(action, chair, f"{path}/approval", {"digest": (await chair.get(path))["digest"]})
         for application in self._list_applications(action):

@@ -1,4 +1,4 @@
-"""`reglament demo --fill`: ask a running demo to fill its office, and show the progress."""
+"""`reglament demo --fill`: ask a running demo installation to fill its office with sample cases, and show the progress."""
 
 import asyncio
 from typing import Any
@@ -12,7 +12,10 @@ POLL_SECONDS = 0.5
 
 
 async def fill_office_and_wait(url: str, cases: int) -> dict[str, Any]:
-    """Return the filling once it has ended or failed. Raises Answered, or NotServing if `url` is not a demo."""
+    """Start filling the demo office with sample cases, wait until the job ends or fails, and return its last status.
+
+    Raises Answered if the API refuses the request, and NotServing if `url` is not a demo installation.
+    """
     async with opened(url, PATIENCE) as http:
         client = Client(http)
         try:

@@ -1,14 +1,14 @@
-"""Send the example office's actions: the steps of its cases, and their hearings and complaints."""
+"""Send the API commands for the example office: the steps of its cases, and their hearings and complaints."""
 
 from dataclasses import dataclass, field
 from typing import Any
 
-from reglament.demo.filling.call_sender import CallSender
+from reglament.demo.filling.call_sender import CompetitionSender
 from reglament.demo.filling.cases import PlannedCase
 from reglament.demo.filling.example_office import ExamplePlan
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
-from reglament.demo.policies import switch_policies_on
+from reglament.demo.policies import enable_provider_policies
 from shared.case.policies import Policy
 from shared.documents.sample_scan import make_scan_pdf
 from shared.identity.roles import Role
@@ -16,24 +16,27 @@ from shared.identity.roles import Role
 
 @dataclass(kw_only=True)
 class DisputeSender(ActionSender):
-    """Adds the actions of hearings and complaints. Applicants bring their papers to the counter."""
+    """An ActionSender that also sends hearings, complaints and competitions.
+
+    Objections and complaints are submitted on paper, so the clerk enters them.
+    """
 
     plan: ExamplePlan
-    _calls: CallSender = field(init=False)
+    _calls: CompetitionSender = field(init=False)
 
     def __post_init__(self) -> None:
-        self._calls = CallSender(self.office, self.logins, self.plan)
+        self._calls = CompetitionSender(self.office, self.logins, self.plan)
 
     async def set_up_office(self, cases: int) -> None:
         await super().set_up_office(cases)
-        await switch_policies_on(self.logins.operator, self.office.provider, [Policy.HEARING])
+        await enable_provider_policies(self.logins.operator, self.office.provider, [Policy.HEARING])
 
-    async def load_earlier_work(self) -> None:
-        await super().load_earlier_work()
-        await self._calls.load_earlier_work()
+    async def load_existing_records(self) -> None:
+        await super().load_existing_records()
+        await self._calls.load_existing_records()
         for case in self.plan.cases:
             if case.index in self.plan.successors and case.received_at in self._ids_by_receipt:
-                await self._find_successor(case)
+                await self._remember_successor_id(case)
 
     async def send_action(self, action: Action) -> None:
         if action.step not in self.plan.calls:
@@ -43,21 +46,24 @@ class DisputeSender(ActionSender):
                 await getattr(self._calls, action.kind)(action)
 
     async def _read_after_last_command(self, case: PlannedCase, service: str, route: str = "") -> Any:
-        """Read something of the case, once the service has received what the case's last command caused."""
+        """GET a route of the case from this service, after the service has received the events of the case's last command."""
         token, clerk = self._tokens_by_case.get(case.index), self.office.find_official(Role.CHANCELLERY)
-        path = f"/api/{service}/v1/applications/{self._get_id(case)}{route}"
-        return await (await self.logins.get_official(clerk)).get(path, **({"after": token} if token else {}))
+        path = f"/api/{service}/v1/applications/{self._get_application_id(case)}{route}"
+        return await (await self.logins.get_official_client(clerk)).get(path, **({"after": token} if token else {}))
 
     async def _send_with_scan(self, action: Action, route: str, body: dict[str, Any]) -> None:
-        """Enter a paper as the clerk. Intake must first know the announcement or the decision that it is about."""
+        """Upload a scanned paper as the clerk, and send the command that records it.
+
+        The paper responds to an announced refusal or to a decision, so first wait until intake has received that event.
+        """
         case, handle = action.cases[0], self.office.find_official(Role.CHANCELLERY)
         await self._read_after_last_command(case, "intake", "/complaints")
         file = {"file": ("scan.pdf", make_scan_pdf(f"{case.index} {action.kind}"), "application/pdf")}
         path = self._get_case_path(action)
-        scan = await (await self.logins.get_official(handle)).command(f"{path}/documents", files=file)
+        scan = await (await self.logins.get_official_client(handle)).command(f"{path}/documents", files=file)
         await self._send(action, handle, f"{path}/{route}", body | {"scans": [scan["id"]]})
 
-    def _get_text(self, action: Action, name: str) -> str:
+    def _get_dispute_text(self, action: Action, name: str) -> str:
         case = action.cases[0]
         return str(getattr(self.plan.disputes[case.index], name)[case.resident.language])
 
@@ -65,12 +71,12 @@ class DisputeSender(ActionSender):
 
     async def announce(self, action: Action) -> None:
         case = action.cases[0]
-        body = {"ground": self.plan.disputes[case.index].ground, "reasons": self._get_text(action, "reasons")}
-        path = f"/api/commission/v1/determinations/{self._get_id(case)}/announcements"
+        body = {"ground": self.plan.disputes[case.index].ground, "reasons": self._get_dispute_text(action, "reasons")}
+        path = f"/api/commission/v1/determinations/{self._get_application_id(case)}/announcements"
         await self._send(action, self.office.find_official(Role.HEAD), path, body)
 
     async def object(self, action: Action) -> None:
-        await self._send_with_scan(action, "hearing/objections", {"text": self._get_text(action, "objection")})
+        await self._send_with_scan(action, "hearing/objections", {"text": self._get_dispute_text(action, "objection")})
         await self._read_after_last_command(action.cases[0], "commission", "/commands")
 
     async def waive(self, action: Action) -> None:
@@ -80,13 +86,13 @@ class DisputeSender(ActionSender):
     async def _build_refusal(self, action: Action) -> dict[str, Any]:
         hearing = (await self._read_after_last_command(action.cases[0], "notification"))["hearing"]
         objections = hearing["objections"] if hearing else ()
-        answers = {objection["id"]: self._get_text(action, "answer") for objection in objections}
+        answers = {objection["id"]: self._get_dispute_text(action, "answer") for objection in objections}
         return await super()._build_refusal(action) | {"answers": answers}
 
     # -- complaint
 
     async def complain(self, action: Action) -> None:
-        await self._send_with_scan(action, "complaints", {"text": self._get_text(action, "complaint")})
+        await self._send_with_scan(action, "complaints", {"text": self._get_dispute_text(action, "complaint")})
 
     async def _find_complaint_route(self, action: Action) -> str:
         complaints = await self._read_after_last_command(action.cases[0], "intake", "/complaints")
@@ -97,17 +103,17 @@ class DisputeSender(ActionSender):
         await self._send(action, self.office.find_official(Role.CHANCELLERY), path, {})
 
     async def dismiss(self, action: Action) -> None:
-        body = {"outcome": "dismissed", "reasons": self._get_text(action, "verdict")}
+        body = {"outcome": "dismissed", "reasons": self._get_dispute_text(action, "verdict")}
         await self._send_with_scan(action, f"{await self._find_complaint_route(action)}/decisions", body)
 
     async def satisfy(self, action: Action) -> None:
         path = f"{self._get_case_path(action)}/{await self._find_complaint_route(action)}/satisfaction"
-        body = {"reasons": self._get_text(action, "verdict")}
+        body = {"reasons": self._get_dispute_text(action, "verdict")}
         await self._send(action, self.office.find_official(Role.HEAD), path, body)
-        await self._find_successor(action.cases[0])
+        await self._remember_successor_id(action.cases[0])
 
-    async def _find_successor(self, case: PlannedCase) -> None:
-        """Note the id of the case's successor, if its decision has been cancelled."""
+    async def _remember_successor_id(self, case: PlannedCase) -> None:
+        """If the case's decision was cancelled, remember the id of the new case that replaces it."""
         succession = (await self._read_after_last_command(case, "notification"))["succession"]
         if cancelled := succession and succession["cancelled"]:
             self._ids_by_receipt[self.plan.successors[case.index].received_at] = cancelled["successor"]["id"]

@@ -1,6 +1,7 @@
-"""Plan the small office that shows hearings, complaints and competitions, from `example_office.yaml`.
+"""Plan the sample cases of the example office, a small second demo office with hearings, complaints and competitions.
 
-The main office works in 2016, before the law had them. So this one works under the example act, in a year of its own.
+The plan comes from `example_office.yaml`. The main demo office works in 2016, before the law provided for these
+features, so the example office works under an invented act in another year.
 """
 
 from collections.abc import Iterator
@@ -15,21 +16,21 @@ from typing import Any
 from pydantic import Field
 
 from reglament.demo.filling.cases import PlannedCase, Timeline
-from reglament.demo.filling.office import BilingualText, Course, DemoOffice, OfficeData
+from reglament.demo.filling.office import BilingualText, CaseScenario, DemoOffice, OfficeFileModel
 from reglament.demo.filling.residents import Person, Resident, ResidentGenerator
 from reglament.demo.filling.schedule import PAY_LIST_TIME, Action, group_by_day, list_case_actions
 from shared.texts.bundled_yaml import load_bundled_yaml
 
 MAIN_CASES_PER_EXAMPLE_CASE = 12
-"""Keeps the example office's share of a filling's time below a tenth."""
-MIN_MAIN_CASES = 100
-"""A smaller filling leaves the example office empty, because its sittings alone would exceed that share."""
+"""Limits the number of cases in the example office, so that creating them takes under a tenth of the whole run."""
+MIN_MAIN_CASES_FOR_EXAMPLE_OFFICE = 100
+"""With fewer cases in the main office, the example office stays empty: its sittings would take over a tenth of the run."""
 FIRST_CASE_INDEX = 100_000
-"""Keeps the indexes apart from the main office's, because a filling has one list of abandoned cases."""
+"""The index of the example office's first case. Both offices share one list of abandoned indexes, so they must not overlap."""
 CALL_ACTION_TIME = time(10, 0)
 
 
-class Dispute(OfficeData):
+class Dispute(OfficeFileModel):
     ground: str | None = None
     outcomes: dict[str, str] = Field(default_factory=dict)
     reasons: BilingualText = Field(default_factory=dict)
@@ -39,25 +40,29 @@ class Dispute(OfficeData):
     verdict: BilingualText = Field(default_factory=dict)
 
 
-class CaseDays(OfficeData):
-    """The day of a case's sitting, which implies the steps up to it, and the days of everything else."""
+class CaseActionDates(OfficeFileModel):
+    """The dates of one case's actions. The dates of the steps that lead up to the sitting are derived from `sitting`."""
 
     sitting: date | None = None
     days: dict[str, date]
 
 
-class CaseStory(CaseDays):
-    """One application for assistance. `is_granted` is set if the head grants it despite the dispute's ground."""
+class CaseStory(CaseActionDates):
+    """One planned application for assistance.
+
+    `is_granted` is set if the head of the office grants the application although its `dispute` names a ground for
+    refusal.
+    """
 
     what: str
     applicant: str | None = None
     dispute: str | None = None
     is_granted: bool = False
-    successor: CaseDays | None = None
+    successor: CaseActionDates | None = None
 
 
-class Project(OfficeData):
-    """One application in a call. `points` has the total of each member who scores it."""
+class Project(OfficeFileModel):
+    """One application in a competition. `points` holds the total score from each commission member who scores it."""
 
     day: date
     title: str
@@ -65,8 +70,11 @@ class Project(OfficeData):
     points: tuple[int, ...]
 
 
-class CallStory(OfficeData):
-    """One call of the competition. `announced` is the request that announces it, unless the act has it already."""
+class CallStory(OfficeFileModel):
+    """One planned call for applications.
+
+    `announced` is the body of the request that announces the call. It is None if the act itself defines the call.
+    """
 
     call: str
     announced: dict[str, str] | None = None
@@ -74,8 +82,11 @@ class CallStory(OfficeData):
     projects: tuple[Project, ...]
 
 
-class ExampleOffice(OfficeData):
-    """The comments in `example_office.yaml` explain the fields."""
+class ExampleOffice(OfficeFileModel):
+    """The contents of `example_office.yaml`: the small demo office with hearings, complaints and competitions.
+
+    The comments in that file explain the fields.
+    """
 
     office: DemoOffice
     competition: str
@@ -95,7 +106,10 @@ def load_example_office() -> ExampleOffice:
 
 @dataclass
 class ExamplePlan:
-    """What the example office does. A successor has the `index` of the case that it replaces."""
+    """The planned cases, calls for applications and daily actions of the example office.
+
+    A case that replaces a cancelled one (see `successors`) has the same `index` as the cancelled case.
+    """
 
     cases: list[PlannedCase] = field(default_factory=list)
     disputes: dict[int, Dispute] = field(default_factory=dict)
@@ -106,16 +120,16 @@ class ExamplePlan:
     schedule: list[list[Action]] = field(default_factory=list)
 
 
-def choose_stories(main_cases: int) -> list[CaseStory | CallStory]:
-    """Return the stories that go with a filling of this size."""
-    stories = load_example_office().stories if main_cases >= MIN_MAIN_CASES else ()
+def choose_example_office_stories(main_cases: int) -> list[CaseStory | CallStory]:
+    """Return the cases and calls of `example_office.yaml` to create when the main office gets this many cases."""
+    stories = load_example_office().stories if main_cases >= MIN_MAIN_CASES_FOR_EXAMPLE_OFFICE else ()
     totals = accumulate(len(story.projects) if isinstance(story, CallStory) else 1 for story in stories)
     return [s for s, total in zip(stories, totals, strict=True) if total * MAIN_CASES_PER_EXAMPLE_CASE <= main_cases]
 
 
 def plan_example_office(main_cases: int) -> ExamplePlan:
-    """Return the plan that goes with a filling of this size. It is the same every time."""
-    example, stories = load_example_office(), choose_stories(main_cases)
+    """Plan the example office's work for a main office with this many cases. The same number gives the same plan."""
+    example, stories = load_example_office(), choose_example_office_stories(main_cases)
     if not stories:
         return ExamplePlan()
     planner = _Planner(example, ResidentGenerator(example.office, Random(0)))  # noqa: S311 - demo data, not secrets
@@ -137,10 +151,10 @@ class _Planner:
         return self.example.office.to_instant(self.example.office.working_days.index(day), at)
 
     def plan_call(self, index: int, story: CallStory) -> Iterator[Action]:
-        """Yield the call's actions. They have no cases, and their `step` is the call's code."""
+        """Add a call for applications to the plan, and yield its actions. Each has no cases, and the call's code as `step`."""
         self.plan.calls[story.call], self.plan.call_indexes[story.call] = story, index
         for project in story.projects:
-            self.plan.entrants[project] = self.generator.generate_resident(self._unit, "family")
+            self.plan.entrants[project] = self.generator.generate_resident(self._settlement_code, "family")
         for kind, day in (*(("enter", project.day) for project in story.projects), *story.days.items()):
             yield Action(self.to_instant(day, CALL_ACTION_TIME), kind, story.call, ())
 
@@ -150,28 +164,28 @@ class _Planner:
         if story.applicant and story.applicant not in self._named_residents:
             person = Person(office.people[story.applicant].iin, office.people[story.applicant].name)
             self._named_residents[story.applicant] = self.generator.generate_resident(
-                self._unit, need.household, person
+                self._settlement_code, need.household, person
             )
         resident = self._named_residents.get(story.applicant or "")
-        resident = resident or self.generator.generate_resident(self._unit, need.household)
+        resident = resident or self.generator.generate_resident(self._settlement_code, need.household)
         ground = None if story.is_granted else dispute.ground
-        course = Course(outcomes=dispute.outcomes, ground=ground, reasons=dispute.reasons)
-        case = PlannedCase(index, self._build_timeline(index, course, story), resident, need)
+        scenario = CaseScenario(outcomes=dispute.outcomes, ground=ground, reasons=dispute.reasons)
+        case = PlannedCase(index, self._build_timeline(index, scenario, story), resident, need)
         self.plan.cases.append(case)
         self.plan.disputes[index] = dispute
         yield from list_case_actions(office, case)
         for kind in story.days.keys() & self.example.times.keys():
             yield Action(self.to_instant(story.days[kind], self.example.times[kind]), kind, kind, (case,))
         if story.successor:
-            successor = PlannedCase(index, self._build_timeline(index, Course(), story.successor), resident, need)
+            successor = PlannedCase(index, self._build_timeline(index, CaseScenario(), story.successor), resident, need)
             self.plan.successors[index] = successor
             yield from (action for action in list_case_actions(office, successor) if action.kind != "register")
 
     @property
-    def _unit(self) -> str:
+    def _settlement_code(self) -> str:
         return next(iter(self.example.office.settlements))
 
-    def _build_timeline(self, index: int, course: Course, story: CaseDays) -> Timeline:
+    def _build_timeline(self, index: int, scenario: CaseScenario, story: CaseActionDates) -> Timeline:
         office = self.example.office
         days = {code: office.working_days.index(day) for code, day in story.days.items() if code in office.steps}
         if story.sitting:
@@ -179,4 +193,4 @@ class _Planner:
             days = {code: sitting - before for code, before in self.example.days_before_sitting.items()} | days
         first_day, opens = min(days.values()), office.counter_hours[0][0]
         registered_at = office.to_instant(first_day, opens) + timedelta(minutes=9 * (index - FIRST_CASE_INDEX))
-        return Timeline(course, registered_at, first_day, days, None)
+        return Timeline(scenario, registered_at, first_day, days, None)

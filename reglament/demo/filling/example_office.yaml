@@ -29,7 +29,7 @@ office:
   commission: {chair: example-chair, deputy: example-deputy, member-1: example-member, secretary: example-secretary}
   settlements:
     ulgi-district-bastau: {weight: 1, executor: example-executor, name: {kk: Бастау ауылы, ru: с. Бастау}}
-  courses: []
+  scenarios: []
   documents: [identity, incomes]
   income_per_head: {positive: [24000, 48000], negative: [53000, 70000]}
 

@@ -1,4 +1,4 @@
-"""The description of the office that a demonstration fills, loaded from `office.yaml`."""
+"""The description of the demo office that is filled with sample cases, loaded from `office.yaml`."""
 
 from datetime import date, datetime, time, timedelta
 from functools import cache, cached_property
@@ -16,17 +16,17 @@ from shared.texts.bundled_yaml import load_bundled_yaml
 
 SpokenLanguage = Literal["kk", "ru"]
 BilingualText = dict[SpokenLanguage, str]
-"""A text that a person types. Each case uses its applicant's language."""
+"""A text in Kazakh and Russian that a fictional user types. Each case uses the version in its applicant's language."""
 HouseholdKind = Literal["family", "elder"]
 
 
-class OfficeData(BaseModel):
-    """The base class of the models that the filling's data files are read into."""
+class OfficeFileModel(BaseModel):
+    """The base class of the models for the YAML files that describe the demo offices."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-class OfficePerson(OfficeData):
+class OfficePerson(OfficeFileModel):
     name: str
     number: str
     role: Role
@@ -37,27 +37,27 @@ class OfficePerson(OfficeData):
         return make_valid_iin_or_bin(self.number)
 
 
-class Settlement(OfficeData):
+class Settlement(OfficeFileModel):
     weight: int
     executor: str
     name: BilingualText
 
 
-class StepTiming(OfficeData):
+class StepTiming(OfficeFileModel):
     at: time
     days: tuple[int, ...]
 
 
-class Course(OfficeData):
-    """A way that a case can take through the procedure. By default it is granted on time.
+class CaseScenario(OfficeFileModel):
+    """One path that a sample case can take through the procedure. By default the application is granted on time.
 
-    - `cases`: how many of 300 cases take it.
+    - `cases`: how many of every 300 cases follow this scenario.
     - `registered`: the first and the last working day on which such a case may be registered, counted from 0.
     - `stops_at`: the step at which the case waits when the filling ends, or at which it is `withdrawn`.
-    - `days`: the working days before some steps, in place of the usual ones. If they miss a limit, `late` says so.
+    - `days`: by step, the possible waits in working days, instead of the usual ones. Set `late` if they miss a deadline.
     - `outcomes`: the outcomes of steps, where they differ from the usual ones.
     - `earlier_help`: the applicant was granted the same benefit, or another one, in an earlier case.
-    - `applicant`: the applicant's handle, if visitors can log in as that person.
+    - `applicant`: the applicant's username, if visitors can log in as that person.
     """
 
     cases: int = 0
@@ -82,8 +82,8 @@ class Course(OfficeData):
         return self.stops_at is not None and not self.withdrawn
 
 
-class Need(OfficeData):
-    """A reason to apply. `proof` is the code of a further document that such an application has."""
+class Need(OfficeFileModel):
+    """A reason to apply for a benefit. `proof` is the code of an extra document that such an application includes."""
 
     what: str
     weight: int
@@ -93,13 +93,13 @@ class Need(OfficeData):
     proof: str | None = None
 
 
-class Question(OfficeData):
+class Question(OfficeFileModel):
     question: BilingualText
     answer: BilingualText
 
 
-class DemoOffice(OfficeData):
-    """The office's procedure, staff and habits. The comments in `office.yaml` explain the fields."""
+class DemoOffice(OfficeFileModel):
+    """A demo office: its procedure, staff, timetable and typical cases. The comments in `office.yaml` explain the fields."""
 
     procedure: str
     first_day: date = Field(alias="from")
@@ -116,7 +116,7 @@ class DemoOffice(OfficeData):
     sittings_every_days: int
     sitting_place: str
     decision_days: int
-    courses: tuple[Course, ...]
+    scenarios: tuple[CaseScenario, ...]
     documents: tuple[str, ...]
     income_per_head: dict[str, tuple[int, int]]
     needs: tuple[Need, ...]
@@ -132,11 +132,11 @@ class DemoOffice(OfficeData):
         return self.edition.procedure.provider.code
 
     @property
-    def member_handles(self) -> list[str]:
+    def member_usernames(self) -> list[str]:
         return [handle for seat, handle in self.commission.items() if seat != "secretary"]
 
     @property
-    def secretary_handle(self) -> str:
+    def secretary_username(self) -> str:
         return self.commission["secretary"]
 
     @cached_property
@@ -146,11 +146,11 @@ class DemoOffice(OfficeData):
 
     @property
     def end_time(self) -> datetime:
-        """The legal time at which a filling leaves the clock."""
+        """The time that the simulated clock shows once all of this office's sample cases have been created."""
         return self.to_instant(len(self.working_days) - 1, self.ends_at)
 
-    def is_office_time(self, now: datetime) -> bool:
-        """Return whether this is after the end of the filling, while the office's act is still in force."""
+    def is_usable_at(self, now: datetime) -> bool:
+        """Return whether users can work in this office at `now`: its sample period is over, and its act is still in force."""
         return now >= self.end_time and not self.edition.act.has_expired(now)
 
     def get_name(self, handle: str) -> str:
@@ -160,7 +160,7 @@ class DemoOffice(OfficeData):
         return datetime.combine(self.working_days[working_day], at, ZoneInfo(self.edition.act.zone))
 
     def find_official(self, role: Role, office: str | None = None) -> str:
-        """Return the handle of the first person with this role at this office, or at the provider."""
+        """Return the username of the first person with this role at the given office, by default the provider's main office."""
         return next(handle for handle, person in self.people.items() if (person.role, person.office) == (role, office))
 
 

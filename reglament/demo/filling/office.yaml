@@ -86,8 +86,8 @@ sittings_every_days: 5
 sitting_place: Аудан әкімдігі, кіші зал
 decision_days: 8
 
-# How many of 300 cases take each course. The cases that are left over are granted on time.
-courses:
+# How many of 300 cases follow each scenario. The cases that are left over are granted on time.
+scenarios:
   # Every filling has these, as far as its number of cases allows.
   - {cases: 1, essential: true, registered: [0, 15]}
   - {cases: 1, essential: true, stops_at: decide, earlier_help: other, applicant: office-applicant, question: answered}
@@ -165,7 +165,7 @@ courses:
 documents: [identity, residence, household, incomes]
 income_per_head: {positive: [6000, 13000], negative: [16000, 28000]}
 
-# What people ask for. `what` is the benefit, and `counts` are the sums in MCI from which the commission chooses.
+# What people ask for. `what` is the benefit, and `counts` are the amounts, in monthly calculation indices, from which the commission chooses.
 needs:
   - what: low-income
     weight: 30

@@ -16,7 +16,10 @@ def list_document_codes(office: DemoOffice, case: PlannedCase) -> list[str]:
 
 
 def build_registration(office: DemoOffice, case: PlannedCase, scans: dict[str, str]) -> dict[str, Any]:
-    """Return the body that registers the case. `scans` has the digests of uploaded documents; the rest stay on paper."""
+    """Return the request body that registers the planned case.
+
+    `scans` maps the codes of the uploaded documents to their digests. All other documents are registered as paper only.
+    """
     resident, rng, gives = case.resident, case.make_random("register"), office.edition.procedure.gives
     project = {"title": rng.choice(case.need.subjects)[resident.language]}
     if gives and gives.get_benefit(case.need.what).within:
@@ -49,13 +52,13 @@ def choose_question(office: DemoOffice, case: PlannedCase) -> Question:
 
 
 def build_report(office: DemoOffice, case: PlannedCase, step: str) -> dict[str, Any]:
-    outcome = case.course.outcomes.get(step, "positive")
+    outcome = case.scenario.outcomes.get(step, "positive")
     return {"step": step, "outcome": outcome, "findings": choose_findings(office, case, step, outcome)}
 
 
 def build_income_report(office: DemoOffice, case: PlannedCase, step: str) -> dict[str, Any]:
-    """Return incomes that lead to the planned outcome. The applicant is the household's only earner."""
-    outcome, means = case.course.outcomes.get(step, "positive"), office.edition.procedure.means
+    """Return a report of household incomes that leads to the step's planned outcome. The applicant is the only earner."""
+    outcome, means = case.scenario.outcomes.get(step, "positive"), office.edition.procedure.means
     assert means
     members = 1 + len(case.resident.relatives)
     earned = case.make_random("income").randrange(*office.income_per_head[outcome], 100) * members * means.months
@@ -64,9 +67,9 @@ def build_income_report(office: DemoOffice, case: PlannedCase, step: str) -> dic
 
 
 def build_vote_result(office: DemoOffice, case: PlannedCase, step: str, present: list[str]) -> dict[str, Any]:
-    """Return what the commission decides on the case. `present` has the accounts of its members, the chair first."""
-    if case.course.outcomes.get(step) == "refused":
-        return {"votes": "against", "reasons": case.course.reasons[case.resident.language]}
+    """Return the commission's votes and proposal for the case. `present` lists the attending members' accounts, chair first."""
+    if case.scenario.outcomes.get(step) == "refused":
+        return {"votes": "against", "reasons": case.scenario.reasons[case.resident.language]}
     rng = case.make_random("vote")
     proposal = {"what": case.need.what, "count": str(rng.choice(case.need.counts)) if case.need.counts else None}
     if rng.random() >= SHARE_OF_GRANTS_WITH_A_VOTE_AGAINST:

@@ -1,4 +1,4 @@
-"""Generate fictional applicants with their households. Each has a name of their own and a valid IIN."""
+"""Generate fictional applicants with their households. Each applicant has a unique name and a valid IIN."""
 
 from dataclasses import dataclass, field
 from functools import cache
@@ -8,7 +8,7 @@ from typing import Literal, get_args
 
 from pydantic import Field
 
-from reglament.demo.filling.office import BilingualText, DemoOffice, HouseholdKind, OfficeData, SpokenLanguage
+from reglament.demo.filling.office import BilingualText, DemoOffice, HouseholdKind, OfficeFileModel, SpokenLanguage
 from reglament.demo.people import make_valid_iin_or_bin
 from shared.texts.bundled_yaml import load_bundled_yaml
 
@@ -19,7 +19,7 @@ SHARE_WITH_A_SPOUSE = 0.7
 SHARE_PAID_IN_CASH = 0.12
 
 
-class NamingTradition(OfficeData):
+class NamingTradition(OfficeFileModel):
     weight: int
     languages: tuple[SpokenLanguage, ...]
     surnames: tuple[str, ...]
@@ -34,7 +34,7 @@ class NamingTradition(OfficeData):
         )
 
 
-class NameParts(OfficeData):
+class NameParts(OfficeFileModel):
     traditions: tuple[NamingTradition, ...]
     streets: tuple[BilingualText, ...]
     address: BilingualText
@@ -54,7 +54,7 @@ class Person:
 
 @dataclass(frozen=True, slots=True)
 class Resident:
-    """An applicant. `unit` is the code of the settlement."""
+    """A fictional applicant. `unit` is the code of the settlement where the applicant lives."""
 
     person: Person
     household: HouseholdKind
@@ -68,14 +68,18 @@ class Resident:
 
 @dataclass
 class ResidentGenerator:
-    """Generates residents. No two people share an IIN, and no two adults a name."""
+    """Generates fictional applicants. Every person gets a unique IIN, and every adult a unique name."""
 
     office: DemoOffice
     rng: Random
     _taken: set[str] = field(default_factory=set)
 
     def generate_resident(self, unit: str, household: HouseholdKind, person: Person | None = None) -> Resident:
-        """Return a new resident of this settlement. `person` is a woman of the first tradition who is already named."""
+        """Return a new fictional applicant who lives in the settlement `unit`.
+
+        If `person` is given, it supplies the name and IIN. It must be a woman whose name follows the first naming
+        tradition in `names.yaml`.
+        """
         rng, parts = self.rng, _load_name_parts()
         weights = [tradition.weight for tradition in parts.traditions]
         tradition = parts.traditions[0] if person else rng.choices(parts.traditions, weights)[0]

@@ -1,4 +1,7 @@
-"""Run the filling in the background, and keep everything else from moving the legal clock meanwhile."""
+"""Run the filling: the background job that creates the sample cases of the demo offices.
+
+The job moves the simulated legal clock through past weeks, so nothing else may move that clock while it runs.
+"""
 
 import asyncio
 from collections.abc import Sequence
@@ -9,7 +12,11 @@ from typing import Literal
 from reglament.client.client import Client
 from reglament.demo.filling.cases import plan_cases
 from reglament.demo.filling.dispute_sender import DisputeSender
-from reglament.demo.filling.example_office import choose_stories, load_example_office, plan_example_office
+from reglament.demo.filling.example_office import (
+    choose_example_office_stories,
+    load_example_office,
+    plan_example_office,
+)
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action, build_schedule
 from reglament.demo.filling.sender import ActionSender
@@ -22,19 +29,19 @@ from shared.telemetry.log import log_failure
 
 FillingState = Literal["filling", "ended", "failed"]
 MAX_CONCURRENT_ACTIONS = 12
-QUIET_CLOCK_SECONDS = 5.0
-"""How long nobody must have set the clock before a filling begins.
+CLOCK_IDLE_SECONDS_BEFORE_FILLING = 5.0
+"""The job that creates sample cases starts only after nobody has set the demo clock for this many seconds.
 
-An example case that the command line plays, such as the one of a first start, can then reach its end.
+This lets an example case that is being played from the command line, as on a first start, reach its end.
 """
 
 
 class FillingUnderWay(Refused):
-    """The office is being filled, and the filling needs the legal clock for itself."""
+    """Sample cases are being created, and nothing else may move the legal clock until that has finished."""
 
 
 class OfficeAlreadyFilled(Refused):
-    """The installation has a filling with another number of cases. A second one would have to rewrite its weeks."""
+    """The demo office already has another number of sample cases. Filling it again would have to rewrite its history."""
 
     param_names = ("cases",)
 
@@ -47,20 +54,21 @@ class Filling:
 
     @property
     def has_example_office(self) -> bool:
-        """Whether the example office is filled or will be. A filling that an earlier release began has none."""
+        """Whether the example office has sample cases or will get them. It gets none if an earlier release began the job."""
         checkpoint = self.checkpoint
         return bool(
-            checkpoint.example_office_time or (choose_stories(checkpoint.cases) and not _has_main_work(checkpoint))
+            checkpoint.example_office_time
+            or (choose_example_office_stories(checkpoint.cases) and not _has_main_office_started(checkpoint))
         )
 
 
-def _has_main_work(checkpoint: FillingCheckpoint) -> bool:
+def _has_main_office_started(checkpoint: FillingCheckpoint) -> bool:
     return checkpoint.done_until is not None and checkpoint.done_until <= load_demo_office().end_time
 
 
 @dataclass
 class OfficeFiller:
-    """Starts, continues and reports the installation's one filling."""
+    """Starts, resumes and reports on the filling: the job that creates sample cases, once per installation."""
 
     clock: DemonstrationClock
     _task: asyncio.Task[None] | None = None
@@ -79,7 +87,10 @@ class OfficeFiller:
             raise FillingUnderWay
 
     async def load_filling(self) -> Filling | None:
-        """Return the filling, if one was ever started. One that a restart has interrupted counts as failed."""
+        """Return the status of the job that creates sample cases, or None if it was never started.
+
+        A job that was interrupted by a restart is reported as failed.
+        """
         was_filling, checkpoint = self._is_filling, await load_filling_checkpoint(self.clock.pool)
         if checkpoint is None:
             return None
@@ -90,9 +101,11 @@ class OfficeFiller:
     async def start_filling(
         self, cases: int, operator: OperatorClientContextManager, wants_example_office: bool = False
     ) -> Filling:
-        """Start or continue the filling or, if it has ended, bring the clock back to the time of the wanted office.
+        """Start or resume creating the sample cases.
 
-        Raises OfficeAlreadyFilled.
+        If they are all created already, only move the clock back to the period of the main office, or of the example
+        office if `wants_example_office` is set. Raises OfficeAlreadyFilled if the job was started with another number
+        of cases.
         """
         async with self._lock:
             filling = await self.load_filling()
@@ -110,9 +123,10 @@ class OfficeFiller:
             return Filling(checkpoint, "filling", None)
 
     async def prepare_for_clock_change(self) -> None:
-        """Remember the filled office's time, because work that was done there can only continue after it.
+        """Save the time that a filled demo office has reached, before the caller moves the demo clock.
 
-        Raises FillingUnderWay once a filling has taken the clock.
+        Work in that office can later continue only from the saved time. Raises FillingUnderWay if sample cases are
+        being created.
         """
         if self._has_clock:
             raise FillingUnderWay
@@ -122,9 +136,9 @@ class OfficeFiller:
 
     async def _remember_office_time(self, checkpoint: FillingCheckpoint) -> None:
         now = await self.clock.now()
-        if checkpoint.office_time and load_demo_office().is_office_time(now):
+        if checkpoint.office_time and load_demo_office().is_usable_at(now):
             checkpoint.office_time = max(checkpoint.office_time, now)
-        elif checkpoint.example_office_time and load_example_office().office.is_office_time(now):
+        elif checkpoint.example_office_time and load_example_office().office.is_usable_at(now):
             checkpoint.example_office_time = max(checkpoint.example_office_time, now)
         else:
             return
@@ -134,13 +148,13 @@ class OfficeFiller:
         office, at = load_demo_office(), checkpoint.office_time
         if self._wants_example_office and checkpoint.example_office_time:
             office, at = load_example_office().office, checkpoint.example_office_time
-        if at and not office.is_office_time(await self.clock.now()):
+        if at and not office.is_usable_at(await self.clock.now()):
             await self.clock.set_time(at)
 
     async def _fill_office(self, checkpoint: FillingCheckpoint, operator: OperatorClientContextManager) -> None:
         try:
             async with operator as client:
-                while (remaining := self._clock_set_at + QUIET_CLOCK_SECONDS - monotonic()) >= 0:  # noqa: ASYNC110
+                while (remaining := self._clock_set_at + CLOCK_IDLE_SECONDS_BEFORE_FILLING - monotonic()) >= 0:  # noqa: ASYNC110
                     await asyncio.sleep(remaining)
                 self._has_clock = True
                 await self._send_remaining_actions(checkpoint, client)
@@ -151,12 +165,16 @@ class OfficeFiller:
             self._has_clock = False
 
     async def _send_remaining_actions(self, checkpoint: FillingCheckpoint, operator: Client) -> None:
-        """Fill the example office and then the main one. In the other order, all running cases would miss their deadlines."""
+        """Create the sample cases that are still missing, first in the example office and then in the main office.
+
+        The example office works in a later year. If it came second, the main office's open cases would miss their
+        deadlines.
+        """
         office, logins = load_demo_office(), Logins(operator)
-        if not (checkpoint.example_office_time or _has_main_work(checkpoint)):
+        if not (checkpoint.example_office_time or _has_main_office_started(checkpoint)):
             await self._fill_example_office(checkpoint, logins)
         schedule = build_schedule(office, await asyncio.to_thread(plan_cases, office, checkpoint.cases))
-        await self._send_days(checkpoint, ActionSender(office, logins, checkpoint.abandoned), schedule)
+        await self._send_office_schedule(checkpoint, ActionSender(office, logins, checkpoint.abandoned), schedule)
         checkpoint.office_time = office.end_time
         await self._move_clock_to_wanted_office(checkpoint)
         await save_filling_checkpoint(self.clock.pool, checkpoint)
@@ -164,36 +182,36 @@ class OfficeFiller:
     async def _fill_example_office(self, checkpoint: FillingCheckpoint, logins: Logins) -> None:
         office, plan = load_example_office().office, plan_example_office(checkpoint.cases)
         if plan.schedule:
-            await self._send_days(
+            await self._send_office_schedule(
                 checkpoint, DisputeSender(office, logins, checkpoint.abandoned, plan=plan), plan.schedule
             )
             checkpoint.example_office_time, checkpoint.done_until = office.end_time, None
             await save_filling_checkpoint(self.clock.pool, checkpoint)
 
-    async def _send_days(
+    async def _send_office_schedule(
         self, checkpoint: FillingCheckpoint, sender: ActionSender, schedule: list[list[Action]]
     ) -> None:
-        """Send the days of one office that are not done yet, and leave the clock at the office's end."""
+        """Send one office's planned actions day by day, skipping finished days. Then set the clock to the office's `end_time`."""
         await self.clock.set_time(checkpoint.done_until or schedule[0][0].at)
         if checkpoint.done_until is None:
             await sender.set_up_office(checkpoint.cases)
-        await sender.load_earlier_work()
+        await sender.load_existing_records()
         for actions in schedule:
             if checkpoint.done_until is None or actions[-1].at > checkpoint.done_until:
                 await self.clock.set_time(actions[-1].at)
-                await _send_day(sender, actions)
+                await _send_actions_of_one_day(sender, actions)
                 checkpoint.done_until = actions[-1].at
-                if _has_main_work(checkpoint):
+                if _has_main_office_started(checkpoint):
                     checkpoint.registered += sum(action.kind == "register" for action in actions)
                 await save_filling_checkpoint(self.clock.pool, checkpoint)
         await self.clock.set_time(sender.office.end_time)
 
 
-async def _send_day(sender: ActionSender, actions: Sequence[Action]) -> None:
+async def _send_actions_of_one_day(sender: ActionSender, actions: Sequence[Action]) -> None:
     """Send a day's actions concurrently, so that the services can handle their events in batches.
 
-    An action waits for the earlier ones of its cases. Registrations also wait for each other, which keeps the numbers in
-    order. If an action fails, its error is raised once no other is under way.
+    An action waits for earlier actions on the same cases. Registrations wait for each other, to keep case numbers in
+    order. If an action fails, its error is raised after all other actions have finished.
     """
     slots, tasks, latest = asyncio.Semaphore(MAX_CONCURRENT_ACTIONS), [], dict[int | str, asyncio.Task[None]]()
 

@@ -1,4 +1,4 @@
-"""Put the actions of all planned cases in the order of time, because an installation has only one legal clock."""
+"""Sort the actions of all planned sample cases by time, because all cases of an installation share one legal clock."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -20,10 +20,10 @@ DAYS_BETWEEN_PAY_LISTS = 10
 
 @dataclass(frozen=True, slots=True)
 class Action:
-    """Something that is done to one case, to the cases of a sitting, or by the office as a whole.
+    """One planned action on a case, on all cases of a sitting, or for the office as a whole.
 
-    `step` is the code of a procedure's step, or else the same as `kind`. A command that cannot state its time, such as a
-    message, takes effect at the time of the day's last action.
+    `step` is the code of the procedure step that the action performs. For an action that is not a step, it equals
+    `kind`. A command that has no time field, such as a message, takes effect at the time of the day's last action.
     """
 
     at: datetime
@@ -33,9 +33,9 @@ class Action:
 
 
 def build_schedule(office: DemoOffice, cases: list[PlannedCase]) -> list[list[Action]]:
-    """Return the actions of each day, in the order of time."""
+    """Return the office's planned actions as one list per day, sorted by time."""
     return group_by_day(
-        office, [*_iter_pay_lists(office), *(a for case in cases for a in list_case_actions(office, case))]
+        office, [*_iter_payment_actions(office), *(a for case in cases for a in list_case_actions(office, case))]
     )
 
 
@@ -46,11 +46,11 @@ def list_case_actions(office: DemoOffice, case: PlannedCase) -> list[Action]:
         )
         for code, day in case.timeline.step_days.items()
     ]
-    return steps + [Action(at, kind, kind, (case,)) for kind, at in _iter_actions_beside_steps(office, case)]
+    return steps + [Action(at, kind, kind, (case,)) for kind, at in _iter_non_step_actions(office, case)]
 
 
 def group_by_day(office: DemoOffice, actions: Iterable[Action]) -> list[list[Action]]:
-    """Join the actions that the cases of one sitting share, and return those of each day in the order of time."""
+    """Return the actions as one list per day, sorted by time. A step that a sitting's cases share becomes one action."""
     joined, agendas = [], defaultdict[tuple[datetime, str, str], list[PlannedCase]](list)
     for action in actions:
         if action.cases and action.kind in SITTING_STEP_KINDS:
@@ -62,21 +62,21 @@ def group_by_day(office: DemoOffice, actions: Iterable[Action]) -> list[list[Act
     return [list(group) for _, group in groupby(joined, key=lambda action: action.at.date())]
 
 
-def _iter_pay_lists(office: DemoOffice) -> Iterator[Action]:
+def _iter_payment_actions(office: DemoOffice) -> Iterator[Action]:
     for day in range(DAYS_BETWEEN_PAY_LISTS + 4, len(office.working_days), DAYS_BETWEEN_PAY_LISTS):
         yield Action(office.to_instant(day, PAY_LIST_TIME), "pay", "pay", ())
 
 
-def _iter_actions_beside_steps(office: DemoOffice, case: PlannedCase) -> Iterator[tuple[str, datetime]]:
-    course, timeline, last_day = case.course, case.timeline, len(office.working_days) - 1
+def _iter_non_step_actions(office: DemoOffice, case: PlannedCase) -> Iterator[tuple[str, datetime]]:
+    scenario, timeline, last_day = case.scenario, case.timeline, len(office.working_days) - 1
     yield "register", timeline.registered_at
     yield "assign", office.to_instant(timeline.first_day, ASSIGNMENT_TIME)
-    if course.stops_at and timeline.withdrawal_day is not None:
-        yield "withdraw", office.to_instant(timeline.withdrawal_day, office.steps[course.stops_at].at)
-    if course.question == "answered":
+    if scenario.stops_at and timeline.withdrawal_day is not None:
+        yield "withdraw", office.to_instant(timeline.withdrawal_day, office.steps[scenario.stops_at].at)
+    if scenario.question == "answered":
         yield "ask", office.to_instant(timeline.first_day, QUESTION_TIME)
         yield "answer", office.to_instant(timeline.first_day + 1, ANSWER_TIME)
-    if course.question == "unanswered":
+    if scenario.question == "unanswered":
         yield "ask", office.to_instant(max(timeline.first_day, last_day - 1 - case.index % 3), QUESTION_TIME)
-    if course.note:
+    if scenario.note:
         yield "note", office.to_instant(last_day - 1, ASSIGNMENT_TIME)

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from reglament.demo.filling.example_office import choose_stories, load_example_office
+from reglament.demo.filling.example_office import choose_example_office_stories, load_example_office
 from reglament.demo.filling.office import DemoOffice, load_demo_office
 from reglament.demo.filling.runner import Filling, FillingState
 from shared.procedure.display_names import get_display_names
@@ -26,7 +26,7 @@ class FillOffice(BaseModel):
 
 
 class FillingResponse(BaseModel):
-    """The progress of a filling. A failed one continues when it is requested again."""
+    """The progress of the job that fills the demo office with sample cases. A failed job resumes when it is requested again."""
 
     model_config = ConfigDict(populate_by_name=True)
 
@@ -60,7 +60,7 @@ class FillingResponse(BaseModel):
 
 
 class OfficeRoleResponse(BaseModel):
-    """One of the filled office's main roles. `handle` logs in as the person who has it."""
+    """One of the main roles in the demo office. `handle` is the username for logging in as the person with that role."""
 
     role: str = Field(examples=["site-commission"])
     handle: str
@@ -76,7 +76,7 @@ class ExampleOfficeResponse(BaseModel):
 
 
 class DemoOfficeResponse(BaseModel):
-    """The office that the demo can fill. `cases` is the size of its filling, or else the usual size."""
+    """The office that the demo can fill with sample cases. `cases` is their number, or the default before filling starts."""
 
     provider: str
     title: str
@@ -88,7 +88,7 @@ class DemoOfficeResponse(BaseModel):
     @classmethod
     def from_filling(cls, filling: Filling | None, language: Language) -> "DemoOfficeResponse":
         cases = filling.checkpoint.cases if filling else DEFAULT_FILLING_CASES
-        has_example_office = filling.has_example_office if filling else bool(choose_stories(cases))
+        has_example_office = filling.has_example_office if filling else bool(choose_example_office_stories(cases))
         example_office = ExampleOfficeResponse(**_describe_office(load_example_office().office, language))
         return cls(
             **_describe_office(load_demo_office(), language),

@@ -1,4 +1,4 @@
-"""Send the planned actions as ordinary commands of the public API, each in the name of the person whose job it is."""
+"""Send the planned actions of the sample cases as ordinary API commands, each as the person who is responsible for it."""
 
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -22,15 +22,16 @@ from shared.telemetry.log import log
 INTAKE_PATH = "/api/intake/v1"
 COMMISSION_PATH = "/api/commission/v1"
 SCANS_PER_RUNNING_CASE = 2
-"""How many documents of a running case are uploaded. Ended cases keep theirs on paper, which saves requests."""
-ALREADY_DONE_CODES = ("already-done", "item-decided", "roll-call-held", "signed-already")
-"""The refusals of a command that was sent before an interruption, or whose step a user has done meanwhile."""
-UNDATED_KINDS = ("answer", "note", "pay", "announce", "satisfy")
-CHANGED_COURSE_STATUSES = (403, 409, 422)
+"""How many documents are uploaded for a sample case that stays open. Finished cases get no scans, to save requests."""
+ALREADY_DONE_ERROR_CODES = ("already-done", "item-decided", "roll-call-held", "signed-already")
+"""Error codes which mean that the step is already done, either before an interruption or by a user of the demo."""
+ACTION_KINDS_WITHOUT_TIME_FIELD = ("answer", "note", "pay", "announce", "satisfy")
+CASE_CHANGED_HTTP_STATUSES = (403, 409, 422)
+"""The HTTP statuses which mean that a user has changed the case, so that its planned command no longer applies."""
 
 
 async def ensure_commission_exists(office: DemoOffice, logins: Logins, procedure: Procedure) -> str:
-    """Return the id of the procedure's body in which the office's people have their seats. Form it if needed."""
+    """Return the id of the procedure's commission whose members are the office's people. Create it if it is missing."""
     accounts = {seat: await logins.get_account_id(handle) for seat, handle in office.commission.items()}
     names = {seat: office.get_name(handle) for seat, handle in office.commission.items()}
     members, day = [seat for seat in accounts if seat != "secretary"], office.to_instant(0, office.ends_at)
@@ -39,17 +40,17 @@ async def ensure_commission_exists(office: DemoOffice, logins: Logins, procedure
 
 async def sign_protocol(office: DemoOffice, logins: Logins, path: str, stated_time: dict[str, str]) -> None:
     """Sign a protocol as each signer who has not done so yet."""
-    protocol = await (await logins.get_official(office.secretary_handle)).get(path)
+    protocol = await (await logins.get_official_client(office.secretary_username)).get(path)
     awaited = {signer["member"] for signer in protocol["signers"] if not signer["signed"]}
     for handle in office.commission.values():
         if await logins.get_account_id(handle) in awaited:
-            signer = await logins.get_official(handle)
+            signer = await logins.get_official_client(handle)
             await signer.command(f"{path}/signatures", {"digest": protocol["digest"], **stated_time})
 
 
 @dataclass
 class ActionSender:
-    """Sends the actions of one filling. Each kind of action has a method of the same name.
+    """Sends the planned actions of one demo office as API commands. Each kind of action has a method of the same name.
 
     Users may work in the office while it fills. If they change a case so that its planned command is refused, the case
     is added to `abandoned` and left as it is.
@@ -64,8 +65,8 @@ class ActionSender:
     _sittings_by_day: dict[date, str] = field(default_factory=dict)
 
     async def set_up_office(self, cases: int) -> None:
-        """Enter the office's details, and raise the year's budget if this many cases need more."""
-        office, head = self.office, await self.logins.get_official(self.office.find_official(Role.HEAD))
+        """Enter the office's contact details, and raise the year's budget if it is too small for this many cases."""
+        office, head = self.office, await self.logins.get_official_client(self.office.find_official(Role.HEAD))
         await head.command(f"{INTAKE_PATH}/offices/{office.provider}/details", office.details, method="PUT")
         path, needed = (
             f"{COMMISSION_PATH}/budgets/{office.provider}/{office.last_day.year}",
@@ -74,11 +75,11 @@ class ActionSender:
         if Decimal((await head.get(path))["amount"]) < needed:
             await head.command(path, {"amount": str(needed)}, method="PUT")
 
-    async def load_earlier_work(self) -> None:
-        """Find the commission, and the cases and sittings from before an interruption."""
+    async def load_existing_records(self) -> None:
+        """Look up the commission, and the cases and sittings that an interrupted run has already created."""
         office = self.office
         self._body = await ensure_commission_exists(office, self.logins, office.edition.procedure)
-        head = await self.logins.get_official(office.find_official(Role.HEAD))
+        head = await self.logins.get_official_client(office.find_official(Role.HEAD))
         async for page in head.pages(f"{INTAKE_PATH}/applications", procedure=office.procedure, limit=200):
             self._ids_by_receipt |= {datetime.fromisoformat(row["received_at"]): row["id"] for row in page["items"]}
         async for page in head.pages(f"{COMMISSION_PATH}/sittings", body=self._body, limit=200):
@@ -98,20 +99,20 @@ class ActionSender:
         try:
             yield
         except Answered as refusal:
-            if refusal.status not in CHANGED_COURSE_STATUSES or refusal.problem.get("code") == "not-open-yet":
+            if refusal.status not in CASE_CHANGED_HTTP_STATUSES or refusal.problem.get("code") == "not-open-yet":
                 raise
             log("filling-command-refused", code=refusal.problem.get("code"), cases=len(indexes))
             self.abandoned += indexes
 
     async def _send(self, action: Action, handle: str, path: str, body: dict[str, Any]) -> str:
-        """Send a command as this official and return the id in its answer. Repeating it changes nothing."""
-        body = body if action.kind in UNDATED_KINDS else {**body, "at": action.at.isoformat()}
-        client = await self.logins.get_official(handle)
+        """Send a command as this official and return the id in its response. An idempotency key makes it safe to send again."""
+        body = body if action.kind in ACTION_KINDS_WITHOUT_TIME_FIELD else {**body, "at": action.at.isoformat()}
+        client = await self.logins.get_official_client(handle)
         key = f"filling-{action.at.isoformat()}-{action.cases[0].index if action.cases else ''}"
         try:
             done = await client.command(path, body, key=key)
         except Answered as refusal:
-            if refusal.problem.get("code") not in ALREADY_DONE_CODES:
+            if refusal.problem.get("code") not in ALREADY_DONE_ERROR_CODES:
                 raise
             return ""
         self._tokens_by_case |= {case.index: done["after"] for case in action.cases}
@@ -124,11 +125,14 @@ class ActionSender:
             handle = self._find_local_official(case, step.role, None if step.office == "receiver" else str(step.office))
         else:
             handle = self._find_executor(case) if step.role == Role.EXECUTOR else self.office.find_official(step.role)
-        await self._send(action, handle, f"/api/{service}/v1/{route.format(self._get_id(case))}", body)
+        await self._send(action, handle, f"/api/{service}/v1/{route.format(self._get_application_id(case))}", body)
 
     def _find_local_official(self, case: PlannedCase, role: Role, office_code: str | None = None) -> str:
-        """Return the official of this office in the applicant's settlement, or else of the office that received the case."""
-        code = office_code or case.course.outcomes.get("register")
+        """Return the username of the official with this role in the applicant's settlement.
+
+        The official works at the office `office_code`, by default at the office that received the application.
+        """
+        code = office_code or case.scenario.outcomes.get("register")
         return self.office.find_official(
             role, code and self.office.edition.act.get_office_role_scope(code, case.resident.unit)
         )
@@ -136,11 +140,11 @@ class ActionSender:
     def _find_executor(self, case: PlannedCase) -> str:
         return self.office.settlements[case.resident.unit].executor
 
-    def _get_id(self, case: PlannedCase) -> str:
+    def _get_application_id(self, case: PlannedCase) -> str:
         return self._ids_by_receipt[case.received_at]
 
     def _get_case_path(self, action: Action) -> str:
-        return f"{INTAKE_PATH}/applications/{self._get_id(action.cases[0])}"
+        return f"{INTAKE_PATH}/applications/{self._get_application_id(action.cases[0])}"
 
     # -- intake
 
@@ -149,9 +153,9 @@ class ActionSender:
         if case.received_at in self._ids_by_receipt:
             return
         handle, number = self._find_local_official(case, Role.CHANCELLERY), case.resident.person.number
-        for code in self.office.documents[:SCANS_PER_RUNNING_CASE] if case.course.is_running_at_end else ():
+        for code in self.office.documents[:SCANS_PER_RUNNING_CASE] if case.scenario.is_running_at_end else ():
             file = {"file": ("scan.pdf", make_scan_pdf(f"{case.index} {code}"), "application/pdf")}
-            clerk = await self.logins.get_official(handle)
+            clerk = await self.logins.get_official_client(handle)
             scans[code] = (await clerk.command(f"{INTAKE_PATH}/documents", data={"number": number}, files=file))["id"]
         body = payloads.build_registration(self.office, case, scans)
         self._ids_by_receipt[case.received_at] = await self._send(action, handle, f"{INTAKE_PATH}/applications", body)
@@ -177,7 +181,7 @@ class ActionSender:
 
     async def note(self, action: Action) -> None:
         case = action.cases[0]
-        text = case.course.note[case.resident.language]
+        text = case.scenario.note[case.resident.language]
         await self._send(action, self._find_executor(case), f"{self._get_case_path(action)}/notes", {"text": text})
 
     # -- expertise
@@ -191,7 +195,7 @@ class ActionSender:
 
     async def inquire(self, action: Action) -> None:
         case = action.cases[0]
-        outcome = case.course.outcomes.get(action.step)
+        outcome = case.scenario.outcomes.get(action.step)
         body = {"asked": payloads.choose_findings(self.office, case, action.step, outcome)} if outcome else {}
         await self._send_step(action, "expertise", "applications/{}/inquiries", body)
 
@@ -207,7 +211,7 @@ class ActionSender:
         starts_at = self.office.to_instant(action.cases[0].timeline.step_days[code], self.office.steps[code].at)
         sitting = {"body": self._body, "starts_at": starts_at.isoformat(), "place": self.office.sitting_place}
         for case in action.cases:
-            executor, application = self._find_executor(case), self._get_id(case)
+            executor, application = self._find_executor(case), self._get_application_id(case)
             async with self._abandon_if_refused(case.index):
                 if convened := self._sittings_by_day.get(starts_at.date()):
                     path = f"{COMMISSION_PATH}/sittings/{convened}/items"
@@ -224,49 +228,52 @@ class ActionSender:
     def _list_present_members(self, action: Action) -> list[str]:
         """Return the members who attend, the chair first. The last member misses about every third sitting."""
         is_somebody_absent = action.at.day % 3 == 0
-        return self.office.member_handles[: -1 if is_somebody_absent else None]
+        return self.office.member_usernames[: -1 if is_somebody_absent else None]
 
     async def sit(self, action: Action) -> None:
         present = [await self.logins.get_account_id(member) for member in self._list_present_members(action)]
         await self._send(
-            action, self.office.secretary_handle, f"{self._get_sitting_path(action)}/roll-call", {"present": present}
+            action, self.office.secretary_username, f"{self._get_sitting_path(action)}/roll-call", {"present": present}
         )
 
     async def decide(self, action: Action) -> None:
         """Record the votes on the cases that are still on the agenda. A user may have withdrawn some."""
         present = [await self.logins.get_account_id(member) for member in self._list_present_members(action)]
-        sitting = await (await self.logins.get_official(self.office.secretary_handle)).get(
+        sitting = await (await self.logins.get_official_client(self.office.secretary_username)).get(
             self._get_sitting_path(action)
         )
         undecided = {item["application"] for item in sitting["items"] if not item["off"] and not item["count"]}
         if items := [
-            {"application": self._get_id(case), **payloads.build_vote_result(self.office, case, action.step, present)}
+            {
+                "application": self._get_application_id(case),
+                **payloads.build_vote_result(self.office, case, action.step, present),
+            }
             for case in action.cases
-            if self._get_id(case) in undecided
+            if self._get_application_id(case) in undecided
         ]:
             await self._send(
-                action, self.office.secretary_handle, f"{self._get_sitting_path(action)}/results", {"items": items}
+                action, self.office.secretary_username, f"{self._get_sitting_path(action)}/results", {"items": items}
             )
 
     async def draw_protocol(self, action: Action) -> None:
-        await self._send(action, self.office.secretary_handle, f"{self._get_sitting_path(action)}/protocol", {})
+        await self._send(action, self.office.secretary_username, f"{self._get_sitting_path(action)}/protocol", {})
 
     async def sign_protocol(self, action: Action) -> None:
         path = f"{self._get_sitting_path(action)}/protocol"
         await sign_protocol(self.office, self.logins, path, {"at": action.at.isoformat()})
 
     async def determine(self, action: Action) -> None:
-        if action.cases[0].course.ground:
+        if action.cases[0].scenario.ground:
             await self._send_step(action, "commission", "determinations/{}/refusal", await self._build_refusal(action))
         else:
             await self._send_step(action, "commission", "determinations/{}/grant", {})
 
     async def _build_refusal(self, action: Action) -> dict[str, Any]:
         case = action.cases[0]
-        return {"ground": case.course.ground, "reasons": case.course.reasons[case.resident.language]}
+        return {"ground": case.scenario.ground, "reasons": case.scenario.reasons[case.resident.language]}
 
     async def pay(self, action: Action) -> None:
-        """Send the bank a list of everything that is due. It is refused if nothing is."""
+        """Send the bank a list of all payments that are due. The API refuses the command if none is due."""
         path = f"{COMMISSION_PATH}/payments/{self.office.provider}/pay-lists"
         await self._send(action, self.office.find_official(Role.EXECUTOR), path, {})
 

@@ -1,6 +1,7 @@
-"""The accounts and logins of the people who act in a filling.
+"""The accounts and logins of the fictional people who work on the demo's sample cases.
 
-They have no passwords and log in with certificates of the demo's own authority, each on first use.
+These people have no passwords. Each is logged in on first use, with a certificate from the demo's certificate
+authority.
 """
 
 import asyncio
@@ -18,8 +19,8 @@ from shared.identity.roles import Role
 ACCOUNTS_PATH = "/api/intake/v1/accounts"
 
 
-def find_office_of(handle: str) -> DemoOffice | None:
-    """Return the main office or the example office, whichever has a person with this handle."""
+def find_office_by_username(handle: str) -> DemoOffice | None:
+    """Return the demo office (main or example) that has a person with this username, or None."""
     return next(
         (office for office in (load_demo_office(), load_example_office().office) if handle in office.people), None
     )
@@ -36,16 +37,16 @@ async def create_office_accounts(operator: Client, office: DemoOffice) -> None:
 
 @dataclass
 class Logins:
-    """The API clients of the people who act, in the operator's language and on the operator's connection."""
+    """Logged-in API clients for the demo offices' people. All share the operator's HTTP connection and language."""
 
     operator: Client
     _clients: dict[str, tuple[Client, float]] = field(default_factory=dict)
     _accounts: dict[str, str] = field(default_factory=dict)
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
-    async def get_official(self, handle: str) -> Client:
-        """Return the client of one of the office's people, or of a demo user such as a member of the commission."""
-        office = find_office_of(handle)
+    async def get_official_client(self, handle: str) -> Client:
+        """Return a logged-in API client for this username, which names a person of a demo office or a standard demo user."""
+        office = find_office_by_username(handle)
         return await self.get_client(office.people[handle].iin if office else DEMO_USERS[handle].number)
 
     async def get_client(self, iin: str) -> Client:
@@ -59,5 +60,7 @@ class Logins:
 
     async def get_account_id(self, handle: str) -> str:
         if handle not in self._accounts:
-            self._accounts[handle] = (await (await self.get_official(handle)).get(f"{ACCOUNTS_PATH}/me"))["account"]
+            self._accounts[handle] = (await (await self.get_official_client(handle)).get(f"{ACCOUNTS_PATH}/me"))[
+                "account"
+            ]
         return self._accounts[handle]

@@ -1,4 +1,4 @@
-"""Translate between an agency's form and the API's fields."""
+"""Convert between the inputs of the form that edits an outside agency and the fields of the agencies API."""
 
 import json
 from collections.abc import Mapping
@@ -12,25 +12,25 @@ RIGHTS_BY_GROUP = {
     "nameless": ("cases", "terms", "money", "evaluations"),
     "personal": ("people", "lookup", "pay", "answers", "applications", "benefits", "portal"),
 }
-"""The form sets apart the rights that give personal data, because they need the stronger legal ground."""
+"""An agency's possible access rights. The form lists those that reveal personal data apart: they need a stronger legal ground."""
 QUESTIONS = ("alive", "resident", "small-business", "tax-arrears", "fee-paid")
 TEXT_FIELDS = ("title", "ground")
 OPTIONAL_TEXT_FIELDS = ("hook", "issuer", "audience", "keys")
 LIST_FIELDS = ("rights", "procedures", "questions")
 FIELDS_BY_RIGHT = {"answers": ("questions",), "portal": ("issuer", "audience", "keys")}
-"""The fields that only one right uses."""
+"""The form fields that apply only if the agency has a certain access right, by that right."""
 FIELD_NAMES = ("name", *TEXT_FIELDS, *LIST_FIELDS, *OPTIONAL_TEXT_FIELDS)
 
 
-def read_typed_values(form: FormData) -> dict[str, Any]:
-    """Return what the user entered, in the shape in which the template shows it."""
+def read_submitted_values(form: FormData) -> dict[str, Any]:
+    """Return the values that the user entered in the agency form, in the shape that the form's template expects."""
     names = ("name", "version", *TEXT_FIELDS, *OPTIONAL_TEXT_FIELDS)
     texts = {name: remove_invisible_characters(str(form.get(name, ""))).strip() for name in names}
     lists = {name: [str(value) for value in form.getlist(name)] for name in LIST_FIELDS}
     return {**texts, **lists, "kafka": "kafka" in form}
 
 
-def list_current_values(agency: Mapping[str, Any]) -> dict[str, Any]:
+def build_initial_values(agency: Mapping[str, Any]) -> dict[str, Any]:
     texts = {name: agency[name] or "" for name in (*TEXT_FIELDS, *OPTIONAL_TEXT_FIELDS)}
     keys = json.dumps(agency["keys"], indent=1) if agency["keys"] else ""
     return {**texts, **{name: agency[name] for name in (*LIST_FIELDS, "kafka", "version")}, "keys": keys}
@@ -43,14 +43,17 @@ def build_request_body(typed: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def build_change_body(typed: Mapping[str, Any], agency: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the body of a change. The fields of a right that is taken away are left out, so the API removes them."""
+    """Return the request body that updates an agency.
+
+    If the agency loses an access right, the fields of that right are left out, so that the API removes them.
+    """
     lost_rights = set(agency["rights"]).difference(typed["rights"])
     unused = {name for right in lost_rights for name in FIELDS_BY_RIGHT.get(right, ())}
     return {name: value for name, value in build_request_body(typed).items() if name not in unused}
 
 
 def _parse_key_set(text: str) -> dict[str, Any]:
-    """Return the pasted key set. Any other text becomes an empty set, which the API refuses with an explanation."""
+    """Parse a pasted JSON Web Key Set. Invalid text becomes an empty set, which the API refuses with an explanation."""
     try:
         key_set = json.loads(text)
         json.dumps(key_set, allow_nan=False, ensure_ascii=False).encode()

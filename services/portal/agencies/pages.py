@@ -14,9 +14,9 @@ from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 AGENCIES_API_PATH = f"{INTAKE_API_PATH}/agencies"
 AGENCY_FORM_INPUT = "agency-form"
-"""The signed input that says whose form it is and which agency it changes."""
+"""The name of the hidden, signed input that ties the form to the user's account and to the agency being edited."""
 SHOWN_SECRETS_COOKIE = "secrets-shown"
-"""Identifies the last form that was answered with secrets, so that reloading that answer does not show them again."""
+"""The cookie that identifies the last form whose response showed an agency's secrets, so that a reload does not show them."""
 
 
 def is_delivery_interrupted(agency: Mapping[str, Any]) -> bool:
@@ -46,15 +46,18 @@ async def change_agency_page(visit: PortalRequestContext) -> Response:
         return await _keep_form_across_login(visit, _change_agency(visit))
     _require_operator(visit)
     agency = await _fetch_agency(visit)
-    return await _render_form(visit, agency, form.list_current_values(agency))
+    return await _render_form(visit, agency, form.build_initial_values(agency))
 
 
 async def restore_agency_form(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
-    """Show the form as it was when the session ended. Raises ForgedForm if it was another account's."""
+    """Show the agency form again after a login, with what the user had entered before the session ended.
+
+    Raises ForgedForm if the form belongs to another account.
+    """
     name = visit.signer.verify(visit.account_id, kept[AGENCY_FORM_INPUT][0])["name"]
     agency = await visit.api.get(f"{AGENCIES_API_PATH}/{name}") if name else None
     sent = FormData([(field, value) for field, values in kept.items() for value in values])
-    return await _render_form(visit, agency, form.read_typed_values(sent))
+    return await _render_form(visit, agency, form.read_submitted_values(sent))
 
 
 async def _keep_form_across_login(visit: PortalRequestContext, handling: Awaitable[Response]) -> Response:
@@ -69,7 +72,7 @@ async def _keep_form_across_login(visit: PortalRequestContext, handling: Awaitab
 
 
 async def _add_agency(visit: PortalRequestContext) -> Response:
-    typed = form.read_typed_values(await visit.request.form())
+    typed = form.read_submitted_values(await visit.request.form())
     body = {"name": typed["name"], **form.build_request_body(typed)}
     try:
         return await _issue_secrets(visit, typed["name"], AGENCIES_API_PATH, body)
@@ -80,8 +83,8 @@ async def _add_agency(visit: PortalRequestContext) -> Response:
 
 
 async def _change_agency(visit: PortalRequestContext) -> Response:
-    """Change an agency. If somebody else has changed it since the form was opened, show their settings instead."""
-    agency, typed = await _fetch_agency(visit), form.read_typed_values(await visit.request.form())
+    """Save the form that edits an agency. If another user changed the agency meanwhile, show its current settings instead."""
+    agency, typed = await _fetch_agency(visit), form.read_submitted_values(await visit.request.form())
     version = encode_path_segment(typed["version"])
     headers = {"Idempotency-Key": await _read_idempotency_key(visit), "If-Match": f'"{version}"'}
     try:
@@ -90,7 +93,7 @@ async def _change_agency(visit: PortalRequestContext) -> Response:
         if error.status in (401, 403):
             raise
         is_outdated = version != str(agency["version"])
-        return await _render_form(visit, agency, form.list_current_values(agency) if is_outdated else typed, error)
+        return await _render_form(visit, agency, form.build_initial_values(agency) if is_outdated else typed, error)
     return _redirect_to_agency(visit, agency["name"], "agency-saved")
 
 
@@ -100,7 +103,7 @@ async def renew_secrets_page(visit: PortalRequestContext) -> Response:
     return await _issue_secrets(visit, visit.request.path_params["name"], f"{_get_api_path(visit)}/renewals", None)
 
 
-async def resume_hook(visit: PortalRequestContext) -> Response:
+async def resume_webhook(visit: PortalRequestContext) -> Response:
     await visit.api.send_command("POST", f"{_get_api_path(visit)}/resumption", await _read_idempotency_key(visit))
     return _redirect_to_agency(visit, visit.request.path_params["name"], "agency-resumed")
 
@@ -113,7 +116,7 @@ async def end_agency_page(visit: PortalRequestContext) -> Response:
 
 
 async def _issue_secrets(visit: PortalRequestContext, name: str, path: str, body: object) -> Response:
-    """Send a command that returns secrets, and show them in the response itself, so that no URL or cookie holds them."""
+    """Send a command that returns an agency's secrets, and show them without a redirect, so that no URL or cookie holds them."""
     key = await _read_idempotency_key(visit)
     form_digest = sha256(f"{key} {path} {body}".encode()).hexdigest()
     if visit.request.cookies.get(SHOWN_SECRETS_COOKIE) == form_digest:
@@ -152,7 +155,7 @@ async def _render_confirmation(visit: PortalRequestContext, action: str) -> Resp
 
 
 def _require_operator(visit: PortalRequestContext) -> None:
-    """Keep the forms from users who could not send them. The API checks the role again."""
+    """Raise ApiError unless the user is an operator, who alone may submit the agency forms. The API checks the role again."""
     if "operator" not in visit.roles:
         raise ApiError(404 if visit.roles else 401, {})
 
@@ -183,6 +186,6 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/agencies/{name}", agency_page, ()),
     ("/agencies/{name}/change", change_agency_page, GET_AND_POST),
     ("/agencies/{name}/renew", renew_secrets_page, GET_AND_POST),
-    ("/agencies/{name}/resume", resume_hook, ("POST",)),
+    ("/agencies/{name}/resume", resume_webhook, ("POST",)),
     ("/agencies/{name}/end", end_agency_page, GET_AND_POST),
 )

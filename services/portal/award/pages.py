@@ -1,4 +1,4 @@
-"""The page of the yearly budgets of the providers that grant money."""
+"""The page that shows the yearly budgets of the service providers that grant money."""
 
 import asyncio
 from typing import Any

@@ -1,7 +1,7 @@
-"""The case's file as one ZIP archive with an index.
+"""Download all documents of a case as one ZIP archive with an index.
 
-Its documents live in four services, which never call each other, so the portal collects them with the user's own
-token. Each service therefore checks and logs its own downloads. Only one file is in memory at a time.
+The documents are stored in four services that never call each other, so the portal collects them. It uses the user's
+own token, so each service checks and logs its own downloads. Only one file is in memory at a time.
 """
 
 import asyncio
@@ -25,24 +25,25 @@ from services.portal.visit import (
 )
 
 MAX_FILE_NAME_CHARACTERS = 70
-"""Few enough for the 255 bytes that file systems allow, at up to three bytes each."""
+"""Keeps a file name within the 255 bytes that file systems allow, even if every character takes three bytes."""
 UNSAFE_IN_FILE_NAMES_PATTERN = re.compile(r"[^\w,.№ -]+")
 DECISION_KINDS = ("refusal", "decision", "extract")
-STATUSES_OF_MISSING_DOCUMENTS = (403, 404, 409, 410, 422)
-"""A document with one of these answers is marked as missing in the index. Any other error breaks the download off."""
+MISSING_DOCUMENT_HTTP_STATUSES = (403, 404, 409, 410, 422)
+"""If fetching a document gives one of these statuses, the index marks it as missing. Any other error aborts the download."""
 
 
 class IndexEntry(NamedTuple):
-    """A line of the index. `file` is None if the document could not be fetched."""
+    """One document in the archive's index. `file` is its name in the archive, or None if it could not be fetched."""
 
     title: str
     file: str | None
 
 
 class _DrainableBuffer(BytesIO):
-    """A file whose finished part can be taken away. ZipFile can still go back to complete the current entry's header.
+    """A seekable in-memory file from which the bytes written so far can be removed, to stream a ZIP archive.
 
-    Without that it would write data descriptors, which some phones cannot unpack.
+    It must be seekable so that ZipFile can go back and complete the current entry's header. Otherwise ZipFile would
+    write data descriptors, which some phones cannot unpack.
     """
 
     drained_bytes = 0
@@ -67,7 +68,7 @@ async def download_case_file(visit: PortalRequestContext) -> Response:
     application = visit.request.path_params["application"]
     case = await visit.api.get(f"{INTAKE_API_PATH}/applications/{application}")
     documents = await _list_documents(visit, str(application))
-    state = await _fetch_from_first(visit, f"applications/{application}", "cabinet", "notification")
+    state = await _fetch_from_first_permitted_api(visit, f"applications/{application}", "cabinet", "notification")
     cancelled = ((state or {}).get("succession") or {}).get("cancelled")
     name = re.sub(r"[^A-Za-z0-9]+", "-", case["number"])
     headers = FILE_RESPONSE_HEADERS | {"Content-Disposition": f'attachment; filename="{name}.zip"'}
@@ -77,15 +78,15 @@ async def download_case_file(visit: PortalRequestContext) -> Response:
 
 
 async def _list_documents(visit: PortalRequestContext, application: str) -> list[dict[str, Any]]:
-    """Return the documents of all services, the scans last. A service that is down raises, so none is left out."""
-    list_from = partial(_fetch_from_first, visit, f"applications/{application}/papers", scope="file")
+    """Return the case's documents from all services, scans last. Raises ApiError if a service is down, rather than omit any."""
+    list_from = partial(_fetch_from_first_permitted_api, visit, f"applications/{application}/papers", scope="file")
     lists = await asyncio.gather(
         list_from("intake"), list_from("expertise"), list_from("commission"), list_from("cabinet", "notification")
     )
     return sorted((document for listed in lists for document in listed or ()), key=lambda d: d["kind"].endswith("scan"))
 
 
-async def _fetch_from_first(visit: PortalRequestContext, path: str, *apis: str, **query: str) -> Any:
+async def _fetch_from_first_permitted_api(visit: PortalRequestContext, path: str, *apis: str, **query: str) -> Any:
     """Return the answer of the first of these APIs that lets the user read the path, or None if none does."""
     for api in apis:
         if (found := await none_if_forbidden_or_not_found(visit.api.get(f"/api/{api}/v1/{path}", **query))) is not None:
@@ -99,9 +100,10 @@ async def stream_archive(
     documents: Sequence[dict[str, Any]],
     cancelled: dict[str, Any] | None = None,
 ) -> AsyncIterator[bytes]:
-    """Yield the archive in pieces. Nothing is compressed, because PDFs and photographs already are.
+    """Yield the case's ZIP archive in chunks. Nothing is compressed, because PDFs and photographs already are.
 
-    `cancelled` describes the cancellation of the case's decision. The PDFs never change, so their names and the index tell.
+    `cancelled` is set if the case's decision was cancelled. The decision's PDFs cannot be changed, so their file names
+    and the index mark them as cancelled.
     """
     buffer, entries = _DrainableBuffer(), []
     digits = max(2, len(str(len(documents))))
@@ -113,7 +115,7 @@ async def stream_archive(
             try:
                 response = await visit.api.send_request("GET", document["href"], timeout=DOWNLOAD_TIMEOUT_SECONDS)
             except ApiError as problem:
-                if problem.status not in STATUSES_OF_MISSING_DOCUMENTS:
+                if problem.status not in MISSING_DOCUMENT_HTTP_STATUSES:
                     raise
             else:
                 extension = mimetypes.guess_extension(response.headers["content-type"].partition(";")[0]) or ""

@@ -15,9 +15,10 @@ from services.portal.visit import PortalRequestContext
 
 
 async def catalogue_page(visit: PortalRequestContext) -> Response:
-    """List the services that are in force, those of the user's own office first, and then those that will be.
+    """List the public services that are in force, starting with those of the user's own office, and then the future ones.
 
-    A demonstration lists all of them, because its example cases move the clock to each act's own time.
+    A demo installation also lists expired services, because its example cases move the clock to when each act was in
+    force.
     """
     current, ended = await _fetch_current_and_ended_services(visit)
     if visit.is_demonstration:
@@ -69,7 +70,10 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
 
 
 def _find_last_day_of_ended_service(visit: PortalRequestContext, service: Mapping[str, Any]) -> str | None:
-    """Return the day whose amounts an ended service shows, because it never paid today's. Return None for others."""
+    """Return the last day on which an expired public service was in force, or None if it has not expired.
+
+    The service's page shows the benefit amounts of that day, because today's amounts never applied to it.
+    """
     until = service["interval"].get("until")
     if (
         service["in_force"]
@@ -91,6 +95,6 @@ def _select_receiving_offices(offices: list[Any], guide: Mapping[str, Any]) -> l
 
 
 def _select_eligibility_text(offices: list[Any], service: Mapping[str, Any], guide: Mapping[str, Any]) -> Any:
-    """Return who qualifies, in the provider's own words if it has written them, or else in those of the act's files."""
+    """Return the text on who qualifies for the service: the provider's own if it has entered one, or else the regulation's."""
     own_texts = (office["eligibility"].get(service["code"]) for office in offices)
     return next(filter(None, own_texts), guide["eligibility"])

@@ -1,4 +1,4 @@
-"""The page on which the secretary enters one member's points from their paper sheet."""
+"""The page on which the secretary enters a commission member's competition points from that member's paper score sheet."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -13,10 +13,10 @@ from services.portal.visit import PortalRequestContext
 
 async def paper_points_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
-    return await render_paper_points(visit, str(params["sitting"]), str(params["member"]))
+    return await render_score_sheet_form(visit, str(params["sitting"]), str(params["member"]))
 
 
-async def render_paper_points(
+async def render_score_sheet_form(
     visit: PortalRequestContext,
     sitting_id: str,
     member: str,
@@ -25,7 +25,11 @@ async def render_paper_points(
     problem: Mapping[str, Any] | None = None,
     status: int = 200,
 ) -> Response:
-    """Show the applications that wait for the member's points, by number, which is easier to follow than by place."""
+    """Show the form with the applications that this member has not scored yet.
+
+    They are sorted by application number, which is easier to match with the paper sheet than their place in the
+    ranking.
+    """
     ranking = await visit.api.get(f"{SITTINGS_PATH}/{sitting_id}/ranking")
     if member not in ranking["members"]:
         raise ApiError(404, {})
@@ -43,8 +47,8 @@ async def render_paper_points(
     )
 
 
-async def submit_paper_points(visit: PortalRequestContext, form: Json, typed: Mapping[str, str]) -> Response:
-    """Record the rows that are filled in, all or none. An empty row stays open."""
+async def submit_score_sheet_form(visit: PortalRequestContext, form: Json, typed: Mapping[str, str]) -> Response:
+    """Record the points of all filled-in rows in one command. Applications whose rows are empty can be scored later."""
     sitting_id, member = form["sitting"], form["member"]
     ranking = await visit.api.get(f"{SITTINGS_PATH}/{sitting_id}/ranking")
     rows, errors = [], dict[str, str]()
@@ -55,7 +59,7 @@ async def submit_paper_points(visit: PortalRequestContext, form: Json, typed: Ma
             errors |= wrong
     if errors or not rows:
         problem = None if rows else visit.build_portal_error("no-points-typed")
-        return await render_paper_points(visit, sitting_id, member, typed, errors, problem, 422)
+        return await render_score_sheet_form(visit, sitting_id, member, typed, errors, problem, 422)
     try:
         await visit.api.send_command(
             "POST", f"{SITTINGS_PATH}/{sitting_id}/points", typed.get("key", ""), json={"rows": rows}
@@ -63,7 +67,7 @@ async def submit_paper_points(visit: PortalRequestContext, form: Json, typed: Ma
     except ApiError as refused:
         if refused.status == 401:
             raise
-        return await render_paper_points(
+        return await render_score_sheet_form(
             visit, sitting_id, member, typed, None, visit.describe_error(refused), refused.status
         )
     return visit.redirect_with_message(visit.translate("paper-points-recorded"), f"/sittings/{sitting_id}/ranking")

@@ -7,14 +7,14 @@ from services.portal.visit import PortalRequestContext
 
 Json = dict[str, Any]
 MAX_POINTS_DIGITS = 4
-SEAL_FIELD = "points-form"
-"""The hidden field that says which form was sent, so that it can be shown again after a login."""
+SIGNED_FORM_ID_INPUT = "points-form"
+"""The name of the hidden, signed input that identifies a points form, so that the form can be shown again after a login."""
 
 
 def read_points(
     visit: PortalRequestContext, criteria: Sequence[Json], typed: Mapping[str, str], application: str
 ) -> tuple[dict[str, int], dict[str, str]]:
-    """Return an application's points by criterion, and the error of each wrong input by its name."""
+    """Parse one application's points from a form. Return the points by criterion, and the error messages by input name."""
     points, errors = {}, {}
     for criterion in criteria:
         name = f"{application}.{criterion['code']}"

@@ -1,4 +1,4 @@
-"""The pages of a sitting's ranking, of the confirmation that closes it, and of the call's money."""
+"""The pages of a competition: a sitting's ranking, the confirmation before closing it, and a call for applications' budget."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -15,8 +15,8 @@ async def ranking_page(visit: PortalRequestContext) -> Response:
     return await _render_ranking(visit, "competition/ranking.html")
 
 
-async def closing_page(visit: PortalRequestContext) -> Response:
-    """Show who wins, and close the ranking on POST. It is refused if points have changed since they were shown."""
+async def close_ranking_page(visit: PortalRequestContext) -> Response:
+    """Show the winners for confirmation, and close the ranking on POST. Closing fails if any points have changed meanwhile."""
     if visit.request.method == "GET":
         return await _render_ranking(visit, "competition/closing.html")
     sitting_id, submitted = visit.request.path_params["sitting"], await visit.request.form()
@@ -42,7 +42,7 @@ async def _render_ranking(
     is_editable = (
         "secretary" in visit.roles and bool(ranking["members"] and ranking["rows"]) and not ranking["is_final"]
     )
-    # Only missing points can be got over, if their members abstain.
+    # Missing points do not prevent closing if the rules let those members abstain.
     obstacles = [o for o in ranking["obstacles"] if not (o["code"] == "points-missing" and ranking["abstention"])]
     return visit.render_page(
         template,

@@ -6,25 +6,28 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.competition.paper import paper_points_page, render_paper_points, submit_paper_points
-from services.portal.competition.points_form import SEAL_FIELD
-from services.portal.competition.ranking import call_page, closing_page, ranking_page
+from services.portal.competition.paper import paper_points_page, render_score_sheet_form, submit_score_sheet_form
+from services.portal.competition.points_form import SIGNED_FORM_ID_INPUT
+from services.portal.competition.ranking import call_page, close_ranking_page, ranking_page
 from services.portal.competition.scoring import render_scoring, scoring_page, submit_own_points
 from services.portal.session import render_login
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 MAX_POINTS_FIELDS = 6100
-"""Enough for the longest agenda, of 200 items, with 30 criteria."""
+"""The most inputs that a points form may have. It is enough for the longest agenda: 200 applications with 30 criteria each."""
 
 
 async def submit_points(visit: PortalRequestContext) -> Response:
-    """Submit a member's own points or a paper sheet. If the session has ended, the points are kept through the login."""
+    """Handle a points form: either a member's own points, or a paper score sheet that the secretary has entered.
+
+    If the session has ended, show the login page and carry the typed points through it.
+    """
     submitted = await visit.request.form(max_fields=MAX_POINTS_FIELDS)
     typed = {name: value for name, value in submitted.items() if isinstance(value, str) and value}
     try:
         if visit.api.token:
-            form = visit.signer.verify(visit.account_id, typed.get(SEAL_FIELD, ""))
-            return await (submit_paper_points if "member" in form else submit_own_points)(visit, form, typed)
+            form = visit.signer.verify(visit.account_id, typed.get(SIGNED_FORM_ID_INPUT, ""))
+            return await (submit_score_sheet_form if "member" in form else submit_own_points)(visit, form, typed)
     except ApiError as problem:
         if problem.status != 401:
             raise
@@ -33,11 +36,14 @@ async def submit_points(visit: PortalRequestContext) -> Response:
 
 
 async def restore_points_after_login(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
-    """Show the form as it was when the session ended. Raises ForgedForm if it was another account's."""
+    """Show the points form again after a login, with what the user had entered before the session ended.
+
+    Raises ForgedForm if the form belongs to another account.
+    """
     typed = {name: values[0] for name, values in kept.items()}
-    form = visit.signer.verify(visit.account_id, typed[SEAL_FIELD])
+    form = visit.signer.verify(visit.account_id, typed[SIGNED_FORM_ID_INPUT])
     if "member" in form:
-        return await render_paper_points(visit, form["sitting"], form["member"], typed)
+        return await render_score_sheet_form(visit, form["sitting"], form["member"], typed)
     return await render_scoring(visit, form["sitting"], form["item"], typed)
 
 
@@ -46,6 +52,6 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/sittings/{sitting:uuid}/points", submit_points, ("POST",)),
     ("/sittings/{sitting:uuid}/points/{member:uuid}", paper_points_page, ()),
     ("/sittings/{sitting:uuid}/ranking", ranking_page, ()),
-    ("/sittings/{sitting:uuid}/ranking/closing", closing_page, GET_AND_POST),
+    ("/sittings/{sitting:uuid}/ranking/closing", close_ranking_page, GET_AND_POST),
     ("/calls/{act}/{procedure}/{call}", call_page, ()),
 )

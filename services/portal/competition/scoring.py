@@ -1,4 +1,4 @@
-"""The page on which a member scores the applications of a call, one after another."""
+"""The page on which a commission member scores the applications of a competition, one after another."""
 
 from collections.abc import Mapping
 from typing import Any

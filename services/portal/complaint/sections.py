@@ -1,4 +1,4 @@
-"""Gathers what the case page shows of the complaints."""
+"""Gathers the data for the complaints section of a case's page."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -14,15 +14,17 @@ COMPLAINT_COMMANDS = frozenset(
         "retract-complaint-decision",
     }
 )
-"""The case page shows these beside the complaint, and leaves them out of its general list of commands."""
+"""The commands that the case page shows in its complaints section instead of its general list of commands."""
 
 
 async def fetch_complaints(
     visit: PortalRequestContext, application: Mapping[str, Any] | None, commands: Sequence[Command]
 ) -> dict[str, Any]:
-    """Return the complaints with their commands (`filed`, newest first), the command to complain and its last days.
+    """Return the data for the complaints section of a case's page.
 
-    `application` is intake's response, which says whether there is any complaint to fetch.
+    `filed` lists the complaints with their commands, newest first. `filing` is the command that files a complaint, and
+    `last_days` has the deadlines for filing one. The argument `application` is intake's response, which says whether
+    there are any complaints to fetch.
     """
     summary, found = (application or {}).get("complaints") or {}, None
     if application and summary.get("registered"):

@@ -1,4 +1,4 @@
-"""Gathers what the case page shows of the conversation, the notes and the ways to undo a mistake."""
+"""Gathers three sections of a case's page: messages with the applicant, internal notes, and commands that correct mistakes."""
 
 import asyncio
 from collections.abc import Mapping, Sequence
@@ -11,16 +11,16 @@ from services.portal.forms import build_form_fields
 from services.portal.visit import PortalRequestContext
 
 Command = Mapping[str, Any]
-COMMANDS_WITH_FORM_IN_PLACE = (
+COMMANDS_WITH_INLINE_FORM = (
     "write-to-office",
     "write-to-applicant",
     "request-document",
     "replace-documents",
     "add-note",
 )
-MISTAKE_COMMANDS = ("correct-registration", "remove-scan", "annul-registration", "register-again")
-COMMANDS_IN_OWN_SECTIONS = frozenset((*COMMANDS_WITH_FORM_IN_PLACE, *MISTAKE_COMMANDS))
-"""The case page leaves these out of its general list of commands."""
+MISTAKE_CORRECTION_COMMANDS = ("correct-registration", "remove-scan", "annul-registration", "register-again")
+COMMANDS_IN_OWN_SECTIONS = frozenset((*COMMANDS_WITH_INLINE_FORM, *MISTAKE_CORRECTION_COMMANDS))
+"""The commands that the case page shows in sections of their own instead of its general list of commands."""
 
 
 async def fetch_conversation(visit: PortalRequestContext, application: str) -> dict[str, Any] | None:
@@ -40,8 +40,8 @@ async def fetch_conversation(visit: PortalRequestContext, application: str) -> d
     }
 
 
-async def prepare_forms_in_place(visit: PortalRequestContext, commands: Sequence[Command]) -> dict[str, Any]:
-    """Return the conversation's commands with their forms, by name."""
+async def prepare_inline_forms(visit: PortalRequestContext, commands: Sequence[Command]) -> dict[str, Any]:
+    """Return the commands whose forms appear directly on the case page, by name, each with its form fields."""
     return {
         command["name"]: {
             **command,
@@ -50,9 +50,11 @@ async def prepare_forms_in_place(visit: PortalRequestContext, commands: Sequence
             "key": uuid4().hex,
         }
         for command in commands
-        if command["name"] in COMMANDS_WITH_FORM_IN_PLACE
+        if command["name"] in COMMANDS_WITH_INLINE_FORM
     }
 
 
 def group_mistake_commands(commands: Sequence[Command]) -> dict[str, list[Command]]:
-    return {name: [c for c in commands if c["name"] == name and not c["blocked"]] for name in MISTAKE_COMMANDS}
+    return {
+        name: [c for c in commands if c["name"] == name and not c["blocked"]] for name in MISTAKE_CORRECTION_COMMANDS
+    }

@@ -1,4 +1,4 @@
-"""Adds the dates of hearings to the work queue's tasks at sittings, which the commission service lists without them."""
+"""Adds hearing deadlines to the work queue's commission tasks. The commission service lists these tasks without them."""
 
 import asyncio
 from typing import Any
@@ -10,8 +10,14 @@ ROLES_THAT_PLAN_SITTINGS = ("secretary", "chair")
 MAX_TASKS_PER_ROLE = 200
 
 
-async def add_refusal_schedules(visit: PortalRequestContext, tasks: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Return the tasks, each with one schedule for all of its cases. Only a user with such tasks costs an API call."""
+async def add_hearing_deadlines_to_tasks(
+    visit: PortalRequestContext, tasks: list[dict[str, Any]]
+) -> list[dict[str, Any]]:
+    """Return the tasks with a `refusal_schedule` added: the deadlines for announcing a refusal and hearing the applicant.
+
+    A task at a sitting covers several cases, so their schedules are combined. The API is called only if the user is a
+    secretary or chair and has such a task.
+    """
     roles = [role for role in ROLES_THAT_PLAN_SITTINGS if role in visit.roles]
     if not roles or not any(task["sitting"] for task in tasks):
         return tasks
@@ -23,13 +29,22 @@ async def add_refusal_schedules(visit: PortalRequestContext, tasks: list[dict[st
         if row.get("refusal_schedule")
     }
     return [
-        task | {"refusal_schedule": _combine_schedules([schedules[a] for a in task["applications"] if a in schedules])}
+        task
+        | {
+            "refusal_schedule": _combine_hearing_schedules(
+                [schedules[a] for a in task["applications"] if a in schedules]
+            )
+        }
         for task in tasks
     ]
 
 
-def _combine_schedules(schedules: list[dict[str, Any]]) -> dict[str, Any] | None:
-    """Return the earliest day to announce or else, because a protocol waits for all its cases, the hearing that ends last."""
+def _combine_hearing_schedules(schedules: list[dict[str, Any]]) -> dict[str, Any] | None:
+    """Combine the hearing schedules of a sitting's cases into the one that the work queue shows.
+
+    If some refusals are not announced yet, return the schedule with the earliest deadline for announcing. Otherwise
+    return the hearing that ends last, because the sitting's protocol must wait for all of its cases.
+    """
     if unannounced := [schedule for schedule in schedules if schedule["announce_by"]]:
         return min(unannounced, key=lambda schedule: schedule["announce_by"])
     if not schedules:

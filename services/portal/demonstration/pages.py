@@ -1,4 +1,4 @@
-"""The pages of a demo: open a filled office, log in as any role, move the simulated clock, and play example cases.
+"""The demo pages: open an office with sample cases, log in as any role, move the simulated clock, and play example cases.
 
 The API behind them exists only in a demo installation.
 """
@@ -33,21 +33,21 @@ async def detect_demo_installation(visit: PortalRequestContext) -> None:
 
 
 async def demonstration_page(visit: PortalRequestContext) -> Response:
-    """The first page: one button opens the filled office as its head, and a few more as its other people."""
+    """Show the demo's first page, whose buttons log in to the sample office as its head or as one of its other people."""
     if not visit.is_demonstration:
         return _render_not_found(visit)
     if visit.request.method != "POST":
         return await _render_first_page(visit)
     try:
-        return await _enter_office(visit, (await visit.read_form()).get("person", ""))
+        return await _enter_demo_office(visit, (await visit.read_form()).get("person", ""))
     except ApiError as problem:
         return await _render_first_page(visit, problem)
 
 
-async def _enter_office(visit: PortalRequestContext, handle: str) -> Response:
-    """Fill the office unless it is filled, and log in as one of its people.
+async def _enter_demo_office(visit: PortalRequestContext, handle: str) -> Response:
+    """Start creating the demo office's sample cases unless they exist, and log in as one of the office's people.
 
-    An example case that is still playing is stopped, because the office needs the legal clock.
+    An example case that is still playing is stopped, because both would need to move the demo clock.
     """
     office, plays = await asyncio.gather(
         *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in ("office", "plays"))
@@ -83,7 +83,7 @@ async def _render_first_page(visit: PortalRequestContext, problem: ApiError | No
 
 
 async def filling_page(visit: PortalRequestContext) -> Response:
-    """Show the progress of the filling, and go on to the user's start page once it has ended."""
+    """Show the progress of creating the demo's sample cases, and redirect to the user's start page once that is done."""
     if not visit.is_demonstration:
         return _render_not_found(visit)
     office = await visit.api.get(f"{DEMONSTRATION_API}/office")
@@ -96,7 +96,7 @@ async def filling_page(visit: PortalRequestContext) -> Response:
 
 
 async def examples_page(visit: PortalRequestContext) -> Response:
-    """The example cases, the legal clock and the users who have their role in every region."""
+    """Show the demo page with the example cases, the simulated clock, and the demo users whose roles apply in every region."""
     if not visit.is_demonstration:
         return _render_not_found(visit)
     if visit.request.method != "POST":
@@ -114,7 +114,10 @@ async def examples_page(visit: PortalRequestContext) -> Response:
 
 
 async def _take_over_playback(visit: PortalRequestContext, play: str, handle: str) -> Response:
-    """Stop the playback and log in. The applicant and the head go to the case, and the others to their own work."""
+    """Stop playing an example case and log in as one of its users, so that the visitor can continue it by hand.
+
+    The applicant and the head are redirected to the case's page, and everybody else to their start page.
+    """
     stopped = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{encode_path_segment(play)}/stop")
     await _log_in_as(visit, handle)
     application = stopped.json()["application"]

@@ -1,4 +1,4 @@
-"""Marks on the diagrams of an uploaded act what it changes, for the operator who is about to publish it."""
+"""Highlights on the diagrams of an uploaded act what would change, so that the operator can review it before publishing."""
 
 import asyncio
 from collections.abc import Mapping, Sequence
@@ -12,8 +12,10 @@ from shared.diagrams.marks import Mark
 from shared.diagrams.model import Diagram
 
 
-async def render_previews(visit: PortalRequestContext, previews: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Add to the preview of each procedure its `figures`, as pairs of a diagram and its HTML."""
+async def render_procedure_previews(
+    visit: PortalRequestContext, previews: Sequence[Mapping[str, Any]]
+) -> list[dict[str, Any]]:
+    """Return the previews of an uploaded act's procedures, each with `figures`: a list of (diagram, HTML) pairs."""
     say, rendered = visit.build_formatter(), []
     for preview in previews:
         figures = []
@@ -25,7 +27,11 @@ async def render_previews(visit: PortalRequestContext, previews: Sequence[Mappin
 
 
 def mark_changes(say: PageFormatter, diagram: Diagram, changes: Sequence[Mapping[str, Any]]) -> dict[str, Mark]:
-    """A box is new only if all its steps are. Otherwise it names its new steps among its changes."""
+    """Return the highlight for each diagram box that the uploaded act adds or changes, by box code.
+
+    A box counts as added only if all of its steps are new. Otherwise it counts as changed, and its notes name the new
+    steps.
+    """
     marks = {}
     for box in diagram.nodes:
         own = [change for change in changes if change["diagram"] == diagram.kind and change["step"] in box.steps]

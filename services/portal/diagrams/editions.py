@@ -12,9 +12,10 @@ MAX_CACHED_EDITIONS = 256
 
 
 async def fetch_diagrams(visit: PortalRequestContext, procedure: str, edition: str) -> tuple[Diagram, ...]:
-    """Return an edition's diagrams, the directory first. They are public and never change, so they are fetched once.
+    """Return the diagrams of a procedure's published edition, starting with the diagram of its steps.
 
-    There are none while intake is down, so that the page opens without them.
+    Diagrams are public and never change, so they are cached. While intake is down, uncached ones are returned as an
+    empty tuple, so that the page still opens.
     """
     cache: dict[tuple[str, str], tuple[Diagram, ...]] = visit.request.app.state.diagrams
     if (key := (edition, visit.language)) not in cache:

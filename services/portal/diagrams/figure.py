@@ -1,4 +1,4 @@
-"""Renders a diagram as a figure of a page: a wide and a narrow picture, the legend and the list."""
+"""Renders a diagram as an HTML figure: a wide and a narrow image, a legend, and a text outline of the steps."""
 
 import asyncio
 import re
@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from markupsafe import Markup
 
-from services.portal.diagrams.pictures import LAYOUTS, Picture, build_picture_addresses
+from services.portal.diagrams.pictures import LAYOUTS, Picture, build_picture_urls
 from services.portal.visit import TEMPLATES, TRANSLATIONS, PortalRequestContext
 from shared.diagrams.legend import build_mark_legend, build_symbol_legend
 from shared.diagrams.marks import Mark, Marks
@@ -16,14 +16,15 @@ from shared.diagrams.outline import build_outline
 from shared.diagrams.svg import measure_svg, render_svg
 
 IMAGE_HTML = Markup('<img src="{address}" width="{width}" height="{height}" alt="{title}" loading="lazy">')
-MAX_CACHED_SIZES = 1024
+MAX_CACHED_IMAGE_SIZES = 1024
 
 
 async def render_figure(visit: PortalRequestContext, diagram: Diagram, picture: Picture) -> Markup:
-    """Return the figure of a published diagram. The browser loads the picture that it shows as an image.
+    """Return the HTML figure of a published diagram. The browser loads the drawing separately, as an image.
 
-    Each image states its size, so that the page does not jump when it arrives. A layout takes longer than the rest of a
-    page. But all digits have the same width, so the cases that took the same path share one measurement.
+    Each image states its size, so that the page does not jump when it arrives. Computing the size is slow, so it is
+    cached. The cache key ignores the digits in notes, which all have the same width, so cases that took the same path
+    share one entry.
     """
     diagram, images = picture.adapt_diagram(diagram), {}
     marks_without_numbers = tuple(
@@ -31,19 +32,19 @@ async def render_figure(visit: PortalRequestContext, diagram: Diagram, picture: 
         for code, mark in picture.marks.items()
     )
     sizes = await asyncio.to_thread(_measure_pictures, diagram, marks_without_numbers)
-    for layout, address in build_picture_addresses(visit, picture).items():
+    for layout, address in build_picture_urls(visit, picture).items():
         width, height = sizes[layout]
         images[layout] = IMAGE_HTML.format(address=address, width=width, height=height, title=diagram.title)
     return _render_html(diagram, picture.marks, images)
 
 
 def render_inline_figure(diagram: Diagram, marks: Marks) -> Markup:
-    """Return the figure of a diagram that is not published. It has no address, so its pictures stand in the page."""
+    """Return the HTML figure of an unpublished diagram. It has no URL, so its SVG is embedded in the page."""
     pictures = {layout: render_svg(diagram, marks, narrow=layout == "narrow") for layout in LAYOUTS}
     return _render_html(diagram, marks, pictures)
 
 
-@lru_cache(MAX_CACHED_SIZES)
+@lru_cache(MAX_CACHED_IMAGE_SIZES)
 def _measure_pictures(diagram: Diagram, marks: tuple[tuple[str, Mark], ...]) -> dict[str, tuple[int, int]]:
     """Return the width and the height of the picture in each layout."""
     return {layout: measure_svg(diagram, dict(marks), narrow=layout == "narrow") for layout in LAYOUTS}

@@ -15,12 +15,13 @@ from shared.diagrams.model import Diagram
 MIN_BOTTLENECK_CASES = 2
 
 
-async def fetch_service_load(
+async def fetch_service_workload(
     visit: PortalRequestContext, scope: Mapping[str, str], reports: Sequence[Mapping[str, Any]]
 ) -> dict[str, Any] | None:
-    """Return the report and figure of the service that the user has chosen, or else of the first in `reports`.
+    """Return one public service's workload: its report of waiting cases per action, and the diagram that shows them.
 
-    Return None if no report has a case.
+    The service is the one chosen in the query string, or else the first in `reports`. Return None if no report has a
+    case.
     """
     services = {line["key"]: line["title"] for report in reports for line in report["by_procedure"]}
     if not services:
@@ -30,24 +31,24 @@ async def fetch_service_load(
     report = await visit.api.get(f"{INTAKE_API_PATH}/register/report/actions/{procedure}", **scope)
     say, bottleneck = visit.build_formatter(), find_bottleneck(report["actions"])
     for line in report["actions"]:
-        line["median"] = format_working_time(say, line["median_minutes"], report["working_day_minutes"])
+        line["median"] = format_working_duration(say, line["median_minutes"], report["working_day_minutes"])
         line["is_bottleneck"] = line is bottleneck
     figure = None
     if diagrams := await fetch_diagrams(visit, procedure, report["edition"]):
-        marks = _mark_load(say, diagrams[0], report["actions"])
+        marks = _build_workload_marks(say, diagrams[0], report["actions"])
         picture = Picture(procedure=procedure, edition=report["edition"], language=visit.language, marks=marks)
         figure = await render_figure(visit, diagrams[0], picture)
     return {**report, "services": services, "figure": figure}
 
 
 def find_bottleneck(actions: Sequence[Mapping[str, Any]]) -> Mapping[str, Any] | None:
-    """Return the action at which most cases wait, and of equals the slowest. A single case is no queue."""
+    """Return the action at which the most cases wait, or None if none has two waiting. A tie goes to the slowest action."""
     queues = [line for line in actions if line["waiting"] >= MIN_BOTTLENECK_CASES]
     return max(queues, key=lambda line: (line["waiting"], line["median_minutes"] or 0), default=None)
 
 
-def format_working_time(say: PageFormatter, minutes: float | None, working_day_minutes: int) -> str:
-    """Format a time in the largest unit that it reaches: working days, hours or minutes. It is empty for None."""
+def format_working_duration(say: PageFormatter, minutes: float | None, working_day_minutes: int) -> str:
+    """Format a duration as minutes, hours or working days, using the largest unit that fits. None gives an empty string."""
     if minutes is None:
         return ""
     if minutes < 60:
@@ -58,18 +59,20 @@ def format_working_time(say: PageFormatter, minutes: float | None, working_day_m
     return say.translate("diagram-days", f"{days:g}", say.format_number(days))  # The first value chooses the plural.
 
 
-def _mark_load(say: PageFormatter, diagram: Diagram, actions: Sequence[Mapping[str, Any]]) -> dict[str, Mark]:
-    """Put the numbers of each action into its first box, which has the action's title."""
+def _build_workload_marks(
+    say: PageFormatter, diagram: Diagram, actions: Sequence[Mapping[str, Any]]
+) -> dict[str, Mark]:
+    """Return notes with each action's waiting cases and median duration, placed on the action's first box in the diagram."""
     first_boxes = {node.action: node.code for node in reversed(diagram.nodes)}
     return {
         first_boxes[line["action"]]: Mark(
-            "bottleneck" if line["is_bottleneck"] else None, tuple(_list_notes(say, line))
+            "bottleneck" if line["is_bottleneck"] else None, tuple(_iter_workload_notes(say, line))
         )
         for line in actions
     }
 
 
-def _list_notes(say: PageFormatter, line: Mapping[str, Any]) -> Iterator[str]:
+def _iter_workload_notes(say: PageFormatter, line: Mapping[str, Any]) -> Iterator[str]:
     yield say.translate("diagram-waiting", line["waiting"]) if line["waiting"] else say.translate("diagram-no-queue")
     if line["overdue"]:
         yield say.translate("diagram-overdue", line["overdue"])

@@ -1,7 +1,7 @@
-"""A diagram's picture as an image of its own. Inside the page, it would be larger than all the rest.
+"""Serves a diagram as a separate SVG image, because embedded SVG would be larger than the rest of the page.
 
-The image's address says what to draw, so drawing it needs no second reading of the case. That part of the address is
-encrypted, because the marks tell how a case stands.
+The image's URL describes what to draw, so the case need not be read again. That description is encrypted, because it
+reveals the case's progress.
 """
 
 import asyncio
@@ -23,7 +23,7 @@ PICTURE_HEADERS = PAGE_RESPONSE_HEADERS | {"Cache-Control": "private, max-age=36
 
 
 class Picture(BaseModel):
-    """Which published diagram to draw, and what to mark on it."""
+    """The description of a diagram image: which published diagram to draw, and which of its boxes to highlight."""
 
     procedure: str
     edition: str
@@ -33,21 +33,21 @@ class Picture(BaseModel):
     with_contradictions: bool = False
 
     def adapt_diagram(self, diagram: Diagram) -> Diagram:
-        """Return the diagram without the act's contradictions, unless this picture shows them."""
+        """Return the diagram without its notes on contradictions in the legal act, unless `with_contradictions` is set."""
         if self.with_contradictions:
             return diagram
         nodes = tuple(replace(node, contradictions=()) for node in diagram.nodes)
         return replace(diagram, nodes=nodes, contradictions=())
 
 
-def build_picture_addresses(visit: PortalRequestContext, picture: Picture) -> dict[str, str]:
-    """Return the image's address for each layout."""
+def build_picture_urls(visit: PortalRequestContext, picture: Picture) -> dict[str, str]:
+    """Return the URL of a diagram's image for each layout (wide and narrow)."""
     encrypted = visit.cipher.encrypt(visit.account_id, picture.model_dump_json(exclude_defaults=True))
     return {layout: f"/diagrams/{layout}.svg?picture={encrypted}" for layout in LAYOUTS}
 
 
 async def serve_picture(visit: PortalRequestContext) -> Response:
-    """Draw the picture that one of this user's pages has asked for, in that page's language."""
+    """Return the SVG image that the encrypted `picture` query parameter describes. It works only for the user it was made for."""
     layout, encrypted = visit.request.path_params["layout"], visit.request.query_params.get("picture", "")
     try:
         picture = Picture.model_validate_json(visit.cipher.decrypt(visit.account_id, encrypted))

@@ -1,4 +1,4 @@
-"""Marks a case's progress on the diagram of its own edition. It uses only the state that the page already has."""
+"""Shows a case's progress on the diagram of its procedure. It uses the state that the case page has already fetched."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -18,20 +18,23 @@ from shared.texts.texts import format_value_in_language
 
 
 async def render_case_figure(visit: PortalRequestContext, state: Mapping[str, Any]) -> Markup | None:
-    """Return the figure, or None if the diagram or the case's path is not available."""
+    """Return the HTML diagram of a case's progress, or None if the diagram or the case's step history is not available."""
     if not state.get("path"):
         return None
     procedure = state["procedure"] if isinstance(state["procedure"], str) else state["procedure"]["code"]
     if not (diagrams := await fetch_diagrams(visit, procedure, state["edition"])):
         return None
-    marks = CaseMarker(state, diagrams[0], visit.build_formatter()).mark_nodes()
+    marks = CaseProgressMarker(state, diagrams[0], visit.build_formatter()).mark_nodes()
     picture = Picture(procedure=procedure, edition=state["edition"], language=visit.language, marks=marks)
     return await render_figure(visit, diagrams[0], picture)
 
 
 @dataclass(frozen=True)
-class CaseMarker:
-    """`state` comes from the cabinet or the notification API, or from intake, whose response has fewer fields."""
+class CaseProgressMarker:
+    """Works out how to highlight each box of a diagram to show one case's progress.
+
+    `state` is the case as the cabinet or notification API returns it, or as intake does, with fewer fields.
+    """
 
     state: Mapping[str, Any]
     diagram: Diagram
@@ -52,7 +55,11 @@ class CaseMarker:
         return self.say.format_numeric_date(max((step["at"] for step in steps), key=datetime.fromisoformat))
 
     def _mark_box(self, box: Node) -> Mark | None:
-        """A box is done only when all its steps are. Its action's first box names the deadlines that were missed."""
+        """Return the highlight for one box of the diagram, or None if it needs none.
+
+        A box is done only when all of its steps are done or skipped. An action's missed deadlines are noted on its
+        first box.
+        """
         is_first = box is next(node for node in self.diagram.nodes if node.action == box.action)
         missed = [
             self._describe_deadline("diagram-due-missed", d)
@@ -89,7 +96,11 @@ class CaseMarker:
         return Mark("current", (*(self._describe_deadline("diagram-due-until", d) for d in upcoming[:1]), *notes))
 
     def _find_overdue_deadline(self, box: Node) -> Mapping[str, Any] | None:
-        """`deadlines` has the offices' time limits. Only an open step tells of the applicant's own."""
+        """Return a running deadline of this box that has passed, or None.
+
+        The state's `deadlines` lists only the offices' deadlines, so the applicant's own are looked up in the open
+        steps.
+        """
         passed = [
             d for d in self._list_deadlines(box, running=True) if self.say.get_deadline_urgency(d["due"]) == "late"
         ]

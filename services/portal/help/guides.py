@@ -18,7 +18,7 @@ PICTURE_PATTERN = re.compile(r'<img src="([a-z-]+\.webp)"[^>]*>')
 
 @dataclass(frozen=True)
 class GuideSection:
-    """One task of a guide. Its anchor is the same in every language."""
+    """One section of a user guide, which explains one task. Its anchor is the same in every language."""
 
     anchor: str
     title: str

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from fnmatch import fnmatchcase
 
 ANYBODY = "anybody"
-WORK_SECTIONS = {
+WORK_QUEUE_GUIDE_SECTIONS = {
     "head": "head#decide",
     "executor": "executor#queue",
     "chancellery": "clerk#forward",
@@ -12,10 +12,10 @@ WORK_SECTIONS = {
     "chair": "commission#vote",
     "member": "commission#vote",
 }
-SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
+GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/my-applications": {ANYBODY: "applicant#follow"},
-    "/my-work": WORK_SECTIONS,
-    "/work": WORK_SECTIONS,
+    "/my-work": WORK_QUEUE_GUIDE_SECTIONS,
+    "/work": WORK_QUEUE_GUIDE_SECTIONS,
     "/login": {ANYBODY: "applicant#log-in"},
     "/cabinet": {ANYBODY: "applicant#log-in"},
     "/password": {ANYBODY: "applicant#log-in"},
@@ -48,7 +48,7 @@ SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/cases/*/complain": {ANYBODY: "applicant#complain"},
     "/cases/*complaint*": {"head": "head#complaints", "chancellery": "clerk#complaints"},
     "/cases/*": {
-        **WORK_SECTIONS,
+        **WORK_QUEUE_GUIDE_SECTIONS,
         "executor": "executor#case",
         "applicant": "applicant#follow",
         "representative": "applicant#follow",
@@ -73,13 +73,13 @@ SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/agencies*": {ANYBODY: "operator#agencies"},
     "/new-agency": {ANYBODY: "operator#agencies"},
 }
-"""For each pattern of paths, the section for each role. The first pattern and then the first role that match count.
+"""Maps URL path patterns to the guide section for each role. The first matching pattern and role are used.
 
-The start page is listed by its name, because `/` shows a different page to each kind of user.
+Start pages are listed by name, such as `/my-work`, because `/` shows a different page to each kind of user.
 """
 
 
 def find_help_section(path: str, roles: Collection[str]) -> str | None:
     """Return the guide and anchor, such as `clerk#register`, or None if no guide explains the page to these roles."""
-    sections = next((found for pattern, found in SECTIONS_BY_PATH.items() if fnmatchcase(path, pattern)), {})
+    sections = next((found for pattern, found in GUIDE_SECTIONS_BY_PATH.items() if fnmatchcase(path, pattern)), {})
     return next((section for role, section in sections.items() if role == ANYBODY or role in roles), None)

@@ -19,7 +19,7 @@ async def help_page(visit: PortalRequestContext) -> Response:
 
 
 async def guide_page(visit: PortalRequestContext) -> Response:
-    """Show a guide in the language of its address. The portal's language switch leads to the other version."""
+    """Show a user guide in the language named in its URL. Switching the portal's language redirects to the other version."""
     language, name = visit.request.path_params["language"], visit.request.path_params["guide"]
     if language not in GUIDE_LANGUAGES or name not in GUIDE_NAMES:
         raise ApiError(404, {})

@@ -1,4 +1,4 @@
-"""The pages of packages that were turned away as incomplete: the office's list, and one record with its document."""
+"""The pages about applications that were turned away because documents were missing: the list, and one entry's details."""
 
 from starlette.responses import Response
 
@@ -6,19 +6,22 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 from shared.texts.pasted import compact_pasted_number
 
-PACKAGES_PATH = f"{INTAKE_API_PATH}/incomplete-packages"
+INCOMPLETE_PACKAGES_PATH = f"{INTAKE_API_PATH}/incomplete-packages"
 
 
 async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
-    """List the office's records, or one person's. The search is posted, so that no IIN gets into a URL."""
+    """List the applications that the office turned away for missing documents, either all or those of one person.
+
+    The search form uses POST, so that the person's identification number never appears in a URL.
+    """
     if visit.request.method != "POST":
-        found = await visit.api.get(PACKAGES_PATH, cursor=visit.request.query_params.get("from"))
+        found = await visit.api.get(INCOMPLETE_PACKAGES_PATH, cursor=visit.request.query_params.get("from"))
         return visit.render_page("incomplete/list.html", found=found, sought="", is_wrong=False)
     async with visit.request.form() as form:
         sought, cursor = compact_pasted_number(str(form.get("number", ""))), str(form.get("cursor", "")) or None
     try:
         search = {"number": sought, "cursor": cursor}
-        found = (await visit.api.send_request("POST", f"{PACKAGES_PATH}/searches", json=search)).json()
+        found = (await visit.api.send_request("POST", f"{INCOMPLETE_PACKAGES_PATH}/searches", json=search)).json()
     except ApiError as problem:
         if problem.status != 422:
             raise
@@ -27,12 +30,12 @@ async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
 
 
 async def incomplete_package_page(visit: PortalRequestContext) -> Response:
-    package = await visit.api.get(f"{PACKAGES_PATH}/{visit.request.path_params['package']}")
+    package = await visit.api.get(f"{INCOMPLETE_PACKAGES_PATH}/{visit.request.path_params['package']}")
     return visit.render_page("incomplete/package.html", package=package)
 
 
 async def download_missing_documents_list(visit: PortalRequestContext) -> Response:
-    return await visit.proxy_file_download(f"{PACKAGES_PATH}/{visit.request.path_params['package']}/paper")
+    return await visit.proxy_file_download(f"{INCOMPLETE_PACKAGES_PATH}/{visit.request.path_params['package']}/paper")
 
 
 ROUTES: tuple[PageRoute, ...] = (

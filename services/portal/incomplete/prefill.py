@@ -1,4 +1,4 @@
-"""Carries what a clerk typed into the registration form over to the form that turns the package away."""
+"""Copies a clerk's input from the registration form to the form that turns away an application for missing documents."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -7,7 +7,10 @@ from services.portal.forms import SubmittedForm, list_chosen_files
 
 
 def prefill_turn_away_form(register: Mapping[str, Any], submitted: SubmittedForm) -> dict[str, list[Any]]:
-    """Return the applicant's number and name, and as missing each required document without sheets or a file."""
+    """Return the initial values of the form that turns an application away: the applicant and the missing documents.
+
+    A required document counts as missing if the registration form had neither a number of sheets nor a file for it.
+    """
 
     def is_given(code: str) -> bool:
         sheets, kept, scans = (submitted.get(f"documents.{code}.{part}", []) for part in ("sheets", "kept", "scan"))

@@ -1,4 +1,4 @@
-"""The page on which a member reads the letters about sittings, whether or not they were also e-mailed."""
+"""The page on which a commission member reads the letters about sittings, whether or not they were also e-mailed."""
 
 from starlette.responses import Response
 

@@ -13,20 +13,20 @@ from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.logs.merged_pages import merge_newest_first
 from services.portal.visit import PortalRequestContext
 
-READINGS_PER_PAGE = 200
+ACCESS_LOG_ENTRIES_PER_PAGE = 200
 
 
 async def disclosures_page(visit: PortalRequestContext) -> Response:
-    paging = {"cursor": visit.request.query_params.get("from"), "limit": READINGS_PER_PAGE}
+    paging = {"cursor": visit.request.query_params.get("from"), "limit": ACCESS_LOG_ENTRIES_PER_PAGE}
     first = await visit.api.get(f"{INTAKE_API_PATH}/accounts/me/disclosures", **paging)
     links = map(httpx.URL, first["elsewhere"])
     others = await asyncio.gather(*(visit.api.get(link.path, **dict(link.params), **paging) for link in links))
-    readings, cursor = merge_newest_first([first, *others], READINGS_PER_PAGE)
-    return visit.render_page("logs/disclosures.html", groups=_group_readings(readings), next=cursor)
+    readings, cursor = merge_newest_first([first, *others], ACCESS_LOG_ENTRIES_PER_PAGE)
+    return visit.render_page("logs/disclosures.html", groups=_group_access_log_entries(readings), next=cursor)
 
 
-def _group_readings(readings: Iterable[Mapping[str, Any]]) -> list[list[Mapping[str, Any]]]:
-    """Group the readings by hour, reader and application, because one look at a page reads from several services."""
+def _group_access_log_entries(readings: Iterable[Mapping[str, Any]]) -> list[list[Mapping[str, Any]]]:
+    """Group access-log entries by hour, reader and application, because viewing one page creates entries in several services."""
     groups: dict[tuple[str, ...], list[Mapping[str, Any]]] = {}
     for reading in readings:
         hour = datetime.fromisoformat(reading["at"]).astimezone(DEFAULT_TIME_ZONE).strftime("%F %H")

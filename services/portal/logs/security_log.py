@@ -59,7 +59,7 @@ async def security_log_page(visit: PortalRequestContext) -> Response:
 
 
 async def fetch_account_labels(visit: PortalRequestContext, accounts: Iterable[str | None]) -> dict[str, str]:
-    """Return an official's name for each account, or for a citizen the beginning of the account's id.
+    """Return a label for each account id: the name of an official, or the first characters of a citizen's account id.
 
     Citizens are not named, because reading a citizen's name is itself recorded as an access to their data.
     """
@@ -104,7 +104,7 @@ def _read_filters(values: Mapping[str, str]) -> dict[str, str]:
 
 
 def _build_api_params(filters: Mapping[str, str]) -> dict[str, Any]:
-    """Translate the page's filters. Both days belong to the period. Raises ValueError for an invalid period."""
+    """Convert the page's filters to API parameters. The period includes both end dates. Raises ValueError if it is invalid."""
     since, until = (date.fromisoformat(filters[name]) if name in filters else None for name in ("since", "until"))
     if since and until and until < since:
         raise ValueError("the period ends before it begins")

@@ -1,7 +1,7 @@
 """Pages about benefit payments.
 
 They show a service provider's recipients (payment due, payments stopped, or owing money back), its payment lists and
-budgets, one person's entitlement, the treasury's reports on a payment order, the commands that wait for a second
+budgets, one person's entitlement, the treasury's reports on a payment order, the commands that need approval by a second
 official, and the head's review.
 """
 

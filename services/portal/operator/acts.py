@@ -10,13 +10,13 @@ from starlette.datastructures import FormData, UploadFile
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.diagrams.changes import render_previews
+from services.portal.diagrams.changes import render_procedure_previews
 from services.portal.operator.policies import POLICIES_API_PATH
 from services.portal.visit import PortalRequestContext
 
 LEGAL_ACTS_API_PATH = f"{INTAKE_API_PATH}/acts"
 MAX_CHECKED_ARCHIVE_BYTES = 8_000_000
-"""The largest archive that the API takes, in Base64."""
+"""The size, after Base64 encoding, of the largest archive of a legal act that the API accepts."""
 
 
 async def legal_acts_page(visit: PortalRequestContext) -> Response:
@@ -46,7 +46,7 @@ async def legal_acts_page(visit: PortalRequestContext) -> Response:
 
 
 async def _read_archive(form: FormData) -> bytes | None:
-    """Return the uploaded archive, or the one that the page of a checked act has sent back."""
+    """Return the act's archive: either the uploaded file, or the copy that the preview page sends back in a hidden input."""
     if isinstance(upload := form.get("file"), UploadFile):
         return await upload.read()
     try:
@@ -62,7 +62,7 @@ async def _render_checked_act(
     return visit.render_page(
         "operator/checked_act.html",
         checked=checked,
-        previews=await render_previews(visit, checked["previews"]),
+        previews=await render_procedure_previews(visit, checked["previews"]),
         archive=base64.b64encode(archive).decode(),
         policies=policies,
     )

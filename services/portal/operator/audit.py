@@ -95,7 +95,8 @@ async def _render_access_log(
         return visit.render_page("operator/openings.html", back=back, about=title, by=by_account)
     lines = list(
         Counter(
-            (_truncate_to_minute(o["at"]), o["what"], subjects[o["subject"]], _get_ground(o)) for o in account_accesses
+            (_truncate_to_minute(o["at"]), o["what"], subjects[o["subject"]], _get_legal_ground(o))
+            for o in account_accesses
         ).items()
     )
     first = int(query["from"][:9]) if query.get("from", "").isdecimal() else 0
@@ -109,7 +110,7 @@ async def _render_access_log(
     )
 
 
-def _get_ground(access: Mapping[str, Any]) -> str | None:
+def _get_legal_ground(access: Mapping[str, Any]) -> str | None:
     """Return the legal ground on which another agency read the data. An official's access has none."""
     return access["agency"]["ground"] if access.get("agency") else None
 

@@ -63,7 +63,7 @@ def find_roles_with_no_user(
 ) -> list[tuple[str, dict[str, str]]]:
     """Return the vacant roles, grouped by workplace.
 
-    Each role's name maps to the form value with which the operator can grant that role to someone. A role is not
+    Each role's name maps to the form value with which the operator can grant that role. A commission role is not
     vacant if a member without an account holds its seat in one of the `bodies`.
     """
     seats = ((body["provider"], seat) for body in bodies for seat in body["seats"])

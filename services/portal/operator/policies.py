@@ -29,7 +29,7 @@ async def switch_policy(visit: PortalRequestContext) -> Response:
 
 
 async def fetch_recently_switched_off_policies(visit: PortalRequestContext) -> list[dict[str, Any]]:
-    """Return the policies about which a head's or an auditor's start page must warn."""
+    """Return the recently switched-off policies, for a warning on a head's or auditor's start page. Other users get none."""
     if ROLES_WARNED_ABOUT_POLICIES.isdisjoint(visit.roles):
         return []
     policies = await none_if_service_down(none_if_forbidden_or_not_found(visit.api.get(POLICIES_API_PATH))) or []

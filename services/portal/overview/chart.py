@@ -10,15 +10,15 @@ from services.portal.overview.periods import Period
 from shared.calendar.reason import BABEL_LOCALES
 from shared.texts.languages import Language
 
-OUTCOMES = ("granted", "refused", "withdrawn", "running")
-"""The parts of a bar, from its base."""
+CHART_OUTCOMES = ("granted", "refused", "withdrawn", "running")
+"""The case outcomes that make up a stacked bar, from bottom to top."""
 MAX_WEEK_BARS = 14
 MAX_MONTH_BARS = 14
 DAYS_PER_WEEK = 7
 
 
 class Bar(NamedTuple):
-    """The cases of one week, month or year. `period` holds only those of its days that the report covers."""
+    """One bar of the chart: the cases of a week, month or year. `period` is cut to the days that the report covers."""
 
     period: Period
     label: str
@@ -30,14 +30,17 @@ class Bar(NamedTuple):
 
 
 class Chart(NamedTuple):
-    """`title` is a translation key."""
+    """A bar chart of cases over time. `title` is the translation key of its heading."""
 
     title: str
     bars: list[Bar]
 
 
 def build_chart(report: Mapping[str, Any], period: Period, today: date, language: Language) -> Chart:
-    """Chart a report that has cases. Days to come get no bars, and neither do the years before the first case."""
+    """Build the bar chart for a report, which must have at least one case.
+
+    Future days and the years before the first case get no bars.
+    """
     locale, months = BABEL_LOCALES[language], report["by_month"]
     last_day = min(period.last, max(today, date.fromisoformat(report["by_week"][-1]["key"])))
     first_monday = period.first - timedelta(days=period.first.weekday())
@@ -64,13 +67,17 @@ def _split_period(first_day: date, last_day: date, month_count: int) -> Iterator
 
 def _build_bar(span: Period, period: Period, lines: Sequence[Mapping[str, Any]], label: str) -> Bar:
     own_lines = [line for line in lines if span.first <= date.fromisoformat(line["key"]) <= span.last]
-    return Bar(_clip(span, period), label, {outcome: sum(line[outcome] for line in own_lines) for outcome in OUTCOMES})
+    return Bar(
+        _clip_to_period(span, period),
+        label,
+        {outcome: sum(line[outcome] for line in own_lines) for outcome in CHART_OUTCOMES},
+    )
 
 
-def _clip(span: Period, period: Period) -> Period:
+def _clip_to_period(span: Period, period: Period) -> Period:
     return Period(max(span.first, period.first), min(span.last, period.last))
 
 
 def _label_week(week: Period, period: Period, locale: str) -> str:
-    """Name a week by its first day. Both ends would not fit under the bars of a quarter."""
-    return format_date(_clip(week, period).first, "d MMM", locale=locale).rstrip(".")
+    """Label a week's bar with its first day. A full date range would not fit when the chart shows a whole quarter."""
+    return format_date(_clip_to_period(week, period).first, "d MMM", locale=locale).rstrip(".")

@@ -1,6 +1,6 @@
-"""The head's overview of an office, and the public statistics.
+"""The overview of an office for its head, and the public statistics page.
 
-Every number on the overview links to the register with the filters under which it was counted.
+Every number on the overview links to the register of applications, filtered to exactly the cases that it counts.
 """
 
 import asyncio
@@ -15,12 +15,12 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
 from services.portal.award.pages import BUDGETS_PATH
-from services.portal.diagrams.load import fetch_service_load
+from services.portal.diagrams.load import fetch_service_workload
 from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.policies import fetch_recently_switched_off_policies
 from services.portal.outages import none_if_service_down
-from services.portal.overview.chart import OUTCOMES, build_chart
+from services.portal.overview.chart import CHART_OUTCOMES, build_chart
 from services.portal.overview.periods import Period, list_preset_periods, parse_period
 from services.portal.visit import PageRoute, PortalRequestContext
 
@@ -58,27 +58,27 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         422 if is_period_invalid else 200,
         **urgent,
         **{"period": period, "presets": list_preset_periods(today), "is_period_invalid": is_period_invalid},
-        **{"by": by, "report": report, "ended": ended["totals"], "scope": scope, "outcomes": OUTCOMES},
+        **{"by": by, "report": report, "ended": ended["totals"], "scope": scope, "outcomes": CHART_OUTCOMES},
         chart=build_chart(report, period, today, visit.language) if report["by_week"] else None,
         budgets=[*filter(None, budgets), *grant_budgets],
         switched_off=switched_off,
-        load=await fetch_service_load(visit, scope, (running, received, ended)),
-        link_rows=partial(_link_register_rows, scope),
+        load=await fetch_service_workload(visit, scope, (running, received, ended)),
+        link_rows=partial(_build_register_url, scope),
     )
 
 
-def _link_register_rows(*filters: Mapping[str, str], **more_filters: str) -> str:
-    """Return the address of the register's rows that match all filters. Of two values for a filter, the last counts."""
+def _build_register_url(*filters: Mapping[str, str], **more_filters: str) -> str:
+    """Return the URL of the register of applications with these filters. A later value for a filter overrides an earlier one."""
     return "/cases?" + urlencode({name: value for part in (*filters, more_filters) for name, value in part.items()})
 
 
 async def _fetch_if_available(visit: PortalRequestContext, path: str, **params: Any) -> Any:
-    """Fetch a side part of the overview, or None if the user may not see it or its service is down."""
+    """Fetch optional data for the overview. Return None if the user may not see it or its service is down."""
     return await none_if_service_down(none_if_forbidden_or_not_found(visit.api.get(path, **params)))
 
 
 async def _count_own_work(visit: PortalRequestContext, payers: list[dict[str, Any]]) -> dict[str, Any] | None:
-    """Count what the user's work queue lists. Return None if the user has no queue."""
+    """Count the user's open tasks, tasks due today and pending confirmations. Return None if the user has no work queue."""
     if not visit.has_work_queue:
         return None
     queue, waiting, requests = await asyncio.gather(
@@ -98,7 +98,10 @@ async def _count_own_work(visit: PortalRequestContext, payers: list[dict[str, An
 async def _fetch_budget(
     visit: PortalRequestContext, provider: str, today: date, running: Mapping[str, Any]
 ) -> dict[str, Any] | None:
-    """Fetch this year's budget. If there is none, return an entry without amounts only for a user who can enter it."""
+    """Fetch a provider's budget for this year.
+
+    If no budget is set, return an entry without amounts if the user may set one, and None otherwise.
+    """
     path, year = f"{PAYMENTS_PATH}/{provider}", str(today.year)
     if (payments := await _fetch_if_available(visit, path)) is None:
         return None
@@ -112,7 +115,7 @@ async def _fetch_budget(
 
 
 async def _fetch_grant_budgets(visit: PortalRequestContext, scope: Mapping[str, str]) -> list[dict[str, Any]]:
-    """Fetch this year's budgets of the providers whose commissions grant sums. Only a head is told of a missing one."""
+    """Fetch this year's budgets of the providers whose commissions award money. Only a head sees that a budget is missing."""
     entries = []
     for holder in await _fetch_if_available(visit, BUDGETS_PATH) or ():
         this_year, provider = holder["years"][0], holder["provider"]

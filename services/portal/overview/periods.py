@@ -32,7 +32,7 @@ class Period(NamedTuple):
 
     @property
     def filters(self) -> dict[str, str]:
-        """The register's filters that select this period."""
+        """The query parameters that filter the register of applications to this period."""
         return {"from": self.first.isoformat(), "to": self.last.isoformat()}
 
     def format_title(self, language: Language) -> str:
@@ -47,7 +47,7 @@ class Period(NamedTuple):
 
 
 def list_preset_periods(today: date) -> dict[str, Period]:
-    """Return the periods that are one click away, by the translation key of their names."""
+    """Return the periods that the overview offers as shortcuts, keyed by the translation key of each name."""
     month = Period.around(today, 1)
     return {
         "overview-this-month": month,

@@ -15,7 +15,7 @@ OFFICES_API_PATH = f"{INTAKE_API_PATH}/offices"
 TEXT_FIELDS = ("address", "hours", "head_post")
 ELIGIBILITY_PREFIX = "eligibility."
 OFFICE_INPUT = "details-of"
-"""The signed input that says which office the form is about."""
+"""The name of the hidden, signed input that says which office the form edits."""
 
 
 async def office_list_page(visit: PortalRequestContext) -> Response:
@@ -30,7 +30,7 @@ async def office_page(visit: PortalRequestContext) -> Response:
     code = visit.request.path_params["office"]
     if visit.request.method != "POST":
         office = await _fetch_editable_office(visit, code)
-        return _render_form(visit, office, _list_current_values(office))
+        return _render_form(visit, office, _build_initial_values(office))
     form = await visit.read_form()
     try:
         return await _save_details(visit, await _fetch_editable_office(visit, code), form)
@@ -41,7 +41,10 @@ async def office_page(visit: PortalRequestContext) -> Response:
 
 
 async def restore_office_page(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
-    """Show the form as it was when the session ended. Raises ForgedForm if it was another account's."""
+    """Show the office's form again after a login, with what the user had entered before the session ended.
+
+    Raises ForgedForm if the form belongs to another account.
+    """
     typed = {name: texts[0] for name, texts in kept.items()}
     code = visit.signer.verify(visit.account_id, typed[OFFICE_INPUT])["office"]
     return _render_form(visit, await _fetch_editable_office(visit, code), typed)
@@ -83,7 +86,7 @@ async def _fetch_editable_office(visit: PortalRequestContext, code: str) -> dict
 
 
 async def _fetch_editable_offices(visit: PortalRequestContext) -> list[dict[str, Any]]:
-    """Return all offices for the operator, and a head's own. The API checks the right again when a form is sent."""
+    """Return the offices that the user may edit: all for an operator, and their own for a head. The API checks this again."""
     if not visit.roles:
         raise ApiError(401, {})
     own = {grant.get("provider") for grant in visit.token_claims["grants"] if grant["role"] == "head"}
@@ -93,8 +96,8 @@ async def _fetch_editable_offices(visit: PortalRequestContext) -> list[dict[str,
     raise ApiError(404, {})
 
 
-def _list_current_values(office: Mapping[str, Any]) -> dict[str, str]:
-    """Return the form's values by input name. A language that only repeats the Russian text is left empty."""
+def _build_initial_values(office: Mapping[str, Any]) -> dict[str, str]:
+    """Return the office's stored details by input name. A translation that equals the Russian text is left empty."""
     if not (translations := office["translations"]):
         return {}
     texts = {name: translations[name] for name in TEXT_FIELDS if translations[name]}

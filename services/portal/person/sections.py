@@ -8,10 +8,13 @@ from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 
-async def fetch_person(visit: PortalRequestContext, application: str, after: str | None) -> dict[str, Any]:
-    """Return `application` with the applicant's contacts, their `history`, and the provider's details as `office`.
+async def fetch_applicant_and_office(
+    visit: PortalRequestContext, application: str, after: str | None
+) -> dict[str, Any]:
+    """Fetch the data on the applicant and the office for a case's page.
 
-    Each is None if the user may not read it. The page opens without them while intake is down.
+    The result has `application`, with the applicant's contacts; `history`, with the applicant's earlier cases; and
+    `office`, with the provider's contact details. Each is None if the user may not read it or intake is down.
     """
     path = f"{INTAKE_API_PATH}/applications/{application}"
 

@@ -1,7 +1,7 @@
-"""The page on which an operator confirms a procedure's values: before an act is introduced, or to amend it later.
+"""The page on which an operator edits a procedure's regional values, such as amounts, time limits and documents.
 
-The form is first checked, and shown again with the changes and their amounts in tenge. Only exactly those values can
-then be published.
+It is used to introduce an act in a region, and to amend the act later. A submitted form is first checked and shown
+again with the changes and their amounts in tenge. Only exactly the checked values can then be published.
 """
 
 import json
@@ -21,22 +21,22 @@ from services.portal.region import value_form
 from services.portal.region.value_form import Inputs, Values, select_inputs_under
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
-SUBJECT_INPUT = "values-of"
-"""The signed input that says which procedures the form is about, and holds the first page's answers."""
-OPEN_BUTTON = "open"
-"""The buttons that show a row's details or a new row. The value is the row's or the list's id on the page."""
+VALUES_FORM_INPUT = "values-of"
+"""The name of the hidden, signed input that lists the procedures being edited and holds the answers from the first page."""
+EXPAND_BUTTON_NAME = "open"
+"""The name of the buttons that expand a row or add a new one. A button's value is the id of the row or list."""
 KEPT_INPUTS_KEY = "kept_values"
-"""Where the first page's signed command holds the second page's inputs, while the operator is back on the first."""
+"""The key in the signed command that preserves the second page's inputs while the operator goes back to the first page."""
 MAX_FORM_FIELDS = 10_000
 Submitted = Mapping[str, list[Any]]
 
 
 @dataclass
 class ProcedureForm:
-    """One procedure on the page.
+    """The form for one procedure's values.
 
-    - `before`: the API's description of the values that are published, or that would be copied.
-    - `after`: its description of the values in `inputs`. It is `before` until they pass the check.
+    - `before`: the API's description of the published values, or of those that a new act would copy.
+    - `after`: the API's description of the values in `inputs`. It equals `before` until they pass the check.
     - `errors`: messages by row.
     """
 
@@ -66,7 +66,10 @@ def _find_value(shown: Mapping[str, Any], key: str) -> Any:
 
 
 async def continue_takeover(visit: PortalRequestContext) -> Response:
-    """Check the first page of introducing an act, and show the second. Nothing is published yet."""
+    """Validate the first form for introducing an act in a region, and show the second form, with the act's values.
+
+    Nothing is published yet.
+    """
     if "check" in visit.request.query_params or visit.api.token is None:
         return await command_form_page(visit)
     form, params = await visit.request.form(), visit.request.path_params
@@ -84,13 +87,13 @@ async def continue_takeover(visit: PortalRequestContext) -> Response:
     codes = list(dict.fromkeys([params["procedure"], *body.get("also", ())]))
     answers = {name: texts for name, texts in submitted.items() if name != "command"}
     subject = {"act": params["act"], "codes": codes, "takeover": body, "first_page": answers}
-    return await _render(visit, subject, offer.get(KEPT_INPUTS_KEY, {}))
+    return await _render_values_page(visit, subject, offer.get(KEPT_INPUTS_KEY, {}))
 
 
 async def values_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     if visit.request.method != "POST":
-        return await _render(visit, {"act": params["act"], "codes": [params["procedure"]]}, {})
+        return await _render_values_page(visit, {"act": params["act"], "codes": [params["procedure"]]}, {})
     form = await visit.request.form(max_fields=MAX_FORM_FIELDS)
     submitted = {name: form.getlist(name) for name in form}
     try:
@@ -104,12 +107,12 @@ async def values_page(visit: PortalRequestContext) -> Response:
 
 async def restore_values_page(visit: PortalRequestContext, submitted: Submitted) -> Response:
     """Show the form that the operator was filling in when the session ended. Raises ForgedForm."""
-    return await _render(visit, *_read_submission(visit, submitted))
+    return await _render_values_page(visit, *_read_submission(visit, submitted))
 
 
 def _read_submission(visit: PortalRequestContext, submitted: Submitted) -> tuple[dict[str, Any], Inputs]:
     typed = {name: str(values[-1]).strip() for name, values in submitted.items()}
-    return visit.signer.verify(visit.account_id, typed.get(SUBJECT_INPUT, "")), typed
+    return visit.signer.verify(visit.account_id, typed.get(VALUES_FORM_INPUT, "")), typed
 
 
 async def _handle_submission(visit: PortalRequestContext, submitted: Submitted) -> Response:
@@ -117,27 +120,27 @@ async def _handle_submission(visit: PortalRequestContext, submitted: Submitted) 
     if "first-page" in typed and "first_page" in subject:
         return await _render_first_page(visit, subject, typed)
     if "publish" not in typed or subject.get("checked") != _compute_digest(subject, typed):
-        return await _render(visit, subject, typed)
+        return await _render_values_page(visit, subject, typed)
     try:
-        result = await _publish(visit, subject, typed)
+        result = await _publish_values(visit, subject, typed)
     except ApiError as problem:
         if problem.status == 401:
             raise
-        return await _render(visit, subject, typed, problem)
+        return await _render_values_page(visit, subject, typed, problem)
     message = visit.translate("act-introduced" if "takeover" in subject else "values-amended")
     return visit.redirect_with_message(message, f"/acts/{result['id'].partition('/')[0]}", after=result["after"])
 
 
 async def _render_first_page(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Response:
     code = subject["codes"][0]
-    offers = await visit.api.get(f"{_build_path(subject, code)}/commands")
+    offers = await visit.api.get(f"{_build_procedure_api_path(subject, code)}/commands")
     if (offer := next((offer for offer in offers if offer["name"] == "take-over-act"), None)) is None:
         raise ApiError(404, {})
     offer[KEPT_INPUTS_KEY] = {name: text for name, text in typed.items() if "/" in name or name == "compared"}
     return await render_command_form(visit, offer, subject["first_page"], f"/services/{subject['act']}/{code}")
 
 
-async def _publish(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Any:
+async def _publish_values(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Any:
     (code, values), *others = _read_all_values(subject, typed).items()
     headers = {"Idempotency-Key": subject["key"]}
     body: dict[str, Any] = {"values": values}
@@ -146,18 +149,22 @@ async def _publish(visit: PortalRequestContext, subject: Mapping[str, Any], type
     else:
         command, body = "amendments", body | {"since": typed.get("since") or None}
         headers["If-Match"] = f'"{subject["version"]}"'
-    return (await visit.api.send_request("POST", f"{_build_path(subject, code)}/{command}", headers, json=body)).json()
+    return (
+        await visit.api.send_request(
+            "POST", f"{_build_procedure_api_path(subject, code)}/{command}", headers, json=body
+        )
+    ).json()
 
 
-async def _render(
+async def _render_values_page(
     visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs, problem: ApiError | None = None
 ) -> Response:
-    """Show the page. With `typed`, check those inputs first. `problem` says why they could not be published."""
+    """Render the page of a procedure's values, after checking any inputs in `typed`. `problem` says why publishing failed."""
     forms = [await _fetch_form(visit, subject, code, typed) for code in subject["codes"]]
     if "takeover" not in subject and not forms[0].before["amendable"]:
         return visit.redirect(f"/acts/{subject['act']}")
     is_wrong = any(form.errors for form in forms)
-    is_complete = OPEN_BUTTON not in typed and all(select_inputs_under(typed, code) for code in subject["codes"])
+    is_complete = EXPAND_BUTTON_NAME not in typed and all(select_inputs_under(typed, code) for code in subject["codes"])
     checked = _compute_digest(subject, typed) if is_complete and not is_wrong else None
     signed = {**subject, "checked": checked, "version": forms[0].before["version"], "key": uuid4().hex}
     return visit.render_page(
@@ -169,7 +176,7 @@ async def _render(
         subject=visit.signer.sign(visit.account_id, signed),
         is_checked=checked is not None,
         since=typed.get("since", ""),
-        opened=typed.get(OPEN_BUTTON),
+        opened=typed.get(EXPAND_BUTTON_NAME),
         new_code=f"own-{uuid4().hex[:6]}",
         problem=problem and visit.describe_error(problem),
     )
@@ -178,14 +185,14 @@ async def _render(
 async def _fetch_form(
     visit: PortalRequestContext, subject: Mapping[str, Any], code: str, typed: Inputs
 ) -> ProcedureForm:
-    path, takeover = f"{_build_path(subject, code)}/values/checks", subject.get("takeover")
+    path, takeover = f"{_build_procedure_api_path(subject, code)}/values/checks", subject.get("takeover")
     request = {"takeover": True, "since": takeover["since"]} if takeover else {}
     before = (await visit.api.send_request("POST", path, json=request)).json()
     original = value_form.to_inputs(before["values"], visit.language)
     if not select_inputs_under(typed, code):
-        return ProcedureForm(code, before, before, value_form.fold_rows(original))
-    opened = typed.get(OPEN_BUTTON, "").removeprefix(f"{code}/")
-    form = ProcedureForm(code, before, before, value_form.unfold_row(_select_inputs(typed, code), original, opened))
+        return ProcedureForm(code, before, before, value_form.collapse_rows(original))
+    opened = typed.get(EXPAND_BUTTON_NAME, "").removeprefix(f"{code}/")
+    form = ProcedureForm(code, before, before, value_form.expand_row(_select_inputs(typed, code), original, opened))
     request = {"since": typed.get("since") or None, **request, "values": value_form.to_values(form.inputs)}
     try:
         form.after = (await visit.api.send_request("POST", path, json=request)).json()
@@ -199,7 +206,7 @@ async def _fetch_form(
 
 
 def _select_inputs(typed: Inputs, code: str) -> Inputs:
-    """Return one procedure's inputs. The box that confirms everything else is shared by all."""
+    """Return one procedure's inputs, plus the `compared` checkbox, which all procedures on the page share."""
     return select_inputs_under(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
 
 
@@ -213,7 +220,7 @@ def _compute_digest(subject: Mapping[str, Any], typed: Inputs) -> str:
     return sha256(json.dumps([values, typed.get("since", "")], sort_keys=True).encode()).hexdigest()
 
 
-def _build_path(subject: Mapping[str, Any], code: str) -> str:
+def _build_procedure_api_path(subject: Mapping[str, Any], code: str) -> str:
     return f"{INTAKE_API_PATH}/procedures/{encode_path_segment(subject['act'])}/{encode_path_segment(code)}"
 
 

@@ -1,6 +1,6 @@
 """Convert between a procedure's values, as the API has them, and the inputs of the page that edits them.
 
-An input is named by its value's place, such as `gives/cattle/amount`. Each row also has a hidden input `…/row`. The
+An input is named by its value's path, such as `gives/cattle/amount`. Each row also has a hidden input `…/row`. The
 API validates everything, so a text that is not a number is passed on as it is.
 """
 
@@ -19,11 +19,11 @@ SINGLE_PARTS = ("asks", "means", "total")
 TERM_FIELDS = ("term", "valid", "within")
 TITLE_FIELDS = ("title", "name", "to")
 NEW_ROW = "new"
-"""The value of the `row` input of a row that the procedure does not have yet."""
-FOLDED_ROW = "folded"
-"""The value of the `row` input of a row whose details are not on the page, and so keep their values."""
-FOLDING_PARTS = ("gives", "documents")
-FOLDED_ROW_INPUTS = ("row", "amount", "unit", "valid.count", "valid.unit", "required")
+"""The value of a row's hidden `row` input if the user is adding that row to the procedure."""
+COLLAPSED_ROW = "folded"
+"""The value of a row's hidden `row` input if the row is collapsed. Its details are not sent, so they stay unchanged."""
+COLLAPSIBLE_PARTS = ("gives", "documents")
+COLLAPSED_ROW_INPUTS = ("row", "amount", "unit", "valid.count", "valid.unit", "required")
 
 
 def to_inputs(values: Values, language: Language) -> Inputs:
@@ -55,23 +55,25 @@ def _iter_row_inputs(row: Values, language: Language) -> Iterator[tuple[str, str
             yield name, "yes" if value is True else str(value)
 
 
-def fold_rows(inputs: Inputs) -> Inputs:
-    """Leave out the details of benefits and documents. Their titles in three languages would double the page."""
+def collapse_rows(inputs: Inputs) -> Inputs:
+    """Return the inputs without the details of benefits and documents, whose titles in three languages would double the page."""
     folded = {}
     for name, text in inputs.items():
-        if name.partition("/")[0] not in FOLDING_PARTS:
+        if name.partition("/")[0] not in COLLAPSIBLE_PARTS:
             folded[name] = text
-        elif (field := name.rpartition("/")[2]) in FOLDED_ROW_INPUTS:
-            folded[name] = FOLDED_ROW if field == "row" else text
+        elif (field := name.rpartition("/")[2]) in COLLAPSED_ROW_INPUTS:
+            folded[name] = COLLAPSED_ROW if field == "row" else text
     return folded
 
 
-def unfold_row(typed: Inputs, original: Inputs, key: str) -> Inputs:
-    """Return the typed inputs with the original details of one folded row."""
-    if typed.get(f"{key}/row") != FOLDED_ROW:
+def expand_row(typed: Inputs, original: Inputs, key: str) -> Inputs:
+    """Expand one collapsed row: return the submitted inputs plus that row's details from `original`."""
+    if typed.get(f"{key}/row") != COLLAPSED_ROW:
         return typed
     details = select_inputs_under(original, key).items()
-    return typed | {f"{key}/{name}": text for name, text in details if name == "row" or name not in FOLDED_ROW_INPUTS}
+    return typed | {
+        f"{key}/{name}": text for name, text in details if name == "row" or name not in COLLAPSED_ROW_INPUTS
+    }
 
 
 def list_rows(inputs: Inputs, part: str) -> list[str]:
@@ -103,13 +105,13 @@ def _is_unused_new_row(row: Inputs) -> bool:
 
 
 def _read_row(part: str, row: Inputs) -> Values:
-    """Return the fields for which the row has inputs. A browser does not send a checkbox that is off."""
+    """Convert one row's inputs to API fields. A missing checkbox means False, because browsers do not send unticked ones."""
     fields: Values = {
         name: row[name] or None
         for name in ("paragraph", "every", "bin", "address", "account", "signatory")
         if name in row
     }
-    boxes = {"gives": () if row.get("row") == FOLDED_ROW else ("up_to", "family"), "documents": ("required",)}
+    boxes = {"gives": () if row.get("row") == COLLAPSED_ROW else ("up_to", "family"), "documents": ("required",)}
     fields |= {name: name in row for name in boxes.get(part, ())}
     fields |= {name: _read_integer(row[name]) for name in ("percent", "months") if name in row}
     if "times" in row:
@@ -137,7 +139,7 @@ def _read_integer(text: str) -> int | str:
 
 
 def group_errors_by_row(problem: Mapping[str, Any], inputs: Inputs) -> dict[str, str]:
-    """Return the API's first message about each row. One about a whole list is under the list's name."""
+    """Return the API's first error message for each row, by row key. An error about a whole list has the list's name as key."""
     errors: dict[str, str] = {}
     for error in problem.get("errors") or ():
         parts = error["pointer"].removeprefix("/values/").split("/")

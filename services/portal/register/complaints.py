@@ -1,4 +1,4 @@
-"""The register of complaints. It takes the register's period and service, so a number in the report can link to it."""
+"""The page that lists complaints. It accepts the same filters as the register of applications, so reports can link to it."""
 
 import asyncio
 
@@ -14,7 +14,7 @@ FILTER_BY_TAB = {
     **{state: {"state": state} for state in ("open", "satisfied", "dismissed", "unconsidered")},
     "late": {"late": "true"},
 }
-"""The tabs, by name."""
+"""The filter that each tab of the complaints page applies, by tab name."""
 ROWS_PER_PAGE = 30
 
 

@@ -1,4 +1,4 @@
-"""The filters of the register's page. They have the API's names, so any number in a report can link to its rows."""
+"""The filters of the register of applications. They are named as in the API, so a report's numbers can link to their cases."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -20,13 +20,13 @@ FILTER_BY_TAB: Mapping[str, Mapping[str, str]] = {
     "withdrawn": {"outcome": "withdrawn"},
     "late": {"late": "ever"},
 }
-"""The tabs, by the name of their count in the API."""
+"""The filter that each tab of the register applies. A tab has the same name as its count in the API's response."""
 FILTERS_WITHOUT_TAB = (("channel", "paper"), ("channel", "portal"), ("hearing", "ever"), ("anew", "true"))
 """The filters that only a link from the overview sets."""
 
 
 class AppliedFilter(NamedTuple):
-    """A filter in words, with the query parameters that make it up."""
+    """An active filter: its description for the user, and the names of the query parameters that set it."""
 
     text: str
     names: tuple[str, ...]

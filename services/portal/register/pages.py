@@ -23,7 +23,7 @@ REGISTER_PATH = f"{INTAKE_API_PATH}/register"
 ROWS_PER_PAGE = 30
 ROWS_PER_PRINT_REQUEST = 200
 MAX_PRINTED_ROWS = 5_000
-"""About 250 sheets. A browser takes minutes to lay out a longer table."""
+"""The most rows that the register's print view shows, about 250 sheets. A browser takes minutes to lay out more."""
 SEARCH_COOKIE = "sought"
 """Name of the encrypted cookie that holds the search text.
 
@@ -65,7 +65,7 @@ async def register_page(visit: PortalRequestContext) -> Response:
 
 
 async def printed_register_page(visit: PortalRequestContext) -> Response:
-    """Show all matches on one page, laid out for landscape sheets."""
+    """Show all applications that match the filters on one page, laid out for printing in landscape."""
     filters, search_text = read_filters(visit.request.query_params), _read_search_text(visit)
     if not is_period_valid(filters):
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))

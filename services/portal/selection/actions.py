@@ -1,6 +1,6 @@
-"""Finds the actions that several cases share, and merges their forms into one.
+"""Finds the bulk actions for the cases that an official has selected, and merges the cases' forms into one.
 
-The API has no batch commands. An action is each case's own command, sent with the same typed values.
+The API has no batch commands. A bulk action sends each case's own command, all with the same input.
 """
 
 from collections.abc import Mapping, Sequence
@@ -12,14 +12,14 @@ BATCH_COMMANDS = (
     *("pass-on", "admit", "inquire", "send-materials", "name-experts", "prepare-result", "register-result"),
     *("issue-result", "notify", "record-missed", "name-executor", "suspend-case", "resume-case", "extend-term"),
 )
-"""The commands whose input can be true of many cases at once. Findings, sums and bank accounts are about one person."""
+"""The commands that may be sent for many cases with the same input. Those with findings, amounts or bank accounts may not."""
 SINGLE_CASE_FIELDS = ("signature", "scans", "requisites")
-"""A command that asks for one of these is left to the case's own page."""
+"""A command with one of these form fields is not offered as a bulk action, only on the case's own page."""
 
 
 @dataclass(frozen=True)
 class SelectedCase:
-    """One selected case. `commands` holds those that can be sent with others, by name."""
+    """A case that was selected for a bulk action. `commands` holds its commands that allow bulk use, by name."""
 
     id: str
     number: str
@@ -34,9 +34,10 @@ class SelectedCase:
 
 
 def select_batch_commands(offers: Sequence[Json]) -> dict[str, Json]:
-    """Return the offers that can be sent for many cases, by name. A name that is offered twice is ambiguous.
+    """Return those of a case's available commands that can be part of a bulk action, by name.
 
-    An admission with a warning, such as an unconfirmed fee, is left to the case's own page, which shows the warning.
+    A command that is offered twice is ambiguous and left out. So is an admission with a warning, such as an unconfirmed
+    fee, because only the case's own page shows the warning.
     """
     names = [offer["name"] for offer in offers]
     return {
@@ -50,9 +51,10 @@ def select_batch_commands(offers: Sequence[Json]) -> dict[str, Json]:
 
 
 def list_shared_actions(cases: Sequence[SelectedCase]) -> list[Json]:
-    """Return the actions that all running cases share. Those that complete a step come first.
+    """Return the bulk actions that apply to all selected cases that are still running. Those that complete a step come first.
 
-    An ended case does not narrow the choice. It is named in the action, so that the result can report it.
+    Ended cases do not restrict the choice. Each action lists them under `ended`, so that the result page can report
+    them.
     """
     running = [case for case in cases if not case.has_ended]
     ended = [{**case.label, "status": case.status} for case in cases if case.has_ended]
@@ -72,7 +74,7 @@ def list_partial_actions(cases: Sequence[SelectedCase], shared: Sequence[Json]) 
 
 
 def _merge_commands(name: str, cases: Sequence[SelectedCase]) -> Json | None:
-    """Return one command with the fields that the cases ask for, or None if no input suits them all."""
+    """Merge the cases' commands of this name into one with a common form. Return None if no input would suit all cases."""
     offers = [case.commands[name] for case in cases]
     asked = [_list_asked_fields(offer) for offer in offers]
     names = dict.fromkeys(field for fields in asked for field in fields)
@@ -95,7 +97,7 @@ def _merge_commands(name: str, cases: Sequence[SelectedCase]) -> Json | None:
 
 
 def _merge_field(schemas: Sequence[Json]) -> Json | None:
-    """Return the field with the options that every case allows, or None if the cases ask for different things."""
+    """Merge one form field's schemas from several cases, keeping the options that all allow. Return None if they conflict."""
     plain = [{key: value for key, value in schema.items() if key not in ("oneOf", "default")} for schema in schemas]
     if any(other != plain[0] for other in plain):
         return None

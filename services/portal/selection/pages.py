@@ -30,22 +30,25 @@ from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 MAX_SELECTED_CASES = 50
 CASES_FETCHED_AT_ONCE = 3
-"""Each case costs five API requests. More at once would take the places that other users' requests need."""
-LIST_ADDRESS_PATTERN = re.compile(r"/(cases|work)?(\?[!-~]*)?")
-STATUSES_THAT_STOP_THE_RUN = (401, 429, 503)
-"""After one of these, the remaining cases would fail in the same way."""
+"""How many selected cases are fetched concurrently. Each takes five API requests, so more would crowd out other users."""
+RETURN_URL_PATTERN = re.compile(r"/(cases|work)?(\?[!-~]*)?")
+BULK_ACTION_ABORT_STATUSES = (401, 429, 503)
+"""A bulk action stops after one of these HTTP statuses, because the remaining cases would fail in the same way."""
 
 
 async def selection_page(visit: PortalRequestContext) -> Response:
-    """Show the form of the chosen action, or else of the likeliest one, with links to the others."""
+    """Show the form of a bulk action for the selected cases, or run the action on POST.
+
+    Without an action in the URL, the likeliest one is shown. The page links to the other possible actions.
+    """
     if visit.request.method == "POST":
         async with visit.request.form() as form:
-            return await _run_action(visit, {name: [str(value) for value in form.getlist(name)] for name in form})
+            return await _run_bulk_action(visit, {name: [str(value) for value in form.getlist(name)] for name in form})
     ids = _read_selected_ids(visit)
     if not 0 < len(ids) <= MAX_SELECTED_CASES:
         error = visit.build_portal_error("selection-too-many" if ids else "selection-empty")
         error["detail"] = error["detail"].format(MAX_SELECTED_CASES)
-        return visit.render_page("selection/refused.html", 422, problem=error, back=_get_list_address(visit))
+        return visit.render_page("selection/refused.html", 422, problem=error, back=_get_return_url(visit))
     cases = await _fetch_selected_cases(visit, ids)
     shared, chosen = list_shared_actions(cases), visit.request.path_params.get("command")
     likely = (a for a in shared if (a["name"] == chosen if chosen else a["is_step"] or a["name"] == "name-executor"))
@@ -58,13 +61,13 @@ async def selection_page(visit: PortalRequestContext) -> Response:
         ended=[{**case.label, "status": case.status} for case in cases if case.has_ended],
         others=[_build_link(visit, other, ids) for other in shared if other is not action],
         partial=[_build_link(visit, other, other["ids"]) for other in list_partial_actions(cases, shared)],
-        back=_get_list_address(visit),
+        back=_get_return_url(visit),
         **(await prepare_command_form(visit, action) if action else {}),
     )
 
 
 def _read_selected_ids(visit: PortalRequestContext) -> list[str]:
-    """Return the ticked cases, or those of the button that selects a whole page. Raises ApiError for a wrong id."""
+    """Return the ids of the ticked cases, or those sent by the select-all button. Raises ApiError for an invalid id."""
     query = visit.request.query_params
     texts = query["all"].split(",") if query.get("all") else query.getlist("case")
     try:
@@ -73,13 +76,13 @@ def _read_selected_ids(visit: PortalRequestContext) -> list[str]:
         raise ApiError(404, {}) from None
 
 
-def _get_list_address(visit: PortalRequestContext) -> str:
+def _get_return_url(visit: PortalRequestContext) -> str:
     address = visit.request.query_params.get("back", "")
-    return address if LIST_ADDRESS_PATTERN.fullmatch(address) else "/"
+    return address if RETURN_URL_PATTERN.fullmatch(address) else "/"
 
 
 def _build_link(visit: PortalRequestContext, action: Json, ids: list[str]) -> Json:
-    query = httpx.QueryParams({"all": ",".join(ids), "back": _get_list_address(visit)})
+    query = httpx.QueryParams({"all": ",".join(ids), "back": _get_return_url(visit)})
     return {
         "name": action["name"],
         "title": action["title"],
@@ -109,8 +112,8 @@ async def _fetch_selected_cases(visit: PortalRequestContext, ids: list[str]) -> 
     return cases
 
 
-async def _run_action(visit: PortalRequestContext, submitted: dict[str, list[str]]) -> Response:
-    """Send each case's command and show the result. Sending the form again repeats only what failed."""
+async def _run_bulk_action(visit: PortalRequestContext, submitted: dict[str, list[str]]) -> Response:
+    """Run a bulk action by sending each case's command, and show the result. Resubmitting repeats only the failed commands."""
     if visit.api.token is None:
         return await session.render_login(visit, 401, to="/selection", kept=submitted)
     action = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
@@ -134,7 +137,7 @@ async def _run_action(visit: PortalRequestContext, submitted: dict[str, list[str
         done=done,
         failed=[*failed, *action["ended"]],
         retry=submitted if any(status == 429 or status >= 500 for status in statuses) else None,
-        back=_get_list_address(visit),
+        back=_get_return_url(visit),
     )
 
 
@@ -154,7 +157,7 @@ async def _send_commands(
             done.append(case)
         except ApiError as error:
             errors[case["id"]] = error
-            outage = error if error.status in STATUSES_THAT_STOP_THE_RUN else None
+            outage = error if error.status in BULK_ACTION_ABORT_STATUSES else None
     return done, errors
 
 
@@ -172,7 +175,7 @@ async def _render_form_again(
         ended=action["ended"],
         problem=error.details,
         summary=attach_errors_to_fields(form["fields"], error.details),
-        back=_get_list_address(visit),
+        back=_get_return_url(visit),
         **form,
     )
 

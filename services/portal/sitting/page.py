@@ -1,4 +1,4 @@
-"""The page of a sitting: the secretary's table, a member's voting card, and the record for everybody else."""
+"""The page of a commission sitting: a results form for the secretary, a voting form for members, and a record for others."""
 
 import asyncio
 from collections.abc import Mapping
@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.command import prepare_command_form
-from services.portal.sitting.table_form import TypedTable, list_row_errors, list_table_errors
+from services.portal.sitting.table_form import SittingResultsInput, list_row_errors, list_table_errors
 from services.portal.visit import PortalRequestContext
 
 SITTINGS_PATH = "/api/commission/v1/sittings"
@@ -22,7 +22,7 @@ async def commission_sitting_page(visit: PortalRequestContext) -> Response:
 async def render_sitting(
     visit: PortalRequestContext,
     sitting_id: str,
-    typed: TypedTable | None = None,
+    typed: SittingResultsInput | None = None,
     problem: Mapping[str, Any] | None = None,
     status: int = 200,
 ) -> Response:
@@ -39,7 +39,7 @@ async def render_sitting(
     has_begun = sitting["state"] == "begun" or any(c["name"] == "call-roll" and not c["blocked"] for c in commands)
     is_printed = "print" in visit.request.query_params
     is_editable = bool("rows" in table and current_item and has_begun and not is_printed)
-    typed, row_errors = typed or TypedTable.for_new_form(sitting), list_row_errors(problem or {})
+    typed, row_errors = typed or SittingResultsInput.for_new_form(sitting), list_row_errors(problem or {})
     values = {
         "sitting": sitting,
         "table": table,
@@ -61,7 +61,7 @@ async def render_sitting(
 
 
 async def _fetch_table(visit: PortalRequestContext, path: str) -> Json:
-    """Fetch the table if the user is this sitting's secretary. Anybody else gets only its `sitting`."""
+    """Fetch the sitting's results table if the user is its secretary. For other users, return only the `sitting` entry."""
     is_secretary = "secretary" in visit.roles
     table = await none_if_forbidden_or_not_found(visit.api.get(f"{path}/results")) if is_secretary else None
     return table or {"sitting": await visit.api.get(path)}

@@ -1,4 +1,4 @@
-"""Records a sitting's table in two submissions: the first shows every decision in tenge, and the second commits them."""
+"""Records the results of a commission sitting in two steps: a preview with each decision's amount, and then a confirmation."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -12,21 +12,25 @@ from services.portal.session import render_login
 from services.portal.sitting.page import SITTINGS_PATH, render_sitting
 from services.portal.sitting.table_form import (
     Json,
-    TypedTable,
+    SittingResultsInput,
     list_refusals_without_ground,
-    name_every_vote,
-    point_errors_to_applications,
+    replace_row_numbers_in_errors,
+    spell_out_member_votes,
 )
 from services.portal.visit import PortalRequestContext
 
-MAX_TABLE_FIELDS = 10_000
-"""Enough for the longest agenda, of 200 items, with a hand for each of 40 members."""
+MAX_RESULTS_FORM_FIELDS = 10_000
+"""The most inputs that a sitting's results form may have. It is enough for 200 agenda items with 40 votes each."""
 
 
-async def submit_table(visit: PortalRequestContext) -> Response:
+async def submit_sitting_results(visit: PortalRequestContext) -> Response:
     sitting_id = str(visit.request.path_params["sitting"])
-    submitted = await visit.request.form(max_fields=MAX_TABLE_FIELDS)
-    typed, button, seal = TypedTable.from_submitted(submitted), submitted.get("do"), str(submitted.get("table", ""))
+    submitted = await visit.request.form(max_fields=MAX_RESULTS_FORM_FIELDS)
+    typed, button, seal = (
+        SittingResultsInput.from_submitted(submitted),
+        submitted.get("do"),
+        str(submitted.get("table", "")),
+    )
     try:
         if button == "edit":
             return await render_sitting(visit, sitting_id, typed)
@@ -40,13 +44,20 @@ async def submit_table(visit: PortalRequestContext) -> Response:
         return await render_login(visit, 401, to=f"/sittings/{sitting_id}", kept=kept)
 
 
-async def restore_table_after_login(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
-    """Show the table as it was when the session ended. Raises ForgedForm if it was another account's."""
+async def restore_results_form_after_login(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
+    """Show a sitting's results form again after a login, with what the secretary had entered before the session ended.
+
+    Raises ForgedForm if the form belongs to another account.
+    """
     sitting_id = visit.signer.verify(visit.account_id, kept["table"][0])["sitting"]
-    return await render_sitting(visit, sitting_id, TypedTable.from_submitted({n: v[0] for n, v in kept.items()}))
+    return await render_sitting(
+        visit, sitting_id, SittingResultsInput.from_submitted({n: v[0] for n, v in kept.items()})
+    )
 
 
-async def _render_confirmation(visit: PortalRequestContext, sitting_id: str, typed: TypedTable, seal: str) -> Response:
+async def _render_confirmation(
+    visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, seal: str
+) -> Response:
     path = f"{SITTINGS_PATH}/{sitting_id}/results"
     table = await visit.api.get(path)
     request = typed.build_request(table)
@@ -77,7 +88,7 @@ async def _render_confirmation(visit: PortalRequestContext, sitting_id: str, typ
         held_at=request.get("at"),
         typed=typed,
         table_seal=seal,
-        sealed_request=visit.signer.sign(visit.account_id, name_every_vote(request, preview["sitting"])),
+        sealed_request=visit.signer.sign(visit.account_id, spell_out_member_votes(request, preview["sitting"])),
         key=uuid4().hex,
     )
 
@@ -88,9 +99,9 @@ def _build_row_error(visit: PortalRequestContext, application: str, field: str, 
 
 
 async def _record_results(
-    visit: PortalRequestContext, sitting_id: str, typed: TypedTable, submitted: Mapping[str, Any]
+    visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, submitted: Mapping[str, Any]
 ) -> Response:
-    """Send the request that the secretary has seen. Sending the page again changes nothing, because it has one key."""
+    """Send the results that the secretary confirmed in the preview. An idempotency key makes resubmitting the page harmless."""
     path, key = f"{SITTINGS_PATH}/{sitting_id}", str(submitted.get("key", ""))
     request = visit.signer.verify(visit.account_id, str(submitted.get("request", "")))
     try:
@@ -108,13 +119,13 @@ async def _record_results(
 async def _render_refused_table(
     visit: PortalRequestContext,
     sitting_id: str,
-    typed: TypedTable,
+    typed: SittingResultsInput,
     request: Json,
     refused: ApiError,
     more_errors: list[Json],
 ) -> Response:
     if refused.status == 401:
         raise refused
-    problem = point_errors_to_applications(visit.describe_error(refused), request)
+    problem = replace_row_numbers_in_errors(visit.describe_error(refused), request)
     problem["errors"] += more_errors
     return await render_sitting(visit, sitting_id, typed, problem, refused.status)

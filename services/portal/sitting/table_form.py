@@ -1,4 +1,4 @@
-"""Converts what the secretary has typed into a sitting's table to a request, and the API's errors back to rows."""
+"""Converts the secretary's input in a sitting's results form to an API request, and maps the API's errors back to its rows."""
 
 import re
 from collections.abc import Mapping
@@ -7,37 +7,39 @@ from typing import Any
 
 Json = dict[str, Any]
 ROW_POINTER_PATTERN = re.compile(r"/items/([^/]+)")
-BUTTON_AND_SEAL_FIELDS = ("do", "request", "key", "table")
+FORM_CONTROL_FIELDS = ("do", "request", "key", "table")
 UNANIMOUS_VOTES = ("for", "against")
 
 
 @dataclass(frozen=True)
-class TypedTable:
-    """The values of the table's fields. A row's fields are named like `vote.<application>`.
+class SittingResultsInput:
+    """What the secretary has entered in a sitting's results form. Each row's inputs are named like `vote.<application>`.
 
-    A row's `vote` is `for` or `against` for everybody, `split` for one `hand` per member, or `later` to defer it. With
-    `rest`, the rows without a vote count as `for`.
+    A row's `vote` is `for` or `against` if the vote is unanimous, `split` if each member's vote is in a separate `hand`
+    input, or `later` if the item is deferred. If the `rest` input is set, rows without a vote count as `for`.
     """
 
     values: Mapping[str, str]
 
     @classmethod
-    def for_new_form(cls, sitting: Json) -> "TypedTable":
-        """Return the table as it starts: with everybody present, and with what has been proposed so far."""
+    def for_new_form(cls, sitting: Json) -> "SittingResultsInput":
+        """Return the form's initial values: all members are present, and each item shows its current proposal."""
         values = {f"present.{member}": "yes" for member in sitting["composition"]["members"]}
         for item in sitting["items"]:
             values |= {f"{field}.{item['application']}": value for field, value in _get_proposal(item).items()}
         return cls(values)
 
     @classmethod
-    def from_submitted(cls, submitted: Mapping[str, Any]) -> "TypedTable":
-        """Keep the fields that say something, so that few must be carried through the confirmation or a login."""
+    def from_submitted(cls, submitted: Mapping[str, Any]) -> "SittingResultsInput":
+        """Read a submitted form. Empty and default values are dropped, so that fewer inputs are carried through a
+        preview or login.
+        """
         texts = {name: value.strip() for name, value in submitted.items() if isinstance(value, str)}
         return cls(
             {
                 name: text
                 for name, text in texts.items()
-                if text and name not in BUTTON_AND_SEAL_FIELDS and not (name.startswith("hand.") and text == "for")
+                if text and name not in FORM_CONTROL_FIELDS and not (name.startswith("hand.") and text == "for")
             }
         )
 
@@ -91,7 +93,7 @@ class TypedTable:
         }
 
     def _build_proposal(self, item: Json, options: list[Json]) -> Json:
-        """Return a row's proposal. The count is hidden for a benefit of a fixed size, so it is then left out."""
+        """Return the request fields for a row's proposed benefit or amount. A benefit of fixed size gets no count."""
         application = item["application"]
         if not options:
             is_changed = self.get("sum", application) not in ("", _get_proposal(item).get("sum"))
@@ -106,7 +108,7 @@ def _list_undecided_items(sitting: Json) -> list[Json]:
 
 
 def _get_proposal(item: Json) -> dict[str, str]:
-    """Return the field values that show an item's present proposal."""
+    """Return the form values for the benefit or amount that is currently proposed for an agenda item."""
     if item["benefit"]:
         return {"what": item["benefit"]["what"], "count": item["benefit"]["count"]}
     return {"sum": item["sum"].removesuffix(".00")} if item["sum"] else {}
@@ -123,17 +125,18 @@ def list_refusals_without_ground(request: Json, preview: Json) -> list[str]:
     ]
 
 
-def name_every_vote(request: Json, previewed_sitting: Json) -> Json:
-    """Return the request with the votes by name, as the preview shows them.
+def spell_out_member_votes(request: Json, previewed_sitting: Json) -> Json:
+    """Return the request with each member's vote spelled out, exactly as the preview shows it.
 
-    If a member votes otherwise before the secretary confirms, the row is then refused instead of silently changed.
+    If a member votes differently before the secretary confirms, the API then refuses the row instead of recording
+    another result.
     """
     votes = {item["application"]: item["votes"] for item in previewed_sitting["items"]}
     rows = [row if row.get("deferred") else row | {"votes": votes[row["application"]]} for row in request["items"]]
     return request | {"items": rows}
 
 
-def point_errors_to_applications(problem: Mapping[str, Any], request: Json) -> Json:
+def replace_row_numbers_in_errors(problem: Mapping[str, Any], request: Json) -> Json:
     """Replace the row numbers in a problem's pointers by application ids, because a request omits the empty rows."""
 
     def replace_row_number(match: re.Match[str]) -> str:

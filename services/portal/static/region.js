@@ -1,4 +1,4 @@
-// Show an amount of MCI in tenge while it is typed. Without scripts, checking the form does this.
+// Convert an amount in monthly calculation indices (MCI) to tenge as it is typed. Without scripts, the form's check does this.
 document.addEventListener("input", ({ target }) => {
   const pair = target.closest("[data-mci]");
   if (!pair) return;

@@ -1,4 +1,4 @@
-// A sitting's table: show each proposal in tenge while it is typed, and hide the hands of absent members.
+// A sitting's table: show each proposal in tenge while it is typed, and hide the vote inputs of absent members.
 const updateSittingTable = () => {
   const form = document.querySelector("form.results[data-index]");
   if (!form) return;

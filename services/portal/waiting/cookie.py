@@ -1,7 +1,7 @@
-"""Tells a page's script that the answer for which it waits has come.
+"""Tells the browser's waiting indicator that the response has arrived.
 
-The script (`static/waiting.js`) sets a cookie when the user follows a link or sends a form. If the answer is a file, the
-page stays open, and only the deleted cookie shows that the wait is over.
+The script `static/waiting.js` sets a cookie when the user follows a link or submits a form. If the response is a file
+download, the page stays open, so the script notices the end of the wait only because the portal deletes that cookie.
 """
 
 from starlette.responses import Response
@@ -11,8 +11,8 @@ from services.portal.visit import PortalRequestContext
 WAITING_COOKIE = "waiting"
 
 
-def end_wait(visit: PortalRequestContext, response: Response) -> None:
-    """Delete the cookie, unless the browser has another request to make, or a script made this one in the background."""
+def stop_waiting_indicator(visit: PortalRequestContext, response: Response) -> None:
+    """Delete the `waiting` cookie to stop the waiting indicator, unless this is a redirect or a script's background request."""
     is_navigation = "text/html" in visit.request.headers.get("accept", "") or "content-disposition" in response.headers
     if WAITING_COOKIE in visit.request.cookies and is_navigation and "location" not in response.headers:
         visit.cookies[WAITING_COOKIE] = None

@@ -58,7 +58,7 @@ class Interruption:
 def cases(request: pytest.FixtureRequest) -> Iterator[int]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(schemas, "DEFAULT_FILLING_CASES", request.param)
-        patch.setattr(runner, "QUIET_CLOCK_SECONDS", 0.0)
+        patch.setattr(runner, "CLOCK_IDLE_SECONDS_BEFORE_FILLING", 0.0)
         yield request.param
 
 
