@@ -72,8 +72,7 @@ async def _render_access_log(
 ) -> Response:
     """Render the page that shows who opened the given applications, accounts or lists.
 
-    By default, the page lists the users who opened them. With `?by=ACCOUNT`, it lists that user's accesses, grouped by
-    minute, newest first.
+    By default, it lists those users. With `?by=ACCOUNT`, it lists that user's accesses by minute, newest first.
 
     `subjects` maps the id of each application, account or list to the number shown as its label, or to "" for no label.
     """
