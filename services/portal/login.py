@@ -14,7 +14,7 @@ from services.portal.command import render_command_form
 from services.portal.competition.points_form import SIGNED_FORM_ID_INPUT as POINTS_FORM_INPUT
 from services.portal.competition.routes import restore_points_after_login
 from services.portal.form_signing import ForgedForm
-from services.portal.person.offices import OFFICE_INPUT, restore_office_page
+from services.portal.person.offices import OFFICE_INPUT, show_office_form_after_login
 from services.portal.region.pages import VALUES_FORM_INPUT, restore_values_page
 from services.portal.second_factor.pages import render_second_factor_step
 from services.portal.sitting.results import restore_results_form_after_login
@@ -98,7 +98,7 @@ async def _restore_interrupted_form(
         if AGENCY_FORM_INPUT in saved_input:
             return await restore_agency_form(visit, saved_input)
         if OFFICE_INPUT in saved_input:
-            return await restore_office_page(visit, saved_input)
+            return await show_office_form_after_login(visit, saved_input)
         if POINTS_FORM_INPUT in saved_input:
             return await restore_points_after_login(visit, saved_input)
         if "table" in saved_input and "command" not in saved_input:

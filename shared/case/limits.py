@@ -177,7 +177,10 @@ def _find_deadline_missed_before_replacement(
 def _iter_superseded_limits(
     case: Case, evaluator: StepEvaluator, started: OpenStep, completions: list[CaseEvent]
 ) -> Iterator[TimeLimit]:
-    """Yield the deadlines that an action missed before its time limit was restarted by the repetition of an earlier step."""
+    """Yield an action's earlier deadlines that were missed.
+
+    Repeating an earlier step restarts the action's time limit. A deadline that had already passed by then still counts.
+    """
     action = started.action
     if action.runs_from is None or (start_step := action.runs_from.latest) is None:
         return

@@ -51,7 +51,7 @@ def describe_case_path(case: Case) -> dict[str, Any]:
         state, at = _get_step_state(case, step, stopped, is_passed=place < last_open)
         if state:
             states.append({"step": step.code, "state": state, "at": at and case.format_local_time(at)})
-    return {"steps": states, "ending": _describe_ending(case)}
+    return {"steps": states, "ending": _describe_case_ending(case)}
 
 
 def _get_step_state(
@@ -76,7 +76,7 @@ def _find_stopped_steps(case: Case) -> set[str]:
     return {code for code in case.procedure.steps if evaluator.get_open_step(code)}
 
 
-def _describe_ending(case: Case) -> dict[str, Any] | None:
+def _describe_case_ending(case: Case) -> dict[str, Any] | None:
     ended = case.progress.ended
     if ended is None or ended.ending_event.body.ends:
         return None

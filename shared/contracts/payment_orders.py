@@ -6,10 +6,11 @@ The agencies' feed follows from these events and from some older ones:
   `shared.case.payment_orders.find_case_order` returns an order.
 - `payment.confirmed`: `PaymentConfirmed`, or `ShareConfirmed` for a person on a list of recipients.
 - `payment.returned`: `ContractPaymentReturned`, `PaymentSentBack` (one for each month), or a `ShareChanged` whose
-  `reports_return` is true. The last two are the same whether the treasury or an executor recorded the return.
+  `reports_return` is true. `PaymentSentBack` and `ShareChanged` do not say whether
+  the treasury or an executor recorded the return.
 
-Each of the last two groups has the field `sum`. The subject of the events about a share is a batch of the list, and
-their field `application` names the case.
+The events behind `payment.confirmed` and `payment.returned` have the field `sum`. A share is one person's payment from a
+list of recipients. The events about it are stored under that person's batch of the list, and `application` names the case.
 """
 
 from datetime import date

@@ -154,7 +154,7 @@ def _list_corners(route: Sequence[GridPoint]) -> list[GridPoint]:
 def _widen_gaps(router: Router, corners: Corners, gaps: list[float]) -> tuple[list[float], set[int]]:
     """Widen the gaps between columns to fit the edges and their "yes" and "no" labels.
 
-    Also return the vertical lines in use.
+    Also return the x positions in the routing grid at which some edge has a corner.
     """
     used = {x for points in corners.values() for x, _ in points}
     step = router.tracks + 1

@@ -150,7 +150,7 @@ async def download_preliminary_decision(
         require_reader(caller, CasePart.DECISION, CaseScope.from_case(case))
         await log_data_access(request, caller, [application])
     case.require_not_erased()
-    announcements = _list_own_announcements(case)[:ordinal]
+    announcements = _list_refusals_announced_by_this_service(case)[:ordinal]
     if len(announcements) < (ordinal or 1):
         raise NotFound
     step = announcements[-1][1].refusing_step
@@ -166,7 +166,7 @@ def list_preliminary_decision_links(
     With `with_replaced`, include the announcements that a later one has replaced, because an objection may refer to
     them.
     """
-    if case.is_erased or not (announcements := _list_own_announcements(case)):
+    if case.is_erased or not (announcements := _list_refusals_announced_by_this_service(case)):
         return []
     if not (can_act_for_applicant(case, caller, now) or can_read(caller, CasePart.DECISION, CaseScope.from_case(case))):
         return []
@@ -184,12 +184,14 @@ async def find_preliminary_decision_by_code(
 ) -> PdfDocument:
     """Find the document for its verification code. Raise DocumentReplacedByNewerVersion after a new announcement."""
     case = await load_case_anonymously(request, work, application)
-    announcements = _list_own_announcements(case, step)
+    announcements = _list_refusals_announced_by_this_service(case, step)
     require_latest_document_version(number, [case.calendar.to_local_date(event.at) for event, _ in announcements])
     return await _load_document(request, work, case, *announcements[-1])
 
 
-def _list_own_announcements(case: Case, step: str | None = None) -> list[tuple[CaseEvent, RefusalIntended]]:
+def _list_refusals_announced_by_this_service(
+    case: Case, step: str | None = None
+) -> list[tuple[CaseEvent, RefusalIntended]]:
     return [
         (event, intent)
         for event, intent in list_announcements(case)

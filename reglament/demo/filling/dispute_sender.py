@@ -52,9 +52,9 @@ class DisputeSender(ActionSender):
         return await (await self.logins.get_official_client(clerk)).get(path, **({"after": token} if token else {}))
 
     async def _send_with_scan(self, action: Action, route: str, body: dict[str, Any]) -> None:
-        """Upload a scanned paper as the clerk, and send the command that records it.
+        """Upload the scan of an applicant's objection or complaint as the clerk, and send the command that records it.
 
-        The paper responds to an announced refusal or to a decision, so first wait until intake has received that event.
+        It first waits until intake has received the notice of refusal or the decision to which the applicant responds.
         """
         case, handle = action.cases[0], self.office.find_official(Role.CHANCELLERY)
         await self._read_after_last_command(case, "intake", "/complaints")

@@ -49,5 +49,8 @@ async def answer_objections(
 async def defer_item(
     sitting: UUID, application: UUID, by: SecretaryCommandRequest, command: commands.DeferAgendaItem
 ) -> CommandAcceptedResponse:
-    """Signatures on a drafted protocol become void. The other agenda items keep their decisions and their hearings."""
+    """Undo the vote on an agenda item and take the item off the agenda.
+
+    Signatures on a drafted protocol become void. The other agenda items keep their decisions and their hearings.
+    """
     return await by.execute(hearing_handlers.defer_item, sitting, application, command)

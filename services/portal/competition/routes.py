@@ -1,4 +1,4 @@
-"""The routes of a competition's pages, and the submission of the two forms that take points."""
+"""The routes of a competition's pages, including the forms in which a member or the secretary enters scores."""
 
 from collections.abc import Mapping
 from typing import Any

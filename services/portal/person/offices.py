@@ -33,14 +33,14 @@ async def office_page(visit: PortalRequestContext) -> Response:
         return _render_form(visit, office, _build_initial_values(office))
     form = await visit.read_form()
     try:
-        return await _save_details(visit, await _fetch_editable_office(visit, code), form)
+        return await _save_office_details(visit, await _fetch_editable_office(visit, code), form)
     except ApiError as error:
         if error.status != 401:
             raise
     return await render_login(visit, 401, to=visit.request.url.path, kept={name: [text] for name, text in form.items()})
 
 
-async def restore_office_page(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
+async def show_office_form_after_login(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
     """Show the office's form again after a login, with what the user had entered before the session ended.
 
     Raises ForgedForm if the form belongs to another account.
@@ -50,7 +50,9 @@ async def restore_office_page(visit: PortalRequestContext, kept: Mapping[str, li
     return _render_form(visit, await _fetch_editable_office(visit, code), typed)
 
 
-async def _save_details(visit: PortalRequestContext, office: Mapping[str, Any], form: Mapping[str, str]) -> Response:
+async def _save_office_details(
+    visit: PortalRequestContext, office: Mapping[str, Any], form: Mapping[str, str]
+) -> Response:
     code, body = office["office"], _build_request_body(form, office)
     try:
         await visit.api.send_command("PUT", f"{OFFICES_API_PATH}/{code}/details", form.get("key", ""), json=body)

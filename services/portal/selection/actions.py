@@ -13,7 +13,7 @@ BATCH_COMMANDS = (
     *("issue-result", "notify", "record-missed", "name-executor", "suspend-case", "resume-case", "extend-term"),
 )
 """The commands that may be sent for many cases with the same input. Those with findings, amounts or bank accounts may not."""
-SINGLE_CASE_FIELDS = ("signature", "scans", "requisites")
+FIELDS_PREVENTING_BULK_ACTION = ("signature", "scans", "requisites")
 """A command with one of these form fields is not offered as a bulk action, only on the case's own page."""
 
 
@@ -46,7 +46,9 @@ def select_batch_commands(offers: Sequence[Json]) -> dict[str, Json]:
         if offer["name"] in BATCH_COMMANDS
         and names.count(offer["name"]) == 1
         and not (offer["name"] == "admit" and offer.get("says"))
-        and not (offer["blocked"] or offer["papers"] or _list_asked_fields(offer).keys() & set(SINGLE_CASE_FIELDS))
+        and not (
+            offer["blocked"] or offer["papers"] or _list_asked_fields(offer).keys() & set(FIELDS_PREVENTING_BULK_ACTION)
+        )
     }
 
 

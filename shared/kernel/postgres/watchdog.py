@@ -183,7 +183,11 @@ async def _find_dead_connections(
 async def _observe_stalled_connections(
     inspector: "asyncpg.Connection[asyncpg.Record]", connections: list[WatchedConnection]
 ) -> dict[WatchedConnection, object]:
-    """Return the state of both sides for each connection that awaits a response from an idle or lost server session."""
+    """Find the connections that await a response although their server session is idle or gone.
+
+    For each, return when the session last changed its state and how far the connection has got. If neither changes
+    between two calls, the connection is dead.
+    """
     if not connections:
         return {}
     rows = await inspector.fetch(SELECT_SESSION_STATES_SQL, *zip(*(c.session for c in connections), strict=True))

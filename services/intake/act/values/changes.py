@@ -56,12 +56,12 @@ def apply_values(data: Values, values: ProcedureValues, pointer: str = "/values"
     for key, start in (("asks", {}), ("total", {"from": {"moment": "receipt"}})):
         if given.get(key) is not None:
             data[key] = data.get(key) or start
-            _update_rule(data[key], current[key], given[key])
+            _write_changed_fields_into_rule(data[key], current[key], given[key])
         elif key in given and current.get(key):
             del data[key]
     if means := {name: value for name, value in (given.get("means") or {}).items() if value or name == "paragraph"}:
         data["means"]["at_most"]["percent"] = means.pop("percent", current["means"]["percent"])
-        _update_rule(data["means"], current["means"], means)
+        _write_changed_fields_into_rule(data["means"], current["means"], means)
     _update_time_limits(data, procedure, current["terms"], given.get("terms", {}))
     _raise_errors(pointer, _find_incomplete_values(data, procedure, given))
     return _validate_procedure(data, pointer)
@@ -110,10 +110,10 @@ def _update_entries(entries: list[Values], current: Values, given: Values) -> No
     entries += [{"code": code} for code, fields in given.items() if fields is not None and code not in current]
     for entry in entries:
         if entry["code"] in given:
-            _update_rule(entry, current.get(entry["code"]), given[entry["code"]])
+            _write_changed_fields_into_rule(entry, current.get(entry["code"]), given[entry["code"]])
 
 
-def _update_rule(rule: Values, current: Mapping[str, Any] | None, given: Values) -> None:
+def _write_changed_fields_into_rule(rule: Values, current: Mapping[str, Any] | None, given: Values) -> None:
     """Write the changed fields into one rule of a procedure's YAML data, such as a benefit or a time limit.
 
     `current` has the rule's present values, or is None for a new rule. A rule that cites no paragraph of the act is
@@ -141,7 +141,7 @@ def _update_time_limits(data: Values, procedure: Procedure, current: Values, giv
     limits = list_time_limits(procedure)
     for key, fields in given.items():
         limit = limits[key]
-        _update_rule(reduce(getitem, limit.path, data), current[key], fields)  # type: ignore[arg-type]
+        _write_changed_fields_into_rule(reduce(getitem, limit.path, data), current[key], fields)  # type: ignore[arg-type]
         places = data["actions"][limit.path[1]].get("also", ()) if limit.action else ()
         if limit.rule is None:
             others = (other for place in places for other in place.get("other_terms", ()))
