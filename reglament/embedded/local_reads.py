@@ -1,6 +1,7 @@
 """Handles the portal's API reads in process, because sending them over a socket would cost a third of a page's CPU time."""
 
 import asyncio
+from contextvars import Context
 
 import httpx
 from starlette.types import ASGIApp
@@ -25,6 +26,7 @@ class LocalReadsTransport(httpx.AsyncHTTPTransport):
             return await super().handle_async_request(request)
         try:
             async with asyncio.timeout(request.extensions["timeout"]["read"]):
-                return await self._local.handle_async_request(request)
+                # As over a socket, the API must not inherit the portal's context variables, such as the service's name.
+                return await asyncio.create_task(self._local.handle_async_request(request), context=Context())
         except TimeoutError as error:
             raise httpx.ReadTimeout("the API did not answer in time", request=request) from error
