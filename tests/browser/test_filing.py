@@ -133,6 +133,7 @@ async def _fetch_text_to_sign(page: Page) -> dict[str, str]:
     )
 
 
+@pytest.mark.exhaustive
 async def test_applicant_with_a_counter_code_can_file_without_javascript(
     installation: Installation, visitors: Visitors
 ) -> None:

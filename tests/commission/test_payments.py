@@ -387,6 +387,7 @@ class TestRegistryTable:
         assert await district.pay_approved_list(listed) == [(0, "10605.00")]
         assert await district.get_reserved_and_owed() == ("10605.00", "0.00")
 
+    @pytest.mark.exhaustive
     async def test_row_with_another_name_stops_nobody_until_it_is_confirmed(self, district: District) -> None:
         await district.create_approved_list([0, 1])
         await district.create_grant(2)

@@ -18,7 +18,6 @@ from tests.eds.keys import OCSP_GOOD, FakeAuthority, build_revocation_list
 from tests.eds.test_trust import make_issuer, write_trust_file
 from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.support.stores import FixedClock
-from tests.support.variations import exhaustive_case
 
 AUTHORITY = FakeAuthority("gost")
 ISSUER = make_issuer(AUTHORITY.root)
@@ -163,7 +162,8 @@ def test_eds_check_reports_an_issuer_that_nothing_covers(tmp_path: Path) -> None
 
 
 @pytest.mark.server
-@pytest.mark.parametrize("command", ["run", exhaustive_case("stack")])
+@pytest.mark.parametrize("command", ["run", "stack"])
+@pytest.mark.exhaustive
 def test_a_real_installation_doesnt_start_with_a_demonstrations_authority(tmp_path: Path, command: str) -> None:
     demo_root = DemoCertificateAuthority(b"somebody's", FixedClock()).root
     settings = {

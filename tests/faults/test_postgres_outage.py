@@ -7,14 +7,14 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from tests.faults.fault_run import start_fault_run
-from tests.support.variations import exhaustive_case
 
 pytestmark = pytest.mark.server
 
 OUTAGE_SECONDS = 5
 
 
-@pytest.mark.parametrize("over_kafka", [exhaustive_case(False), True], ids=["embedded", "over Kafka"])
+@pytest.mark.parametrize("over_kafka", [False, True], ids=["embedded", "over Kafka"])
+@pytest.mark.exhaustive
 async def test_system_recovers_from_postgres_outage_without_damage(
     over_kafka: bool, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:

@@ -103,6 +103,7 @@ class TestSocialAssistanceOfAnotherDistrict:
         offices.remove("akim/ulgi-district-bastau")  # The example act is in force too.
         assert offices == {"akim/abai-aqsuat", "akim/abai-qyzyl-kesik", "abai-akimat"}
 
+    @pytest.mark.exhaustive
     async def test_act_cannot_be_published_with_another_districts_office_codes(
         self, counter: IntakeClient, tmp_path: Path
     ) -> None:

@@ -132,6 +132,7 @@ class TestContractDeclining:
 
 
 class TestOverdueContract:
+    @pytest.mark.exhaustive
     async def test_overdue_contract_stays_open_until_the_head_closes_it(self, installation: Installation) -> None:
         filing = await take_granted_application(installation)
         body = {"reason": "Мерзімі өтті."}

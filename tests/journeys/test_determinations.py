@@ -19,6 +19,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
+from tests.support.variations import exhaustive_case
 
 pytestmark = pytest.mark.server
 
@@ -66,9 +67,9 @@ async def get_available_commands(case: ExampleCaseDriver, handle: str, service: 
 @pytest.mark.parametrize(
     ("code", "given"),
     [
-        (WELL, "10 April 2026"),
+        exhaustive_case(WELL, "10 April 2026"),
         (CARER, "17\N{NO-BREAK SPACE}694 tenge, every month, payments: 12"),  # 4.5 × 3 932
-        (GREENHOUSE, "400\N{NO-BREAK SPACE}000,50 tenge, every half-year, payments: 2"),
+        exhaustive_case(GREENHOUSE, "400\N{NO-BREAK SPACE}000,50 tenge, every half-year, payments: 2"),
     ],
 )
 async def test_case_ends_as_in_its_example_case(installation: Installation, code: str, given: str, name: str) -> None:

@@ -78,6 +78,7 @@ async def test_members_own_vote_is_never_overwritten(installation: Installation)
     assert recorded["note"] == "Заслушан акт."
 
 
+@pytest.mark.exhaustive
 async def test_case_is_voted_on_again_sent_back_and_granted_after_a_new_sitting(installation: Installation) -> None:
     sitting = await convene_hardship_sitting(installation, 2)
     case = sitting.cases[0]

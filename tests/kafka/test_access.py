@@ -312,6 +312,7 @@ async def list_unmet_requirements(settings: Settings) -> dict[str, str]:
 
 
 class TestKafkaOverTls:
+    @pytest.mark.exhaustive
     async def test_topics_are_created_and_events_flow_over_tls(
         self,
         admin: KafkaCluster,
@@ -414,6 +415,7 @@ class TestMisconfiguredTopics:
             admin, {"retention.ms": "604800000", "cleanup.policy": "compact", "max.message.bytes": "1000"}
         )
 
+    @pytest.mark.exhaustive
     async def test_wrong_retention_is_reported_and_repaired(
         self, admin: KafkaCluster, misconfigured_topic: None, tmp_path: Path
     ) -> None:

@@ -59,6 +59,7 @@ class TestEventDelivery:
             get_comparable_fields(row) for row in registered + last
         }
 
+    @pytest.mark.exhaustive
     async def test_duplicate_record_is_stored_once(
         self, intake: EventStore, commission: EventStore, link: KafkaLink
     ) -> None:

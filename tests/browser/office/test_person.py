@@ -35,6 +35,7 @@ async def sozak(installation: Installation) -> AsyncIterator[Installation]:
     await stage.move_demo_clock(before)
 
 
+@pytest.mark.exhaustive
 async def test_site_commission_finds_its_houses_and_attaches_photographs(
     sozak: Installation, visitors: Visitors
 ) -> None:
