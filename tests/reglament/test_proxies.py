@@ -17,6 +17,7 @@ from shared.eds.refusals import CertificateRevocationStatusUnknown
 from shared.telemetry import span_sender
 from tests.architecture.sources import list_sources
 from tests.stack.gateway_helpers import running_app, send_response
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
 PROXY_ARGUMENTS_BY_CALL = {
     "httpx.AsyncClient": {"trust_env", "transport"},
@@ -71,14 +72,19 @@ def without_proxy_variables(monkeypatch: pytest.MonkeyPatch) -> None:
 async def test_spans_use_the_proxy_only_for_https_to_another_machine(
     scheme: str, is_local: bool, is_proxied: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(span_sender, "SEND_TIMEOUT_SECONDS", 0.5)
+    monkeypatch.setattr(span_sender, "SEND_TIMEOUT_SECONDS", TEST_TIMEOUT_SECONDS)
+    monkeypatch.setattr(span_sender, "SEND_INTERVAL_SECONDS", 0.01)
     monkeypatch.setattr("shared.proxy._is_loopback", lambda _: is_local)
     at_proxy, at_collector = list[bytes](), list[bytes]()
     async with recording_proxy(at_proxy) as proxy, recording_proxy(at_collector) as collector:
         monkeypatch.setenv("ALL_PROXY", proxy)
         sender = span_sender.SpanSender(collector.replace("http", scheme))
         sender.create_tracer("intake").start_span("command").end()
-        await asyncio.to_thread(sender.shutdown)
+        try:
+            await eventually(lambda: asyncio.sleep(0, bool(at_proxy or at_collector)))
+        finally:
+            sender._exporter.shutdown()  # Ends the retries, which would go on until the timeout.
+            await asyncio.to_thread(sender.shutdown)
     assert (bool(at_collector), bool(at_proxy)) == (not is_proxied, is_proxied)
 
 
