@@ -1,4 +1,4 @@
-"""The commands that are available in an expert examination, with their choices."""
+"""Lists the commands that a user can run on an expert examination, with the options for their form fields."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -34,11 +34,11 @@ def list_examination_commands(
             choices=choices,
             example={"by": sample_account},
         )
-    yield from _list_findings_commands(case, examination, caller, language)
+    yield from _list_opinion_and_conclusion_commands(case, examination, caller, language)
     yield CandidateCommand("declare-conflict", api.declare_conflict_of_interest, path_params)
 
 
-def _list_findings_commands(
+def _list_opinion_and_conclusion_commands(
     case: Case, examination: ExpertExamination, caller: Caller, language: Language
 ) -> Iterator[CandidateCommand]:
     path_params, own_opinion = {"application": case.application}, examination.opinions.get(caller.account)

@@ -47,7 +47,7 @@ class ExpertConclusion(FrozenModel):
     reason: str | None = None
 
 
-def validate_points(points: Mapping[str, int], scales: tuple[CriterionPointRange, ...]) -> None:
+def validate_criterion_points(points: Mapping[str, int], scales: tuple[CriterionPointRange, ...]) -> None:
     """Raise CriterionPointsMissingOrOutOfRange unless every criterion of the procedure, and no other, has points within
     its allowed range.
     """

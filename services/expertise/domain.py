@@ -1,6 +1,4 @@
-"""The `Examination` aggregate: the national institute's experts for one application, their opinions and the
-conclusion.
-"""
+"""The `ExpertExamination` aggregate: the experts who examine one application, their opinions and their joint conclusion."""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
@@ -14,7 +12,7 @@ from services.expertise.conclusion import (
     ExpertConclusion,
     ExpertFindings,
     build_conclusion_text,
-    validate_points,
+    validate_criterion_points,
 )
 from services.expertise.refusals import (
     ExpertConclusionAlreadyFiled,
@@ -124,7 +122,7 @@ class ExpertExamination(Aggregate):
         """Record an expert's conflict of interest. The expert's opinion is dropped, and the expert must be replaced."""
         if expert in self.conflicts:
             return
-        self._require_expert(expert)
+        self._require_assigned_expert(expert)
         self._require_conclusion_not_filed()
         self._apply_conflict_declared(expert, reason, at)
 
@@ -135,7 +133,7 @@ class ExpertExamination(Aggregate):
         """
         if expert not in self.experts and replacement in self.experts:
             return
-        self._require_expert(expert)
+        self._require_assigned_expert(expert)
         self._require_conclusion_not_filed()
         if replacement in self.experts or replacement in self.conflicts:
             raise ReplacementExpertNotEligible
@@ -143,10 +141,10 @@ class ExpertExamination(Aggregate):
 
     def give_opinion(self, expert: UUID, findings: ExpertFindings, at: datetime) -> None:
         """Record an expert's opinion. The expert can replace it until the conclusion is filed."""
-        self._require_expert(expert)
+        self._require_assigned_expert(expert)
         if expert in self.conflicts:
             raise ExpertHasConflictOfInterest
-        validate_points(findings.points, self.scales)
+        validate_criterion_points(findings.points, self.scales)
         if self.opinions.get(expert) != findings:
             self._require_conclusion_not_filed()
             self._apply_opinion_given(expert, findings, at)
@@ -157,7 +155,7 @@ class ExpertExamination(Aggregate):
         A filed conclusion cannot be edited. Filing the same conclusion again changes nothing.
         """
         self._require_lead_expert(by)
-        validate_points(findings.points, self.scales)
+        validate_criterion_points(findings.points, self.scales)
         if self.conclusions and self.conclusions[0].findings == findings:
             return
         self._require_conclusion_not_filed()
@@ -170,7 +168,7 @@ class ExpertExamination(Aggregate):
     def correct_conclusion(self, by: UUID, findings: ExpertFindings, reason: str, at: datetime) -> None:
         """File a corrected version of the conclusion. Unchanged findings create no new version."""
         self._require_lead_expert(by)
-        validate_points(findings.points, self.scales)
+        validate_criterion_points(findings.points, self.scales)
         if not self.conclusions:
             raise NoExpertConclusionToCorrect
         newest = self.conclusions[-1]
@@ -191,7 +189,7 @@ class ExpertExamination(Aggregate):
     def build_conclusion_json(
         self, findings: ExpertFindings, corrects: str | None = None, reason: str | None = None
     ) -> str:
-        """Return the exact text of a conclusion with these findings.
+        """Return the canonical JSON text of the experts' conclusion, as it would be filed with these findings.
 
         `corrects` is the digest of the previous version.
         """
@@ -199,14 +197,14 @@ class ExpertExamination(Aggregate):
 
     # -- helpers
 
-    def _require_expert(self, expert: UUID) -> None:
+    def _require_assigned_expert(self, expert: UUID) -> None:
         if not self.experts:
             raise ExpertsNotAssignedYet
         if expert not in self.experts:
             raise NotAnAssignedExpert
 
     def _require_lead_expert(self, by: UUID) -> None:
-        self._require_expert(by)
+        self._require_assigned_expert(by)
         if by != self.lead:
             raise NotTheLeadExpert
 

@@ -1,4 +1,4 @@
-"""Command handlers for an expert examination: load, decide, save."""
+"""Command handlers for an expert examination. Each loads the aggregate, applies the command and saves it."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -15,7 +15,7 @@ from services.expertise.commands import (
 from services.expertise.conclusion import ExpertFindings
 from services.expertise.domain import EXAMINATION_STEP_KIND, ExpertExamination
 from services.expertise.opening import build_examination
-from services.expertise.projections import filter_deciding_body_members
+from services.expertise.projections import select_members_of_deciding_body
 from services.expertise.refusals import (
     ApplicationNotUnderExamination,
     ExpertIsApplicantOrRepresentative,
@@ -68,7 +68,7 @@ async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
     )
-    examination.give_opinion(acting.account, _build_findings(case, command), at)
+    examination.give_opinion(acting.account, _build_expert_findings(case, command), at)
     return _save_examination(work, examination)
 
 
@@ -82,7 +82,7 @@ async def file_conclusion(
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command, after_all_activity=True
     )
-    examination.file_conclusion(acting.account, _build_findings(case, command), at)
+    examination.file_conclusion(acting.account, _build_expert_findings(case, command), at)
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
 
@@ -97,7 +97,7 @@ async def correct_conclusion(
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
     )
-    findings = _build_findings(case, command)
+    findings = _build_expert_findings(case, command)
     examination.correct_conclusion(acting.account, findings, command.reason, at)
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
@@ -155,7 +155,7 @@ async def _check_command_and_load_examination(
     return at, case, examination
 
 
-def _build_findings(case: Case, command: SubmitExpertFindings) -> ExpertFindings:
+def _build_expert_findings(case: Case, command: SubmitExpertFindings) -> ExpertFindings:
     words = Personal(person=case.person, text=command.words)
     return ExpertFindings(points=command.points, recommended=command.recommended, words=words)
 
@@ -168,7 +168,7 @@ async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequ
     """
     if await filter_parties(work, case, accounts):
         raise ExpertIsApplicantOrRepresentative
-    if deciding := await filter_deciding_body_members(work.store.pool, case.registered, accounts):
+    if deciding := await select_members_of_deciding_body(work.store.pool, case.registered, accounts):
         raise ExpertIsMemberOfDecidingBody(experts=deciding)
     await work.load_person_keys(accounts)
     if not all(map(work.key_ring.has_key, accounts)):

@@ -1,4 +1,4 @@
-"""The three read models of the expertise service. They hold no personal data.
+"""The expertise service's read models: examinations, deciding commissions and invited members. They hold no personal data.
 
 - Examinations: every application that the institute examines or has examined.
 - Deciding bodies: for each service provider and procedure, the commission or council that last had such an application
@@ -100,7 +100,7 @@ def build_examination_read_model_row(
             "number": case.registered.number,
             "procedure": case.registered.procedure,
             "state": get_examination_state(case, experts_named, concluded=bool(done) and open_step is None),
-            "since": _get_time_limit_start(case, open_step, done),
+            "since": _get_examination_time_limit_start(case, open_step, done),
             "due": due.at if due else None,
             "experts": list(experts_named.experts) if experts_named else [],
             "lead": experts_named.lead if experts_named else None,
@@ -127,7 +127,7 @@ def get_examination_state(case: Case, experts_named: ExpertsNamed | None, *, con
     return "under-way" if experts_named else "to-name"
 
 
-def _get_time_limit_start(case: Case, open_step: OpenStep | None, done: list[StepCompletion]) -> datetime:
+def _get_examination_time_limit_start(case: Case, open_step: OpenStep | None, done: list[StepCompletion]) -> datetime:
     """Return when the time limit of the case's latest expert examination started.
 
     The time comes from the open procedure step. If no step is open, it comes from the latest conclusion.
@@ -141,7 +141,9 @@ def _get_time_limit_start(case: Case, open_step: OpenStep | None, done: list[Ste
 # -- the members of the deciding body
 
 
-async def filter_deciding_body_members(pool: DbPool, registered: AnyRegistered, accounts: Sequence[UUID]) -> list[UUID]:
+async def select_members_of_deciding_body(
+    pool: DbPool, registered: AnyRegistered, accounts: Sequence[UUID]
+) -> list[UUID]:
     """Return those of the accounts whose owners sit on the commission or council that will decide the application.
 
     The commission or council is found by the application's service provider and procedure.

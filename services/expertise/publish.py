@@ -24,11 +24,11 @@ def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tu
         yield from publish_report_event(event, aggregate, work)
     if isinstance(aggregate, ExpertExamination):
         subject = str(aggregate.application)
-        if integration_event := _translate_event(event, aggregate, get_loaded_case(work, subject)):
+        if integration_event := _map_to_integration_event(event, aggregate, get_loaded_case(work, subject)):
             yield subject, integration_event
 
 
-def _translate_event(event: DomainEvent, examination: ExpertExamination, case: Case) -> PublicFact | None:
+def _map_to_integration_event(event: DomainEvent, examination: ExpertExamination, case: Case) -> PublicFact | None:
     match event:
         case ExpertExamination.ExpertsAssigned(at=at):
             return _build_experts_assigned_event(examination, "named", at)

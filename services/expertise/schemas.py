@@ -124,9 +124,9 @@ def build_examination_response(
         procedure=case.registered.procedure,
         provider=case.registered.provider,
         step=examination.step,
-        project=_serialize_project(case),
+        project=_serialize_applicant_project(case),
         materials=list(examination.materials),
-        criteria=_list_criteria(examination, case),
+        criteria=_list_examination_criteria(examination, case),
         since=open_step.since if open_step else None,
         due=due.at if due else None,
         experts=list(examination.experts),
@@ -155,7 +155,7 @@ def _list_visible_opinions(examination: ExpertExamination, case: Case, caller: C
     return [ExpertOpinionResponse(expert=e, **_serialize_findings(f)) for e, f in visible.items()]
 
 
-def _list_criteria(examination: ExpertExamination, case: Case) -> list[ExaminationCriterionResponse]:
+def _list_examination_criteria(examination: ExpertExamination, case: Case) -> list[ExaminationCriterionResponse]:
     expertise = case.procedure.expertise
     titles = {c.code: c.title for c in expertise.criteria} if expertise else {}
     return [
@@ -185,6 +185,6 @@ def _serialize_findings(findings: ExpertFindings) -> dict[str, object]:
     return {"points": findings.points, "recommended": findings.recommended, "words": findings.words.text}
 
 
-def _serialize_project(case: Case) -> dict[str, str]:
+def _serialize_applicant_project(case: Case) -> dict[str, str]:
     project = case.registered.project
     return {**project.model_dump(exclude={"other"}, exclude_none=True), **project.other}

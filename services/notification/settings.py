@@ -15,7 +15,7 @@ from pydantic_core import PydanticCustomError
 from shared.environment import ConfigurationError, load_settings
 
 HOST_NAME_PATTERN = re.compile(rb"[\w.-]+")
-UNSENDABLE_CHARACTER_PATTERN = re.compile("[\0\ud800-\udfff]")
+INVALID_CREDENTIAL_CHARACTER_PATTERN = re.compile("[\0\ud800-\udfff]")
 """Matches what SMTP cannot send in a login (RFC 4616): NUL, and bytes of the environment that are not UTF-8."""
 
 
@@ -47,13 +47,13 @@ class MailSettings(BaseModel):
     @field_validator("sender")
     @classmethod
     def _validate_sender(cls, sender: str) -> str:
-        if not _is_one_address(sender):
+        if not _is_single_email_address(sender):
             raise PydanticCustomError("sender", "write one e-mail address without a name, such as grants@example.kz")
         return sender
 
     @field_validator("ca")
     @classmethod
-    def _validate_ca(cls, file: Path | None) -> Path | None:
+    def _validate_ca_certificate_file(cls, file: Path | None) -> Path | None:
         try:
             if file:
                 ssl.create_default_context(cafile=file)
@@ -65,8 +65,8 @@ class MailSettings(BaseModel):
 
     @field_validator("user", "password")
     @classmethod
-    def _validate_credential(cls, text: str) -> str:
-        if UNSENDABLE_CHARACTER_PATTERN.search(text):
+    def _validate_smtp_credential(cls, text: str) -> str:
+        if INVALID_CREDENTIAL_CHARACTER_PATTERN.search(text):
             raise PydanticCustomError("credential", "write it in UTF-8, without a NUL character")
         return text
 
@@ -129,7 +129,7 @@ def _is_host_name_or_ip_address(host: str) -> bool:
         return False
 
 
-def _is_one_address(text: str) -> bool:
+def _is_single_email_address(text: str) -> bool:
     """Return True if the text is exactly one e-mail address without a name. It is parsed in the same way as a From header."""
     try:
         [address] = HeaderRegistry()("from", text).addresses  # type: ignore[attr-defined]

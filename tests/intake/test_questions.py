@@ -14,7 +14,7 @@ from httpx import Response
 from reglament.demo.register import add_demo_register, when_question_is_asked_then_answer_as_demo_register
 from services.intake.feed.subscription import get_agency_feed
 from services.intake.register.rows import get_register_outcome
-from services.notification.cabinet.documents import describe_notice_remedies
+from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
 from services.notification.cabinet.messages import build_messages_with_trigger_events
 from services.portal.selection.actions import select_batch_commands
 from shared.case.case import Case
@@ -183,7 +183,7 @@ async def test_application_is_refused_once_every_gateway_reports_it_unpaid(count
     event, message = build_messages_with_trigger_events(case)[-1]
     assert (message["template"], message["params"]["ground"]["en"]) == ("check-refused", "Not paid")
     assert "5\N{NO-BREAK SPACE}050 теңге" in message["params"]["reasons"]
-    assert describe_notice_remedies(case, event.id)
+    assert describe_how_to_complain_or_reapply(case, event.id)
     assert get_register_outcome(case) == "refused"
     assert "Не оплачено" in extract_pdf_text((await counter.get(f"/applications/{application}/refusal/paper")).content)
 

@@ -8,7 +8,7 @@ import pytest
 
 from reglament.client.client import Client
 from services.notification.mail.notices import compose_email_to_applicant
-from services.notification.mail.result_rules import get_result_mail_state, list_events
+from services.notification.mail.result_rules import get_result_mail_state, list_case_events_of_type
 from services.notification.settings import MailSettings
 from shared.contracts.result_mail import ResultCopyOrdered
 from shared.documents import result_copies
@@ -151,7 +151,7 @@ class TestOtherResults:
         await chain.cancel_refusal("2026-05-13 11:00")
         await installation.wait_until_consistent(refused)
         case = await installation.load_case("notification", refused)
-        [order] = list_events(case, ResultCopyOrdered)
+        [order] = list_case_events_of_type(case, ResultCopyOrdered)
         work = await installation.system.nodes["notification"].begin_unit_of_work()
         assert await compose_email_to_applicant(work, SETTINGS, refused, order.id) is None
         assert get_result_mail_state(case, work.now) == "not-asked"

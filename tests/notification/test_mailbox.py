@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.notification.cabinet.mailbox import (
-    INITIAL_CURSOR,
+    INITIAL_RESUME_CURSOR,
     WebSocketOutgoingQueue,
     WebSocketResumeCursor,
     decode_cursor_text,
@@ -39,7 +39,7 @@ def drain(mailbox: WebSocketOutgoingQueue) -> list[tuple[str, int]]:
 
 class TestTwoChangedApplications:
     def test_newest_state_of_each_application_is_sent_once(self) -> None:
-        mailbox = WebSocketOutgoingQueue(INITIAL_CURSOR)
+        mailbox = WebSocketOutgoingQueue(INITIAL_RESUME_CURSOR)
         mailbox.enqueue_newer_application_states(
             [cabinet_row(FIRST_APPLICATION, 1, 1), cabinet_row(SECOND_APPLICATION, 1, 2)], EventStorePosition(7, 2)
         )
@@ -50,7 +50,7 @@ class TestTwoChangedApplications:
         assert mailbox.cursor == WebSocketResumeCursor(EventStorePosition(7, 3), {})
 
     def test_the_cursor_of_the_first_frame_doesnt_skip_the_second(self) -> None:
-        mailbox = WebSocketOutgoingQueue(INITIAL_CURSOR)
+        mailbox = WebSocketOutgoingQueue(INITIAL_RESUME_CURSOR)
         mailbox.enqueue_newer_application_states(
             [cabinet_row(FIRST_APPLICATION, 1, 1), cabinet_row(SECOND_APPLICATION, 1, 2)], EventStorePosition(7, 2)
         )
@@ -67,7 +67,7 @@ class TestTwoChangedApplications:
 
 class TestReadModelBehindAfterRebuild:
     def test_older_state_is_not_sent_after_a_newer_one(self) -> None:
-        mailbox = WebSocketOutgoingQueue(INITIAL_CURSOR)
+        mailbox = WebSocketOutgoingQueue(INITIAL_RESUME_CURSOR)
         mailbox.enqueue_newer_application_states([cabinet_row(FIRST_APPLICATION, 3, 3)], EventStorePosition(7, 3))
         drain(mailbox)
         mailbox.enqueue_newer_application_states([cabinet_row(FIRST_APPLICATION, 2, 2)], EventStorePosition(7, 2))
@@ -105,9 +105,9 @@ class TestCursor:
     def test_cursor_from_another_store_means_nothing_was_sent(self) -> None:
         assert (
             decode_cursor_text(WebSocketResumeCursor(EventStorePosition(7, 1), {}).encode("ffffffff"), STORE_ID)
-            == INITIAL_CURSOR
+            == INITIAL_RESUME_CURSOR
         )
 
     @given(st.text() | st.none())
     def test_invalid_cursor_means_nothing_was_sent(self, text: str | None) -> None:
-        assert decode_cursor_text(text, STORE_ID) == INITIAL_CURSOR
+        assert decode_cursor_text(text, STORE_ID) == INITIAL_RESUME_CURSOR

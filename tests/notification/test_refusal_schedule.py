@@ -2,7 +2,10 @@
 
 import pytest
 
-from services.notification.deadline.refusal_schedule import build_refusal_schedule, build_refusal_schedule_response
+from services.notification.deadline.refusal_schedule import (
+    build_refusal_hearing_schedule,
+    build_refusal_schedule_response,
+)
 from shared.case.hearing_guard import build_refusal_intent
 from shared.case.policies import PolicySettings
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
@@ -18,20 +21,20 @@ def announce(story, when, ground="no-need"):
 def test_last_day_is_known_from_the_first_step_on():
     story, expected = CaseOfToday(), {"announce_by": "2026-03-10", "refusal_due": "2026-03-13T18:30:00+05:00"}
     assert [(row["step"], row["shown"]["refusal_schedule"]) for row in story.build_queue_rows()] == [("send", expected)]
-    assert build_refusal_schedule(story.bring_to_decision().case) == expected
-    assert build_refusal_schedule(story.grant().case) is None
+    assert build_refusal_hearing_schedule(story.bring_to_decision().case) == expected
+    assert build_refusal_hearing_schedule(story.grant().case) is None
 
 
 @pytest.mark.parametrize(("received", "last_day"), [("2021-06-18 10:00", None), ("2021-06-21 10:00", "2021-06-28")])
 def test_law_of_the_day_of_the_deadline_applies(received, last_day):
-    assert (build_refusal_schedule(CaseOfToday(received=received).case) or {}).get("announce_by") == last_day
+    assert (build_refusal_hearing_schedule(CaseOfToday(received=received).case) or {}).get("announce_by") == last_day
 
 
 def test_body_with_the_last_word_counts_back_from_the_total():
     story = CaseOfToday(build_grant())
-    assert build_refusal_schedule(story.case)["refusal_due"] == "2026-03-04T18:30:00+05:00"
+    assert build_refusal_hearing_schedule(story.case)["refusal_due"] == "2026-03-04T18:30:00+05:00"
     story.complete("check", "2026-03-02 12:00", "intake", outcome="admitted")
-    assert build_refusal_schedule(story.case) == {
+    assert build_refusal_hearing_schedule(story.case) == {
         "announce_by": "2026-04-13",
         "refusal_due": "2026-04-16T18:30:00+05:00",
     }
@@ -43,7 +46,7 @@ def test_body_with_the_last_word_counts_back_from_the_total():
 )
 def test_policy_and_time_apply_when_the_schedule_is_read(is_on, now, passed):
     event = PolicySet(happened_at=local_time("2026-03-04 10:00"), provider="ours", policy="hearing", on=is_on)
-    stored, policies = build_refusal_schedule(CaseOfToday().case), PolicySettings.from_events([event])
+    stored, policies = build_refusal_hearing_schedule(CaseOfToday().case), PolicySettings.from_events([event])
     schedule = build_refusal_schedule_response(stored, policies, "ours", local_time(f"2026-{now}"))
     assert (schedule and schedule.announce_by_passed) == passed
 
@@ -76,6 +79,6 @@ def test_refusal_that_waits_for_a_second_hearing_is_escalated():
     story = CaseOfToday().bring_to_decision()
     announce(story, "2026-03-05 15:00")
     announce(story, "2026-03-11 10:00", ground="not-resident")
-    assert build_refusal_schedule(story.case)["refuse_from"] == "2026-03-16T09:00:00+05:00"
+    assert build_refusal_hearing_schedule(story.case)["refuse_from"] == "2026-03-16T09:00:00+05:00"
     [escalation] = story.run_background_work("2026-03-16 09:00")
     assert (escalation.action, escalation.due) == ("decision", local_time("2026-03-13 18:30"))

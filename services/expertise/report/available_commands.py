@@ -30,7 +30,7 @@ def list_report_commands(case: Case, caller: Caller, language: Language) -> Iter
     If the caller may perform several steps of one kind, the command's form lets them choose the step.
     """
     path_params = {"application": case.application}
-    if step_titles := _get_open_steps(case, caller, REPORT_STEP_KIND, language):
+    if step_titles := _get_open_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language):
         yield CandidateCommand(
             "file-report",
             api.file_report,
@@ -38,37 +38,37 @@ def list_report_commands(case: Case, caller: Caller, language: Language) -> Iter
             step_kind=REPORT_STEP_KIND,
             **_build_report_form(case, step_titles, language),
         )
-    if step_titles := _get_open_steps(case, caller, FORWARD_DOCUMENTS_STEP_KIND, language):
+    if step_titles := _get_open_steps_allowed_for_caller(case, caller, FORWARD_DOCUMENTS_STEP_KIND, language):
         yield CandidateCommand(
             "pass-on",
             api.forward_documents,
             path_params,
-            *_build_step_choice(step_titles),
+            *_build_step_field_options(step_titles),
             step_kind=FORWARD_DOCUMENTS_STEP_KIND,
         )
     yield from _list_inquiry_commands(case, caller, language)
-    if _get_open_steps(case, caller, COMPUTE_INCOME_STEP_KIND, language):
+    if _get_open_steps_allowed_for_caller(case, caller, COMPUTE_INCOME_STEP_KIND, language):
         yield CandidateCommand(
             "compute-income",
             api.compute_household_income,
             path_params,
             step_kind=COMPUTE_INCOME_STEP_KIND,
-            **_build_incomes_form(case),
+            **_build_household_income_form(case),
         )
-    yield from _list_report_corrections(case, caller, language)
+    yield from _list_report_correction_commands(case, caller, language)
 
 
 def _list_inquiry_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     path_params, kind = {"application": case.application}, REQUEST_MISSING_DOCUMENT_STEP_KIND
     asked = [done for done in case.progress.done if done.outcome == "asked"]
-    if _get_open_steps(case, caller, kind, language):
+    if _get_open_steps_allowed_for_caller(case, caller, kind, language):
         yield CandidateCommand("inquire", api.record_missing_document_request, path_params, step_kind=kind)
         yield CandidateCommand("write-inquiry", api.write_inquiry_letter, path_params, step_kind=kind)
     elif _filter_steps_allowed_for_caller(case, caller, kind, language, asked):
         yield CandidateCommand("write-inquiry", api.write_inquiry_letter, path_params)
 
 
-def _list_report_corrections(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
+def _list_report_correction_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     path_params = {"application": case.application}
     if filed := _filter_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language, case.progress.done):
         yield CandidateCommand(
@@ -86,7 +86,7 @@ def _list_report_corrections(case: Case, caller: Caller, language: Language) -> 
             api.correct_household_income,
             path_params,
             present_values=_build_report_form_values(case, computed),
-            **_build_incomes_form(case),
+            **_build_household_income_form(case),
         )
 
 
@@ -109,7 +109,7 @@ def _build_report_form(case: Case, step_titles: dict[str, str], language: Langua
 
     The form asks who took part only if the regulation's `words.yaml` has a `members` label for the step.
     """
-    step_preset, choices = _build_step_choice(step_titles)
+    step_preset, choices = _build_step_field_options(step_titles)
     presets: dict[str, Any] = {**step_preset}
     schema, example = {"attachments": _build_attachments_field(case, language)}, dict[str, Any](attachments=[])
     labels = [label for step in step_titles if (label := get_custom_display_names(case.edition).members.get(step))]
@@ -136,8 +136,8 @@ def _build_attachments_field(case: Case, language: Language) -> dict[str, Any]:
     return field | SCAN_LIMITS_SCHEMA
 
 
-def _build_incomes_form(case: Case) -> dict[str, Any]:
-    """Return the arguments for an available command (`Offer`) whose form has one income field per household member."""
+def _build_household_income_form(case: Case) -> dict[str, Any]:
+    """Return the `CandidateCommand` arguments for a form that has one income field per household member."""
     members = {str(position): name.text or "–" for position, name in enumerate(list_household_names(case))}
     fields = {position: {"type": "string", "format": "money", "title": name} for position, name in members.items()}
     schema = {"incomes": {"type": "object", "required": list(members), "properties": fields}}
@@ -145,7 +145,7 @@ def _build_incomes_form(case: Case) -> dict[str, Any]:
     return {"schema": schema, "example": {"incomes": dict.fromkeys(members, "0")}, "summary_values": summary}
 
 
-def _get_open_steps(case: Case, caller: Caller, kind: str, language: Language) -> dict[str, str]:
+def _get_open_steps_allowed_for_caller(case: Case, caller: Caller, kind: str, language: Language) -> dict[str, str]:
     return _filter_steps_allowed_for_caller(case, caller, kind, language, case.progress.open_steps)
 
 
@@ -160,7 +160,7 @@ def _filter_steps_allowed_for_caller(
     }
 
 
-def _build_step_choice(step_titles: dict[str, str]) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
+def _build_step_field_options(step_titles: dict[str, str]) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
     """Return the prefilled values and the choices for a form's `step` field.
 
     If there is only one step, it is prefilled.

@@ -40,7 +40,7 @@ MAX_MEMBERS_PER_REPORT = 30
 LIST_MARKER_PATTERN = re.compile(r"^\s*(?:\d{1,2}[.)]|[-–—•*])\s*")
 
 
-def _split_member_lines(value: object) -> object:
+def _split_names_into_list(value: object) -> object:
     """Split a text into one name per line. Remove typed numbers and bullets, because the printed report numbers the names."""
     if not isinstance(value, str):
         return value
@@ -53,7 +53,7 @@ def _split_member_lines(value: object) -> object:
 MemberLines = Annotated[
     tuple[Annotated[PrintedText, Field(max_length=300)], ...],
     Field(max_length=MAX_MEMBERS_PER_REPORT),
-    BeforeValidator(_split_member_lines, json_schema_input_type=list[str] | str),
+    BeforeValidator(_split_names_into_list, json_schema_input_type=list[str] | str),
 ]
 
 

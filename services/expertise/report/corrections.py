@@ -37,7 +37,7 @@ async def correct_report(
     if step is None:
         raise NoSuchStep
     await _get_correctable_report(work, acting, case, step, command)
-    return await _file_correction(work, acting, case, step, command, command.outcome, None, issuer)
+    return await _store_corrected_report(work, acting, case, step, command, command.outcome, None, issuer)
 
 
 async def correct_income(
@@ -52,13 +52,13 @@ async def correct_income(
     step = case.get_current_step(COMPUTE_INCOME_STEP_KIND)
     first = (await _get_correctable_report(work, acting, case, step, command)).versions[0]
     outcome, income = await assess_household_income(work, case, command, first.happened_at)
-    return await _file_correction(work, acting, case, step, command, outcome, income, issuer)
+    return await _store_corrected_report(work, acting, case, step, command, outcome, income, issuer)
 
 
 async def _get_correctable_report(
     work: UnitOfWork, acting: ActorContext, case: Case, step: ProcedureStep, command: BackdatableCommand
 ) -> ReportHistory:
-    """Return the step's report if the caller may still correct it.
+    """Return the report that was filed in this procedure step, after checking that the caller may still correct it.
 
     Raises CallerLacksRoleInGovernmentOffice, CaseEnded, NoReportToCorrect or ReportLockedAfterDecision.
     """
@@ -77,7 +77,7 @@ async def _get_correctable_report(
     return history
 
 
-async def _file_correction(
+async def _store_corrected_report(
     work: UnitOfWork,
     acting: ActorContext,
     case: Case,

@@ -1,6 +1,4 @@
-"""The `Report` aggregate: an official's findings from a site visit, a document check, or another authority's
-consent.
-"""
+"""The `OfficialReport` aggregate: an official's findings from a site visit, a document check, or another authority's consent."""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
@@ -20,7 +18,7 @@ ReportStepOutcome = Literal["positive", "negative", "done", "complete", "asked"]
 
 
 class InquiryLetter(NamedTuple):
-    """A letter that asks the body `to` for information. `by` is its author."""
+    """A letter that asks another state body (`to`) for information about an applicant. `by` is its author."""
 
     to: Personal
     asked: Personal

@@ -78,7 +78,7 @@ async def compute_income(
 async def assess_household_income(
     work: UnitOfWork, case: Case, command: ComputeHouseholdIncome, at: datetime
 ) -> tuple[ReportVerdict, Income]:
-    """Compare the household's income with the threshold in force at `at`.
+    """Compare a household's income with the limit for receiving the benefit, as that limit stood at the time `at`.
 
     Raises HouseholdMemberIncomesMissing or ReferenceAmountNotSet.
     """

@@ -45,9 +45,9 @@ async def write_inquiry_letter(
         inquiry = OfficialReport(application, step.code, "asked", summary, acting.account, at)
     else:
         acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
-        if earlier_position := _find_position_of_same_letter(case, inquiry, command, at):
+        if earlier_position := _find_identical_letter_position(case, inquiry, command, at):
             return str(earlier_position)
-        _require_further_letter_allowed(case, inquiry)
+        _require_another_letter_allowed(case, inquiry)
         case.validate_step_completion_time(at, work.now, step.code)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
     to, asked = (Personal(person=case.person, text=text) for text in (command.to, command.asked))
@@ -59,7 +59,7 @@ async def write_inquiry_letter(
     return str(position)
 
 
-def _find_position_of_same_letter(
+def _find_identical_letter_position(
     case: Case, inquiry: OfficialReport, command: WriteInquiryLetter, at: datetime
 ) -> int | None:
     written = [
@@ -69,7 +69,7 @@ def _find_position_of_same_letter(
     return written.index(new) + 1 if new in written else None
 
 
-def _require_further_letter_allowed(case: Case, inquiry: OfficialReport) -> None:
+def _require_another_letter_allowed(case: Case, inquiry: OfficialReport) -> None:
     case.require_case_not_ended()
     deciding_steps = case.get_steps_of_kind("determine") or case.get_steps_of_kind("decide")
     if inquiry.outcome != "asked" or any(case.progress.get_step_completion(step.code) for step in deciding_steps):

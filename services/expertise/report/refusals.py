@@ -4,7 +4,7 @@ from shared.refusal import Refused
 
 
 class HouseholdMemberIncomesMissing(Refused, code="incomes-missing"):
-    """An income must be given for every household member, even if it is zero."""
+    """A household's income cannot be calculated until an income is given for every member, even if it is zero."""
 
     status = 422
     field = "/incomes"

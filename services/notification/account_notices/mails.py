@@ -1,4 +1,4 @@
-"""E-mails that tell an account's holder about a code or a change of password, name or address.
+"""E-mails that tell an account's holder that a one-time code was issued, or that the password, name or address changed.
 
 A clerk may have typed an address, so it may belong to somebody else. Each address therefore gets a separate e-mail, and
 the text names no office or case.
@@ -25,7 +25,7 @@ from shared.texts.texts import format_value_in_language, get_display_name_for_co
 
 
 async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[PendingMail]:
-    """Yield the unsent e-mails about account changes, except those older than the maximum message age (in system time)."""
+    """Yield the unsent e-mails about account changes, except those that are too old to send (by system time)."""
     last, since = FIRST_PAGE_KEY, now - load_mail_retry_settings().max_message_age
     while rows := await fetch_unsent_account_mail(node.store, since, last):
         for row in rows:
@@ -34,7 +34,7 @@ async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[P
 
 
 async def compose_account_email(work: UnitOfWork, settings: MailSettings, pending: EventRow) -> EmailMessage | None:
-    """Compose the e-mail for one row of the read model. Return None if the holder's data was erased."""
+    """Compose the e-mail about one change to an account. Return None if the account holder's data was erased."""
     row = next(row for row in await work.load_events(pending["subject"]) if row.id == pending["notice"])
     notice = work.parse_event(AccountChanged, row)
     if (address := notice.emails[pending["address"]].text) is None:

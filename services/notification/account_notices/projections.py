@@ -1,4 +1,4 @@
-"""The read model of e-mails that tell account holders about codes and changes: one row per notice and address.
+"""The read model of e-mails to account holders about one-time codes and account changes: one row per notice and address.
 
 It holds no personal data.
 """

@@ -18,12 +18,12 @@ ProgressReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.P
 SummaryReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.SUMMARY]))]
 
 
-def choose_readable_part(caller: Caller, row: ApplicationStateRow) -> CasePart:
-    """Return the largest part of the case that the official may read: WAY_OF_PAYMENT, else SUMMARY, else PROGRESS.
+def choose_readable_case_part(caller: Caller, row: ApplicationStateRow) -> CasePart:
+    """Return how much of the case the official may read: its summary with payment details, its summary, or only its progress.
 
     Raises CallerLacksRoleInGovernmentOffice.
     """
-    scope = build_case_scope(row)
+    scope = build_case_access_scope(row)
     if can_read(caller, CasePart.WAY_OF_PAYMENT, scope):
         return CasePart.WAY_OF_PAYMENT
     if can_read(caller, CasePart.SUMMARY, scope):
@@ -32,7 +32,7 @@ def choose_readable_part(caller: Caller, row: ApplicationStateRow) -> CasePart:
     return CasePart.PROGRESS
 
 
-def build_case_scope(row: ApplicationStateRow) -> CaseScope:
+def build_case_access_scope(row: ApplicationStateRow) -> CaseScope:
     state = from_json(row.state)
     steps = (*state["open"], *state["timeline"])
     return CaseScope(

@@ -40,7 +40,7 @@ def describe_open_complaint(case: Case) -> dict[str, str] | None:
 
 
 def select_complaint_message(case: Case, event: CaseEvent) -> tuple[str, Mapping[str, Any]] | None:
-    """Return the template and parameters of the message about an event, or None if it is not about a complaint."""
+    """Return the template and parameters of the applicant's message about a complaint event, or None for any other event."""
     body = event.body
     if not isinstance(body, COMPLAINT_EVENT_TYPES) or (complaint := find_complaint(case, body.complaint)) is None:
         return None

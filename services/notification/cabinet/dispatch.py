@@ -40,7 +40,7 @@ class ApplicationUpdatesSubscriber:
     counter_scope: CounterScope | None = None
 
     def enqueue_changes(self, rows: Iterable[ApplicationStateRow], position: EventStorePosition) -> None:
-        """Queue the changed applications for sending, except those that the subscriber's `counter_scope` hides."""
+        """Queue the changed applications for sending, except those that the subscriber's restricted login may not see."""
         self.mailbox.enqueue_newer_application_states((r for r in rows if r.is_in_scope(self.counter_scope)), position)
 
     def select_relevant_changes(self, changes: "ChangedApplicationsIndex") -> list[ApplicationStateRow]:
@@ -93,9 +93,7 @@ class ApplicationUpdatesDispatcher:
 
     @asynccontextmanager
     async def subscribe(self, subscriber: ApplicationUpdatesSubscriber) -> AsyncIterator[None]:
-        """While this context is active, put every change after the subscriber's resume cursor into its outgoing queue
-        (mailbox).
-        """
+        """While this context is active, queue for the subscriber every application change that it has not yet received."""
         async with self._lock:
             if not self._subscribers:
                 self._position = await projections.fetch_projection_checkpoint(self.store)

@@ -78,20 +78,20 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
         "title": {"kk": kk["title"], "ru": ru["title"]},
         "text": {"kk": kk["text"], "ru": ru["text"]},
         "given": [notice_message["params"][name] for name in ("sum", "months") if name in notice_message["params"]],
-        "remedies": describe_notice_remedies(case, UUID(event_id)),
+        "remedies": describe_how_to_complain_or_reapply(case, UUID(event_id)),
     }
     document = PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
-    is_refusal = _find_notified_outcome(case.events[UUID(event_id)]) == "refused"
+    is_refusal = _find_outcome_told_to_applicant(case.events[UUID(event_id)]) == "refused"
     return add_recorded_answers_to_refusal(document, case) if is_refusal else document
 
 
-def describe_notice_remedies(case: Case, event_id: UUID) -> dict[str, TextByLanguage] | None:
+def describe_how_to_complain_or_reapply(case: Case, event_id: UUID) -> dict[str, TextByLanguage] | None:
     """Return the texts on how to complain or apply again, if this event notifies the applicant of a decision.
 
     If the notice was originally sent without the text on complaints, that text is not added afterwards.
     """
     event = case.events.get(event_id)
-    outcome = event and _find_notified_outcome(event)
+    outcome = event and _find_outcome_told_to_applicant(event)
     if event is None or outcome not in DECISION_OUTCOMES:
         return None
     refusal, decision = find_refusal(case), find_contestable_decision(case)
@@ -101,7 +101,7 @@ def describe_notice_remedies(case: Case, event_id: UUID) -> dict[str, TextByLang
     return texts or None
 
 
-def _find_notified_outcome(event: CaseEvent) -> str | None:
+def _find_outcome_told_to_applicant(event: CaseEvent) -> str | None:
     if isinstance(event.body, ApplicationRefused):
         return event.body.ends
     return event.step.outcome if event.step and isinstance(event.body, ApplicantNotified | ResultIssued) else None

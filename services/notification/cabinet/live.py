@@ -15,7 +15,7 @@ from pydantic import AwareDatetime, BaseModel
 from pydantic_core import from_json, to_json
 
 from services.notification.cabinet import projections
-from services.notification.cabinet.access import choose_readable_part
+from services.notification.cabinet.access import choose_readable_case_part
 from services.notification.cabinet.dispatch import ApplicationUpdatesDispatcher, ApplicationUpdatesSubscriber
 from services.notification.cabinet.mailbox import WebSocketOutgoingQueue, decode_cursor_text
 from services.notification.cabinet.progress_only import hide_unreadable_state_fields
@@ -142,7 +142,7 @@ class SubscriptionAccess:
             return None, row.application, caller.account
         if not any(caller.has_role(role) for role in READERS[CasePart.PROGRESS]):
             raise NotFound
-        self.part = choose_readable_part(caller, row)
+        self.part = choose_readable_case_part(caller, row)
         if self.part is not CasePart.PROGRESS:
             await access_log.record_personal_data_access(
                 node.store.pool, caller.account, [self.application], "WEBSOCKET /live", caller.grants

@@ -13,7 +13,7 @@ from uuid import UUID
 from services.notification.cabinet.projections import ApplicationStateRow
 from shared.kernel.store.event_store import START_POSITION, EventStorePosition
 
-CURSOR_PATTERN = re.compile(r"([0-9a-f]{8})\.(\d{1,18})\.(\d{1,18})((?:\.[0-9a-f]{32}-\d{1,9})*)")
+RESUME_CURSOR_PATTERN = re.compile(r"([0-9a-f]{8})\.(\d{1,18})\.(\d{1,18})((?:\.[0-9a-f]{32}-\d{1,9})*)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,15 +34,15 @@ class WebSocketResumeCursor:
         return f"{store_id}.{self.position.tx}.{self.position.position}{ahead_text}"
 
 
-INITIAL_CURSOR = WebSocketResumeCursor(START_POSITION, {})
+INITIAL_RESUME_CURSOR = WebSocketResumeCursor(START_POSITION, {})
 MAX_EVENT_STORE_POSITION = EventStorePosition(2**63, 0)
 
 
 def decode_cursor_text(text: str | None, store_id: str) -> WebSocketResumeCursor:
     """Parse a cursor. If it is invalid or from another event store, return the cursor that means "nothing sent yet"."""
-    match = CURSOR_PATTERN.fullmatch(text or "")
+    match = RESUME_CURSOR_PATTERN.fullmatch(text or "")
     if match is None or match[1] != store_id:
-        return INITIAL_CURSOR
+        return INITIAL_RESUME_CURSOR
     pairs = (pair.split("-") for pair in match[4].split(".") if pair)
     ahead = {str(UUID(application)): int(version) for application, version in pairs}
     return WebSocketResumeCursor(EventStorePosition(int(match[2]), int(match[3])), ahead)
@@ -74,7 +74,7 @@ class WebSocketOutgoingQueue:
     def enqueue_newer_application_states(
         self, rows: Iterable[ApplicationStateRow], projected_position: EventStorePosition
     ) -> None:
-        """Queue the rows that are newer than what was sent or is already queued.
+        """Queue each application's state, unless the same or a newer version was already sent or queued.
 
         `projected_position` is the position that the read model had reached when the rows were read.
         """
@@ -90,10 +90,11 @@ class WebSocketOutgoingQueue:
             self.has_pending.set()
 
     def peek_next_state(self) -> ApplicationStateRow | None:
-        """Return the next row to send without removing it. Call `mark_sent` after sending it."""
+        """Return the next application state to send, without removing it from the queue. Call `mark_sent` after sending it."""
         return next(iter(self._pending.values()), None)
 
     def mark_sent(self, row: ApplicationStateRow) -> None:
+        """Remove an application's state from the queue, because it was sent to the client."""
         self._sent[row.application] = _SentApplicationVersion(row.version, row.position)
         if self._pending.get(row.application) is row:
             del self._pending[row.application]
@@ -101,16 +102,16 @@ class WebSocketOutgoingQueue:
 
     @property
     def cursor(self) -> WebSocketResumeCursor:
-        """The cursor that covers everything sent so far."""
-        return self._build_cursor(self._sent_position, self._sent)
+        """The cursor from which the WebSocket's client can resume. It covers all application states sent so far."""
+        return self._build_resume_cursor(self._sent_position, self._sent)
 
     def get_cursor_after_sending(self, row: ApplicationStateRow) -> WebSocketResumeCursor:
-        """Return the cursor as it will be after this row is sent."""
+        """Return the WebSocket client's resume cursor as it will be after this application's state is sent."""
         last = self._pending.keys() == {row.application}
         sent = {**self._sent, row.application: _SentApplicationVersion(row.version, row.position)}
-        return self._build_cursor(self._projected_position if last else self._sent_position, sent)
+        return self._build_resume_cursor(self._projected_position if last else self._sent_position, sent)
 
-    def _build_cursor(
+    def _build_resume_cursor(
         self, sent_position: EventStorePosition, sent: Mapping[str, _SentApplicationVersion]
     ) -> WebSocketResumeCursor:
         return WebSocketResumeCursor(

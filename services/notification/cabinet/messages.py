@@ -12,12 +12,12 @@ from uuid import uuid5
 from services.notification.cabinet.complaints import select_complaint_message
 from services.notification.cabinet.hearing import select_hearing_message
 from services.notification.cabinet.notice_params import (
-    build_complaint_note_params,
     build_decision_notice_params,
+    build_how_to_complain_params,
     get_decision_maker_title,
 )
 from services.notification.cabinet.payment_messages import (
-    find_bank_account_request_trigger,
+    find_event_that_asks_for_bank_account,
     format_sum,
     select_payment_message,
 )
@@ -92,7 +92,7 @@ def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict
         return []
     events = (f for f in case.events.values() if f not in case.progress.late_events)
     entries = [
-        (trigger, trigger is not f, _build_message(case, f, trigger.at))
+        (trigger, trigger is not f, _build_applicant_message(case, f, trigger.at))
         for f in events
         if (trigger := _find_message_trigger_event(case, f))
     ]
@@ -120,12 +120,12 @@ def _build_document_request_message(case: Case, turn: StartedApplicantStep) -> d
 
 
 def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | None:
-    """Return the event at which the message about `event` is sent, or None if that has not happened yet.
+    """Return the event that triggers the applicant's message about `event`, or None if the trigger has not happened yet.
 
     Usually this is `event` itself. The message about a new contract waits until the contract can be signed.
     """
     if isinstance(event.body, PaymentHeld):
-        return find_bank_account_request_trigger(case, event)
+        return find_event_that_asks_for_bank_account(case, event)
     if not isinstance(event.body, ContractDrawn):
         return event
     candidates, step = [event], case.get_current_step(SIGN_CONTRACT_STEP_KIND)
@@ -137,7 +137,7 @@ def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | Non
     return max(candidates, key=get_event_time_sort_key)
 
 
-def _build_message(case: Case, event: CaseEvent, sent_at: datetime) -> dict[str, Any] | None:
+def _build_applicant_message(case: Case, event: CaseEvent, sent_at: datetime) -> dict[str, Any] | None:
     selected = select_succession_message(case, event.body) or _select_message_template(case, event, event.body)
     template, params = selected or (None, {})
     if template is None:
@@ -195,7 +195,7 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
         or _build_expert_review_message(case, body)
         or select_payment_message(case, body)
         or select_complaint_message(case, event)
-        or _build_commission_event_message(case, event, body)
+        or _build_message_about_commission_event(case, event, body)
     )
 
 
@@ -216,14 +216,14 @@ def _build_withdrawal_message(
 
 
 def _build_conversation_message(case: Case, body: CaseFact) -> tuple[str, MessageTemplateParams] | None:
-    """Select the notification that the office has written to the applicant. It omits the text, because it is also e-mailed."""
+    """Build the message that says that the office has written to the applicant. It is e-mailed, so it omits what was written."""
     if isinstance(body, MessagePosted) and body.sender == "office":
         return "document-asked-again" if body.document else "message-posted", {"number": case.registered.number}
     return None
 
 
 def _build_unpaid_fee_message(case: Case, event: CaseEvent) -> tuple[str, MessageTemplateParams] | None:
-    """Select the message that the application was refused for an unpaid fee, or that the fee is still owed.
+    """Build the message that says that the application was refused for an unpaid fee, or that the fee is still owed.
 
     Such a refusal ends the case at once, so the applicant gets no separate notice of it.
     """
@@ -319,7 +319,7 @@ def _build_expert_review_message(case: Case, body: CaseFact) -> tuple[str, Messa
     return None
 
 
-def _build_commission_event_message(
+def _build_message_about_commission_event(
     case: Case, event: CaseEvent, body: CaseFact
 ) -> tuple[str, MessageTemplateParams] | None:
     match body:
@@ -366,14 +366,14 @@ def _build_benefit_stopped_message(case: Case, body: GrantStopped) -> tuple[str,
         {"ground": get_benefit_stop_reason_title(case.procedure, body.ground) if body.ground else None},
         case.get_latest_event(ApplicationDetermined),
     )
-    note = build_complaint_note_params(case, body)
+    note = build_how_to_complain_params(case, body)
     if determined and determined.gives and determined.gives.last:
         return "right-stopped", {**ground, "since": body.since.isoformat(), **note}
     return "grant-stopped", {**ground, **build_amount_owed_params(case, body.owed), **note}
 
 
 def build_amount_owed_params(case: Case, amount: str) -> MessageTemplateParams:
-    """Return the message parameter `owed` (the amount to repay), or none if the amount is zero, erased or disputed."""
+    """Return the message parameter `owed`, the amount that the applicant must repay, unless it is zero, erased or disputed."""
     return {"owed": format_money(amount)} if amount and Decimal(amount) and not is_debt_disputed(case) else {}
 
 
@@ -395,12 +395,12 @@ def _build_contract_signing_params(case: Case, contract: ContractDrawn) -> Messa
 
 
 def _get_main_result_document_code(body: ResultIssued) -> str:
-    """Return the code of the main result document. A cover letter only accompanies it."""
+    """Return the code of the main document that the applicant receives as the case's result, as opposed to its cover letter."""
     return next((paper for paper in body.papers if paper != "cover-letter"), "cover-letter")
 
 
 def _join_field_titles(case: Case, fields: Iterable[str]) -> dict[str, str]:
-    """Return the titles of these fields as a comma-separated list, in each language."""
+    """Return the titles of the application's corrected fields as a comma-separated list, in each language."""
     form_titles = {f"project.{name}": word.title for name, word in get_display_names(case.edition).fields.items()}
     common = {name: field_text.title for name, field_text in load_command_texts().fields.items()}
     specific_titles = {"representative.name": common["representative_name"]} | form_titles

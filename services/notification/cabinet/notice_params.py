@@ -75,7 +75,7 @@ def _build_objection_answers_params(case: Case) -> dict[str, Any]:
     return {"answers": text} if answers else {}
 
 
-def build_complaint_note_params(case: Case, stop: GrantStopped) -> dict[str, Any]:
+def build_how_to_complain_params(case: Case, stop: GrantStopped) -> dict[str, Any]:
     """Return the message parameter `complaint_note`, which says how to complain about a stopped benefit.
 
     It is appended to the message even if the regulation defines its own text for that message.
@@ -87,7 +87,7 @@ def build_complaint_note_params(case: Case, stop: GrantStopped) -> dict[str, Any
 
 
 def get_decision_maker_title(case: Case) -> dict[str, str]:
-    """Return the title of the commission or council that decides.
+    """Return the title of the commission or council that decides on the application.
 
     If there is none, return the service provider's title.
     """

@@ -15,7 +15,7 @@ from shared.texts.amounts import format_money
 
 
 def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str, Any]] | None:
-    """Return the template and parameters of the message about an event, or None if it is not about a payment."""
+    """Return the template and parameters of the applicant's message about a payment event, or None for any other event."""
     match body:
         case PaymentMade(to=to):
             params = {"sum": format_sum(body.sum)}
@@ -38,11 +38,11 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
 
 
 def format_sum(amount: str) -> str | None:
-    """Format a sum for a message. Return None for an erased sum, which the message then calls "erased"."""
+    """Format an amount of money for a message. Return None if the amount was erased with the applicant's personal data."""
     return format_money(amount) if amount else None
 
 
-def find_bank_account_request_trigger(case: Case, held: CaseEvent) -> CaseEvent | None:
+def find_event_that_asks_for_bank_account(case: Case, held: CaseEvent) -> CaseEvent | None:
     """Return the event that triggers the message asking the applicant for a bank account, or None if none is sent.
 
     The message waits until the case ends, because it would reveal the decision early. It is not sent if the payment

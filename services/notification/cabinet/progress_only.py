@@ -19,7 +19,7 @@ PROGRESS_FIELDS = frozenset(
 
 
 def hide_unreadable_state_fields(state: dict[str, Any], part: CasePart) -> dict[str, Any]:
-    """Return an application's rendered state without the data that is hidden from a reader who may see only `part`."""
+    """Return an application's state without the fields that lie outside the `part` of the case that the user may read."""
     if part is CasePart.PROGRESS:
         return withhold_personal_data(state)
     if part is CasePart.SUMMARY:

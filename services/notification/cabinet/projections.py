@@ -12,7 +12,7 @@ from pydantic_core import from_json, to_json
 
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.state import build_application_state
-from services.notification.deadline.refusal_schedule import build_refusal_schedule
+from services.notification.deadline.refusal_schedule import build_refusal_hearing_schedule
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.annulment import is_disowned
 from shared.case.assignment import get_responsible_executor
@@ -28,7 +28,7 @@ from shared.procedure.editions import PublishedEdition
 from shared.texts.languages import Language
 
 SERVICE_NAME = "notification"
-NO_ACCOUNT = UUID(int=0)
+NO_OWNER_ACCOUNT_ID = UUID(int=0)
 """The placeholder account of a case that was registered under the wrong IIN, so that no applicant can see the case."""
 CREATE_TABLE_SQL = """
 create table {table}(
@@ -55,18 +55,18 @@ create index on {table}(representative) where representative is not null;
 create index on {table}(person);
 create index on {table}(tx, position);
 """
-COLUMNS_SQL = (
+APPLICATION_STATE_COLUMNS_SQL = (
     "v.subject, v.account, v.representative, v.represented_until, v.provider, v.executor, v.registered_at, v.version, v.tx,"
     " v.position, v.traceparent, v.edition, v.state, v.messages, v.refusal_schedule"
 )
-SELECT_APPLICATION_SQL = f"select {COLUMNS_SQL} from views.cabinet v where subject = $1"
-SELECT_BY_ACCOUNT_SQL = (
-    f"select {COLUMNS_SQL} from views.cabinet v where (account = $1 or (representative = $1 and represented_until > $5))"
+SELECT_APPLICATION_SQL = f"select {APPLICATION_STATE_COLUMNS_SQL} from views.cabinet v where subject = $1"
+SELECT_ACCOUNT_APPLICATIONS_SQL = (
+    f"select {APPLICATION_STATE_COLUMNS_SQL} from views.cabinet v where (account = $1 or (representative = $1 and represented_until > $5))"
     " and ($2::timestamptz is null or (registered_at, subject) < ($2, $3))"
     " order by registered_at desc, subject desc limit $4"
 )
 SELECT_CHANGED_APPLICATIONS_SQL = (
-    f"select {COLUMNS_SQL}, c.tx as seen_tx, c.position as seen_position from cursors c"
+    f"select {APPLICATION_STATE_COLUMNS_SQL}, c.tx as seen_tx, c.position as seen_position from cursors c"
     " left join views.cabinet v on (v.tx, v.position) > ($1::bigint, $2::bigint)"
     " and ($3::uuid is null or v.account = $3 or (v.representative = $3 and v.represented_until > $5))"
     " and ($4::text is null or v.subject = $4)"
@@ -109,7 +109,7 @@ class ApplicationStateRow:
         return account == self.account or bool(represents)
 
     def is_in_scope(self, scope: CounterScope | None) -> bool:
-        """Return whether a login limited to `scope` may see the application. None means that the login is not limited.
+        """Return whether a login that is limited to certain offices (`scope`) may see the application. None means no limit.
 
         A login is limited if its password was set with a code from an office's counter.
         """
@@ -126,7 +126,7 @@ class ApplicationStateRow:
         return self.is_visible_to_account(caller.account, now) and self.is_in_scope(caller.counter_scope)
 
 
-def project_application(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+def build_application_read_model_row(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     """Build the read model row of one application.
 
     Raise EventDependencyMissing if its registration event or its edition of the regulation has not arrived yet.
@@ -134,12 +134,12 @@ def project_application(subject: str, rows: list[EventRow], context: ProjectionC
     case = context.get_case(SERVICE_NAME, subject, rows)
     newest, is_in_no_cabinet = max(rows, key=lambda r: r.global_position), is_disowned(case)
     representative = None if is_in_no_cabinet else get_representative(case)
-    schedule = build_refusal_schedule(case)
+    schedule = build_refusal_hearing_schedule(case)
     return [
         {
             "subject": subject,
             "person": case.person,
-            "account": NO_ACCOUNT if is_in_no_cabinet else case.registered.applicant.account,
+            "account": NO_OWNER_ACCOUNT_ID if is_in_no_cabinet else case.registered.applicant.account,
             "representative": representative and representative.account,
             "represented_until": representative and get_power_of_attorney_end(case, representative),
             "provider": case.registered.provider,
@@ -171,7 +171,7 @@ APPLICATION_STATE_PROJECTION = Projection(
     CREATE_TABLE_SQL,
     is_case_event,
     load_projection_context,
-    project_application,
+    build_application_read_model_row,
     person_column="person",
     fold_version=21,
     inputs_version=get_projection_inputs_version,
@@ -189,7 +189,9 @@ async def list_applications_for_account(
     """Return the caller's own applications and those for which the caller is a representative now, newest first."""
     visible: list[ApplicationStateRow] = []
     while len(visible) < limit:
-        rows = await store.pool.fetch(SELECT_BY_ACCOUNT_SQL, caller.account, *(after or (None, None)), limit, now)
+        rows = await store.pool.fetch(
+            SELECT_ACCOUNT_APPLICATIONS_SQL, caller.account, *(after or (None, None)), limit, now
+        )
         visible += [
             row for row in await _to_application_state_rows(store, rows) if row.is_in_scope(caller.counter_scope)
         ]

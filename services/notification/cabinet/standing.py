@@ -20,7 +20,7 @@ class StandingResponse(BaseModel):
 
 
 def describe_competition_result(case: Case) -> dict[str, Any] | None:
-    """Return the application's points and place in a competition, or None until the applicant has been told the result."""
+    """Return the application's points and rank in a competition, or None until the applicant has been told the result."""
     announced, scores = find_announced_ranking(case), case.procedure.scores
     if announced is None or scores is None:
         return None

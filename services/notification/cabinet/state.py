@@ -223,7 +223,7 @@ def build_case_reports_json(case: Case) -> list[JsonObject]:
 
 def _build_case_report_json(case: Case, code: str, report: ReportHistory) -> JsonObject:
     outcome = {"outcome": report.outcome, "outcome_title": build_display_name_placeholder("outcome", report.outcome)}
-    step, body = _build_step_json_fields(code, case.get_step_action(code).code, case), report.latest
+    step, body = _build_step_identity_fields(code, case.get_step_action(code).code, case), report.latest
     income = body.income and {**body.income.model_dump(exclude={"per_head"}), "per_head": body.income.per_head.text}
     files = [
         {**file.model_dump(), "title": build_display_name_placeholder("attachment", title_code)}
@@ -279,7 +279,7 @@ def build_open_step_json(case: Case, opened: OpenStep) -> JsonObject:
     due = case.calculate_deadline(opened)
     in_time = bool(due and was_completed_on_time(case, opened, due.at))
     return {
-        **_build_step_json_fields(opened.step.code, opened.action.code, case),
+        **_build_step_identity_fields(opened.step.code, opened.action.code, case),
         "role": opened.step.role,
         "role_name": build_display_name_placeholder("who", case.get_step_performer(opened.step)),
         "paragraph": opened.action.paragraph,
@@ -309,7 +309,7 @@ def build_timeline_entry(case: Case, step_event: TimelineEntry) -> JsonObject:
     return {
         "fact": str(step_event.event.id),
         "event": step_event.event.name,
-        **_build_step_json_fields(done.step, done.action, case),
+        **_build_step_identity_fields(done.step, done.action, case),
         "role": done.role,
         "role_name": build_display_name_placeholder(
             "who", case.get_step_performer(step_event.step) if step_event.step.office else done.role
@@ -352,7 +352,7 @@ def _build_escalation_json(case: Case, event: CaseEvent) -> JsonObject:
     assert isinstance(body, ActionEscalated | EscalationWithdrawn)
     return {
         "event": event.name,
-        **_build_step_json_fields(body.escalated_step, body.action, case),
+        **_build_step_identity_fields(body.escalated_step, body.action, case),
         "due": case.format_local_time(body.due),
         "at": case.format_local_time(event.at),
     }
@@ -397,7 +397,7 @@ def _get_form_answers(case: Case) -> dict[str, str]:
     return {**project.model_dump(exclude={"other"}, exclude_none=True), **project.other}
 
 
-def _build_step_json_fields(step: str, action: str, case: Case) -> JsonObject:
+def _build_step_identity_fields(step: str, action: str, case: Case) -> JsonObject:
     kind = case.procedure.steps[step][1].kind
     return {"step": step, "kind": kind, "action": action, "title": build_display_name_placeholder("action", action)}
 

@@ -91,6 +91,7 @@ def derive_letters_about_sitting(
 
 
 def _get_announced_agenda(body: SittingScheduled) -> tuple[UUID, ...] | None:
+    """Return the applications on the sitting's agenda, or None if the invitation does not announce the agenda."""
     return body.agenda if body.announces_agenda else None
 
 
@@ -123,7 +124,7 @@ def _build_agenda_change_letters(
     body = event.body
     if not (isinstance(body, SittingScheduled) and body.announces_agenda and body.happened_at < body.starts_at):
         return []
-    settled_at = body.happened_at + load_sitting_reminder_settings().agenda_settling_time
+    settled_at = body.happened_at + load_sitting_reminder_settings().wait_before_announcing_agenda_change
     at = settled_at if settled_at < body.starts_at else body.happened_at
     if following and following.body.happened_at < at:
         return []

@@ -37,7 +37,7 @@ EMAIL_DELIVERY_EVENT_TYPES: dict[str, type[ConvocationDelivered | ConvocationNot
 }
 
 
-def is_relevant_event(row: EventRow) -> bool:
+def affects_letters_to_members(row: EventRow) -> bool:
     return row.type in SITTING_SCHEDULE_EVENT_TYPES or row.type in EMAIL_DELIVERY_EVENT_TYPES
 
 
@@ -61,7 +61,7 @@ def build_letter_read_model_rows(subject: str, rows: list[EventRow], _context: N
 MEMBER_LETTERS_PROJECTION = Projection(
     "letters",
     CREATE_TABLE_SQL,
-    is_relevant_event,
+    affects_letters_to_members,
     load_empty_projection_context,
     build_letter_read_model_rows,
     fold_version=3,

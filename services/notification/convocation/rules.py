@@ -31,7 +31,7 @@ class SittingReminderSettings(BaseModel):
         return timedelta(hours=self.remind_hours_before)
 
     @property
-    def agenda_settling_time(self) -> timedelta:
+    def wait_before_announcing_agenda_change(self) -> timedelta:
         return timedelta(minutes=self.agenda_settles_minutes)
 
 

@@ -81,13 +81,13 @@ def _find_new_step_escalations(case: Case, now: datetime, rules: EscalationRules
                 )
     if seen or not case.progress.open_steps:
         return
-    limit = find_limit_to_escalate(case, list_limits_beyond_open_steps(case, list_time_limits(case)))
+    limit = find_time_limit_to_escalate(case, list_limits_beyond_open_steps(case, list_time_limits(case)))
     if limit and limit.due + rules.grace_period < now:
         step = case.progress.open_steps[0].step.code
         yield ActionEscalated(happened_at=now, action=limit.action, escalated_step=step, due=limit.due, to=rules.to)
 
 
-def find_limit_to_escalate(case: Case, limits_beyond_open_steps: Sequence[TimeLimit]) -> TimeLimit | None:
+def find_time_limit_to_escalate(case: Case, limits_beyond_open_steps: Sequence[TimeLimit]) -> TimeLimit | None:
     """Return the earliest time limit that belongs to no open step, or None if the case is already escalated for a delay.
 
     A time limit that ends on a fixed date is skipped, because that date may have passed before the application was
@@ -95,12 +95,12 @@ def find_limit_to_escalate(case: Case, limits_beyond_open_steps: Sequence[TimeLi
     """
     fixed_days = {action.code for action in case.procedure.actions if action.until}
     limits = [limit for limit in limits_beyond_open_steps if limit.action not in fixed_days]
-    if not limits or is_any_limit_escalated(case, limits):
+    if not limits or is_any_time_limit_escalated(case, limits):
         return None
     return None if any(is_step_escalated(case, o) for o in case.progress.open_steps) else limits[0]
 
 
-def is_any_limit_escalated(case: Case, limits: Sequence[TimeLimit]) -> bool:
+def is_any_time_limit_escalated(case: Case, limits: Sequence[TimeLimit]) -> bool:
     return any(is_action_escalated(case, limit.action, limit.due) for limit in limits)
 
 
@@ -152,6 +152,7 @@ def find_escalations_to_withdraw(case: Case, now: datetime) -> Iterator[Escalati
 def _get_reason_to_withdraw_escalation(
     case: Case, escalation: ActionEscalated, limits: Sequence[TimeLimit]
 ) -> Literal["done-in-time", "term-moved"] | None:
+    """Return the code of the reason why an escalation turned out to be wrong, or None if it still stands."""
     if escalation.action in DEADLINE_BESIDE_STEPS_CODES:
         stood = find_non_step_deadline_as_of(case, escalation.action, escalation.complaint, escalation.due)
         if stood is None:

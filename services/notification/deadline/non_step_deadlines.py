@@ -92,13 +92,13 @@ def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> N
 def find_non_step_deadline_as_of(
     case: Case, action: str, complaint: UUID | None, at: datetime
 ) -> NonStepDeadline | None:
-    """Return the deadline for `action` as it was at the time `at`, or None if the work was already done by then."""
-    events = [event for event in case.events.values() if event.at <= at or _sets_deadline(event)]
+    """Return a complaint's or a payment's deadline as it was at the time `at`, or None if the work was done by then."""
+    events = [event for event in case.events.values() if event.at <= at or _starts_or_moves_deadline(event)]
     deadlines = list_non_step_deadlines(case.copy_with_events(events))
     return next((d for d in deadlines if (d.action, d.complaint_id) == (action, complaint)), None)
 
 
-def _sets_deadline(event: CaseEvent) -> bool:
+def _starts_or_moves_deadline(event: CaseEvent) -> bool:
     """Return whether the event starts or moves a deadline. Such an event counts even if it came after that deadline."""
     kinds = ComplaintRegistered | ComplaintExtended | ComplaintDecisionRetracted
     return event.step is not None or isinstance(event.body, kinds)

@@ -41,7 +41,7 @@ class RefusalScheduleResponse(BaseModel):
     waived: bool = False
 
 
-def build_refusal_schedule(case: Case) -> dict[str, Any] | None:
+def build_refusal_hearing_schedule(case: Case) -> dict[str, Any] | None:
     """Return the dates of the hearing before a refusal as JSON data, or None if the case needs no such hearing any more."""
     if case.progress.ended:
         return None
@@ -55,14 +55,14 @@ def build_refusal_schedule(case: Case) -> dict[str, Any] | None:
     # Skip a case that was registered long before the law began to require hearings.
     if find_hearing_rule(case.calendar.to_local_date(case.registered.happened_at) + MAX_EXPECTED_CASE_DURATION) is None:
         return None
-    step = _find_next_refusing_step(case)
+    step = _find_next_step_that_can_refuse(case)
     due = _find_refusal_deadline(case, step) if step else None
     if due is None or (last_day := calculate_last_day_to_announce(case.procedure, case.calendar, due)) is None:
         return None
     return {"announce_by": last_day.isoformat(), "refusal_due": case.format_local_time(due)}
 
 
-def _find_next_refusing_step(case: Case) -> ProcedureStep | None:
+def _find_next_step_that_can_refuse(case: Case) -> ProcedureStep | None:
     """Return the next step at which the application can be refused. Skip the commission's steps if it has voted in favour."""
     vote = case.standing_vote
     is_vote_in_favour = bool(vote and vote.step and vote.step.outcome == "granted")
@@ -77,7 +77,7 @@ def _find_next_refusing_step(case: Case) -> ProcedureStep | None:
 
 
 def _find_refusal_deadline(case: Case, step: ProcedureStep) -> datetime | None:
-    """Return the deadline for refusing: the step's own or that of the whole service, whichever is earlier.
+    """Return the deadline for refusing the application: that of the step or that of the whole case, whichever is earlier.
 
     A time limit that has not started yet is ignored.
     """

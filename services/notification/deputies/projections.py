@@ -43,7 +43,7 @@ async def fetch_newly_absent_colleagues(
     return [UUID(row["subject"]) for row in rows]
 
 
-def is_relevant_event(row: EventRow) -> bool:
+def is_absence_event(row: EventRow) -> bool:
     return row.type == AbsencesRecorded.name()
 
 
@@ -53,7 +53,7 @@ def build_absence_read_model_rows(subject: str, rows: list[EventRow], _context: 
     For each service provider, only the newest event is used, because it lists all of the official's absences there.
     Other events about the account, such as a new e-mail address, are ignored.
     """
-    absence_rows = sorted(filter(is_relevant_event, rows), key=lambda r: r.version)
+    absence_rows = sorted(filter(is_absence_event, rows), key=lambda r: r.version)
     records = [(row.at, AbsencesRecorded.model_validate_json(row.data)) for row in absence_rows]
     first_recorded = {(s.provider, a.deputy, a.since): at for at, s in reversed(records) for a in s.absences}
     return [
@@ -73,7 +73,7 @@ def build_absence_read_model_rows(subject: str, rows: list[EventRow], _context: 
 DEPUTIES_PROJECTION = Projection(
     "deputies",
     CREATE_TABLE_SQL,
-    is_relevant_event,
+    is_absence_event,
     load_empty_projection_context,
     build_absence_read_model_rows,
     fold_version=2,

@@ -20,7 +20,7 @@ class EmailContact(NamedTuple):
 
 
 async def load_account_contact(work: UnitOfWork, account: UUID) -> ContactGiven | None:
-    """Return an account's newest contact details that the holder is known to have entered.
+    """Return the newest e-mail address and language that the account's holder is known to have entered in person.
 
     Details are skipped if they were entered with a password from an office's counter, because a clerk may know that
     password.
@@ -29,7 +29,7 @@ async def load_account_contact(work: UnitOfWork, account: UUID) -> ContactGiven 
     return next((contact for contact, _ in reversed(contacts) if contact.counter_scope is None), None)
 
 
-async def _load_own_contact(work: UnitOfWork, case: Case) -> ContactGiven | None:
+async def _load_contact_entered_by_applicant(work: UnitOfWork, case: Case) -> ContactGiven | None:
     """Return the newest contact details that the applicant entered while logged in with access to this case."""
     contacts = list_contacts_in_force(work, await work.load_events(str(case.registered.applicant.account)))
     own = (contact for contact, by_holder in reversed(contacts) if by_holder)
@@ -45,7 +45,7 @@ async def load_applicant_contact(
     clerk made after `corrections_cutoff` are ignored.
     """
     registered = case.registered
-    from_account = await _load_own_contact(work, case)
+    from_account = await _load_contact_entered_by_applicant(work, case)
     applicant, since = registered.applicant, registered.happened_at
     email, language = (applicant.email.text, since), (applicant.language, since)
     for event in sorted(case.events.values(), key=lambda f: f.version):

@@ -7,7 +7,7 @@ from functools import partial
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from services.notification.cabinet.documents import describe_notice_remedies
+from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.mail.contact import load_applicant_contact
@@ -79,7 +79,9 @@ async def compose_email_to_applicant(
     if not address or content is None:
         return None
     rendered = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone)).render(content)
-    remedies = await load_and_add_higher_body(work, case.edition, describe_notice_remedies(case, message) or {})
+    remedies = await load_and_add_higher_body(
+        work, case.edition, describe_how_to_complain_or_reapply(case, message) or {}
+    )
     paragraphs = [
         rendered["text"],
         *(text[language] for text in remedies.values()),
@@ -114,7 +116,7 @@ async def _compose_result_email(
 
 
 def build_email_footer(case: Case, office: OfficeDetailsSet | None, language: Language) -> str:
-    """Return the e-mail's footer: the provider with its contacts, the service, the number and a link to the case."""
+    """Return the e-mail's footer: the office with its contacts, the public service, the case number and a link to the case."""
     display_names = get_display_names(case.edition)
     lines = [getattr(case.procedure.provider.title, language)]
     if office:

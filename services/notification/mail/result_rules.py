@@ -20,13 +20,13 @@ ResultMailState = Literal["not-asked", "asked", "sending", "sent", "failed"]
 OUTCOMES_WITHOUT_RESULT = ("withdrawn", "declined", "closed")
 
 
-def list_events(case: Case, event_type: type[CaseFact]) -> list[CaseEvent]:
+def list_case_events_of_type(case: Case, event_type: type[CaseFact]) -> list[CaseEvent]:
     """Return the case's events of one type, oldest first. All must come from one service, because they are sorted by version."""
     return sorted((e for e in case.events.values() if isinstance(e.body, event_type)), key=lambda e: e.version)
 
 
 def find_decision_notice(case: Case) -> CaseEvent | None:
-    notices = reversed(list_events(case, ApplicantNotified))
+    notices = reversed(list_case_events_of_type(case, ApplicantNotified))
     return next((e for e in notices if e.step and e.step.outcome in DECISION_OUTCOMES), None)
 
 
@@ -51,12 +51,12 @@ def find_open_result_mail_request(case: Case) -> CaseEvent | None:
     choice, order = case.get_latest_event(ResultByEmailChosen), case.get_latest_event(ResultCopyOrdered)
     if choice is None or not choice.wanted:
         return None
-    request = list_events(case, ResultByEmailChosen)[-1]
+    request = list_case_events_of_type(case, ResultByEmailChosen)[-1]
     return None if order and order.choice == request.id else request
 
 
 def is_result_void(case: Case) -> bool:
-    """Return whether the result must not be e-mailed: its decision is cancelled, the data is erased, or the IIN was wrong."""
+    """Return whether a case's result must not be e-mailed: the decision is cancelled, data is erased, or the IIN was wrong."""
     return case.is_erased or is_disowned(case) or bool(find_cancellation(case) or find_awaited_cancellation(case))
 
 
@@ -68,7 +68,7 @@ def get_result_mail_state(case: Case, now: datetime) -> ResultMailState:
     """
     if find_open_result_mail_request(case) and (case.progress.ended is None or find_service_holding_result(case)):
         return "asked"
-    if not (orders := list_events(case, ResultCopyOrdered)):
+    if not (orders := list_case_events_of_type(case, ResultCopyOrdered)):
         return "not-asked"
     order = orders[-1]
     if any(e.body.message == order.id for e in case.events.values() if isinstance(e.body, NoticeDelivered)):

@@ -72,8 +72,8 @@ def compose_email(
 ) -> EmailMessage:
     """Build an e-mail. Its Message-ID is derived from `message_id`, so it is the same on every attempt."""
     mail = EmailMessage(EMAIL_POLICY)
-    sender = _encode_domain(settings.sender)
-    mail["From"], mail["To"], mail["Subject"] = sender, _encode_domain(to), title
+    sender = _encode_address_domain(settings.sender)
+    mail["From"], mail["To"], mail["Subject"] = sender, _encode_address_domain(to), title
     mail["Message-ID"] = f"<{message_id}@{sender.rpartition('@')[2]}>"
     mail["Date"], mail["Auto-Submitted"] = formatdate(localtime=False), "auto-generated"
     mail.set_content(text)
@@ -81,7 +81,7 @@ def compose_email(
     return mail
 
 
-def _encode_domain(address: str) -> str:
+def _encode_address_domain(address: str) -> str:
     """Encode the address's domain with IDNA, which all servers accept: `пошта.қаз` becomes
     `xn--80a1acn3a.xn--80ao21a`.
     """
@@ -152,7 +152,7 @@ def _open_connection(settings: MailSettings) -> smtplib.SMTP:
     except BaseException:
         connection.close()
         raise
-    _set_timeout(connection, SMTP_DATA_TIMEOUT_SECONDS)
+    _set_socket_timeout(connection, SMTP_DATA_TIMEOUT_SECONDS)
     return connection
 
 
@@ -179,12 +179,12 @@ def _log_in(connection: smtplib.SMTP, user: str, password: str) -> None:
 
 
 def _quit_smtp_session(connection: smtplib.SMTP) -> None:
-    _set_timeout(connection, SMTP_REPLY_TIMEOUT_SECONDS)
+    _set_socket_timeout(connection, SMTP_REPLY_TIMEOUT_SECONDS)
     with suppress(smtplib.SMTPException, OSError):
         connection.quit()
     connection.close()
 
 
-def _set_timeout(connection: smtplib.SMTP, seconds: float) -> None:
+def _set_socket_timeout(connection: smtplib.SMTP, seconds: float) -> None:
     if connection.sock:
         connection.sock.settimeout(seconds)

@@ -15,7 +15,7 @@ from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.queues.access import (
     build_deputy_task_filter,
     build_work_queue_filter,
-    load_official_party_identifiers,
+    load_ids_that_make_official_a_party,
 )
 from services.notification.queues.projections import FIRST_PAGE_KEY, fetch_new_tasks
 from services.notification.queues.schemas import WorkQueueTaskResponse, build_task_responses
@@ -90,7 +90,7 @@ async def _fetch_new_tasks(work: UnitOfWork, recipient: NewTasksEmailRecipient, 
 
     For a deputy, all tasks of a newly absent colleague are new.
     """
-    party_keys = await load_official_party_identifiers(work, recipient.account)
+    party_keys = await load_ids_that_make_official_a_party(work, recipient.account)
     scope = build_work_queue_filter(
         recipient.account,
         recipient.grants,

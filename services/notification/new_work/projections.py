@@ -43,7 +43,7 @@ EMAIL_DELIVERY_EVENT_TYPES = {event.name(): event for event in (NewWorkDelivered
 
 
 class NewTasksEmailRecipient(NamedTuple):
-    """An official with tasks that are new after `since`. `last_mailed_at` is when they were last e-mailed."""
+    """An official who has received new tasks after `since`. `last_mailed_at` is the time of the last e-mail to the official."""
 
     account: UUID
     grants: tuple[AccountRoleGrant, ...]
@@ -51,7 +51,7 @@ class NewTasksEmailRecipient(NamedTuple):
     last_mailed_at: datetime | None
 
 
-def is_relevant_event(row: EventRow) -> bool:
+def affects_new_task_emails(row: EventRow) -> bool:
     return row.type in (OfficialNamed.name(), ContactGiven.name(), *EMAIL_DELIVERY_EVENT_TYPES)
 
 
@@ -84,7 +84,11 @@ def build_email_recipient_row(subject: str, rows: list[EventRow], _context: None
 
 
 EMAIL_RECIPIENTS_PROJECTION = Projection(
-    "correspondents", CREATE_TABLE_SQL, is_relevant_event, load_empty_projection_context, build_email_recipient_row
+    "correspondents",
+    CREATE_TABLE_SQL,
+    affects_new_task_emails,
+    load_empty_projection_context,
+    build_email_recipient_row,
 )
 
 

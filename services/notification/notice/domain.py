@@ -13,9 +13,7 @@ NOTICE_ID_NAMESPACE = UUID("6f1f6f53-4d0a-5a58-9d55-3f0c41a6b0c5")
 
 
 def derive_notice_id(application: UUID, step: str, rests_on: tuple[UUID, ...]) -> UUID:
-    """Derive a notice's id from its step and the events that it reports, so that the same notice is never sent
-    twice.
-    """
+    """Derive a notice's id from its procedure step and the events that it announces, so that it is never sent twice."""
     return uuid5(NOTICE_ID_NAMESPACE, "/".join([str(application), step, *sorted(map(str, rests_on))]))
 
 

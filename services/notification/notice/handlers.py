@@ -50,7 +50,9 @@ async def notify_applicant(
     await require_no_correction_heard(work, case, step.code)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
     new_id = await record_notice_to_applicant(work, case, opened, command.channel, at)
-    document_id = new_id if press.pen.requires_certificate_signature(command.signature) else _get_event_id(case, new_id)
+    document_id = (
+        new_id if press.pen.requires_certificate_signature(command.signature) else _get_notice_event_id(case, new_id)
+    )
     document = build_notice_document(case, document_id, press.specimens)
     await press.store_and_sign_document(
         work, case, document, build_document_location("notice", application, document_id), command.signature
@@ -80,7 +82,7 @@ async def record_notice_to_applicant(
     notice = derive_notice_id(case.application, opened.step.code, tuple(f.id for f in opened.dependencies))
     if notice not in list_sent_notice_ids(case):
         kind, outcome = get_reported_step_kind_and_outcome(case, opened.step)
-        is_explained = outcome in DECISION_OUTCOMES and await _will_notice_explain_complaint(work, case, at)
+        is_explained = outcome in DECISION_OUTCOMES and await _will_notice_say_how_to_complain(work, case, at)
         template = f"{kind}-{outcome}"
         work.save_aggregate(
             ApplicantNotice(notice, case.application, opened.step.code, outcome, template, channel, at, is_explained)
@@ -88,7 +90,7 @@ async def record_notice_to_applicant(
     return str(notice)
 
 
-async def _will_notice_explain_complaint(work: UnitOfWork, case: Case, at: datetime) -> bool:
+async def _will_notice_say_how_to_complain(work: UnitOfWork, case: Case, at: datetime) -> bool:
     """Return whether a notice issued at the time `at` will print the text on how to complain.
 
     A sample notice is checked, because the real one can be built only after its event has been recorded.
@@ -105,7 +107,7 @@ async def _will_notice_explain_complaint(work: UnitOfWork, case: Case, at: datet
 
 
 def get_reported_step_kind_and_outcome(case: Case, step: ProcedureStep) -> tuple[str, str]:
-    """Return the kind and outcome of the preceding step that this notice reports."""
+    """Return the kind and the outcome of the earlier step whose result this notice tells the applicant."""
     completions = (case.progress.get_step_completion(a.step) for a in step.after)
     reported = next(c for c in completions if c and c.step.kind in NOTIFIABLE_STEP_KINDS)
     return reported.step.kind, reported.outcome
@@ -127,7 +129,7 @@ def find_manual_notice_step(case: Case) -> ProcedureStep:
 def find_sent_notice_id(case: Case, step: ProcedureStep) -> UUID | None:
     """Return the id of the notice that completed this step, if any."""
     done = case.progress.get_step_completion(step.code)
-    return next(iter(_derive_notice_ids_from_events(done.events)), None) if done else None
+    return next(iter(_iter_notice_ids_in_events(done.events)), None) if done else None
 
 
 def list_sent_notice_ids(case: Case) -> set[UUID]:
@@ -135,14 +137,14 @@ def list_sent_notice_ids(case: Case) -> set[UUID]:
 
     The ids are derived from the case's events, because each notice is committed together with its event.
     """
-    return set(_derive_notice_ids_from_events(case.events.values()))
+    return set(_iter_notice_ids_in_events(case.events.values()))
 
 
-def _get_event_id(case: Case, notice: str) -> str:
+def _get_notice_event_id(case: Case, notice: str) -> str:
     """Return the id of the event that recorded this notice."""
     events = case.events.values()
     return next(str(e.id) for e in events if isinstance(e.body, ApplicantNotified) and str(e.body.notice) == notice)
 
 
-def _derive_notice_ids_from_events(events: Iterable[CaseEvent]) -> Iterator[UUID]:
+def _iter_notice_ids_in_events(events: Iterable[CaseEvent]) -> Iterator[UUID]:
     return (f.body.notice for f in events if isinstance(f.body, ApplicantNotified))

@@ -1,4 +1,4 @@
-"""E-mails that tell a provider's head and the auditors that a policy was switched off.
+"""E-mails that warn the head of an office and the auditors that one of the office's policies was switched off.
 
 They need no read model, because an installation has only a few `PolicySet` events.
 """
@@ -38,7 +38,7 @@ async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[P
 async def compose_policy_warning(
     work: UnitOfWork, settings: MailSettings, event: PolicySet, account: UUID, message: UUID
 ) -> EmailMessage | None:
-    """Compose the warning in the recipient's language. Return None if the account has no address."""
+    """Compose the e-mail that warns of a switched-off policy, or return None if the recipient has no e-mail address."""
     contact = await load_account_contact(work, account)
     if contact is None or not contact.email.text:
         return None

@@ -28,8 +28,8 @@ ROLES_WITH_WORK_QUEUE = (
 )
 
 
-async def load_official_party_identifiers(work: UnitOfWork, account: UUID) -> list[str]:
-    """Return the identifiers that can mark this official as a party to a case, so that its tasks are hidden from them.
+async def load_ids_that_make_official_a_party(work: UnitOfWork, account: UUID) -> list[str]:
+    """Return the identifiers by which a case may name this official as a party. The work queue hides such cases.
 
     These are the account id, the IIN, and the ids of the lists of recipients that name the official. They are compared
     with the column `parties` of the work queue.

@@ -9,7 +9,7 @@ from services.notification.deputies.projections import fetch_absent_colleagues
 from services.notification.queues.access import (
     build_deputy_task_filter,
     build_work_queue_filter,
-    load_official_party_identifiers,
+    load_ids_that_make_official_a_party,
 )
 from services.notification.queues.projections import (
     FIRST_PAGE_KEY,
@@ -23,7 +23,7 @@ from services.notification.queues.schemas import (
     build_next_page_cursor,
     build_task_responses,
 )
-from services.notification.queues.tasks import NO_DEADLINE
+from services.notification.queues.tasks import FAR_FUTURE_DEADLINE
 from shared.calendar.today import end_of_day
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -31,7 +31,7 @@ from shared.pagination import decode_cursor
 from shared.texts.languages import Language
 
 TaskListFilter = Literal["all", "overdue", "late", "today", "colleagues"]
-END_OF_TIME = datetime.max.replace(tzinfo=NO_DEADLINE.tzinfo)
+END_OF_TIME = datetime.max.replace(tzinfo=FAR_FUTURE_DEADLINE.tzinfo)
 
 
 async def load_open_tasks_page(
@@ -50,7 +50,7 @@ async def load_open_tasks_page(
     """
     now, day_ends = work.now, end_of_day(work.now)
     colleagues = await fetch_absent_colleagues(work.store, caller.account, now)
-    party_keys = await load_official_party_identifiers(work, caller.account)
+    party_keys = await load_ids_that_make_official_a_party(work, caller.account)
     scope = build_work_queue_filter(caller.account, caller.grants, colleagues, party_keys, include_sittings=False)
     deputy_scope = build_deputy_task_filter(caller.grants, colleagues, party_keys)
     requested_scope = deputy_scope if part == "colleagues" else scope

@@ -77,9 +77,9 @@ from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), late
     and (office, role, holder) not in (select * from unnest($1::text[], $2::text[], $3::uuid[]))
     order by first, subject, step, part limit $5) row)"""
 DeadlineColumn = Literal["first", "earliest"]
-PAGE_FILTER_SQL = "(first, subject, step, part) > ($8, $9, $10, $11) and {deadline} < $12"
+TASK_PAGE_FILTER_SQL = "(first, subject, step, part) > ($8, $9, $10, $11) and {deadline} < $12"
 SELECT_TASKS_SQL_TEMPLATE = (
-    f"{VISIBLE_TASKS_SQL_TEMPLATE.format(own=PAGE_FILTER_SQL, escalated=f'{PAGE_FILTER_SQL} and missed < $13')}"
+    f"{VISIBLE_TASKS_SQL_TEMPLATE.format(own=TASK_PAGE_FILTER_SQL, escalated=f'{TASK_PAGE_FILTER_SQL} and missed < $13')}"
     " order by first, subject, step, part limit $5"
 )
 ALL_TASKS_FILTER_SQL = "true"
@@ -102,7 +102,7 @@ SELECT_NEXT_DEADLINE_SQL = (
     f"{NEXT_DEADLINE_SQL_TEMPLATE.format('due')} union all {NEXT_DEADLINE_SQL_TEMPLATE.format('first')}"
     " order by at limit 1"
 )
-SELECT_OVERDUE_SQL = (
+SELECT_DEADLINES_TO_ESCALATE_SQL = (
     "select distinct on (untold, subject) untold, subject from views.queue"
     " where untold < $1 and (untold, subject) > ($2, $3) order by untold, subject limit 200"
 )
@@ -110,7 +110,7 @@ SELECT_DUE_REMINDERS_SQL = (
     "select distinct subject from views.queue where remind_at <= $1 and due >= $1 and subject > $2"
     " order by subject limit 200"
 )
-COUNT_OVERDUE_SQL = (
+COUNT_OVERDUE_STEPS_SQL = (
     "select (select count(*) from views.queue where escalated) as escalated,"
     " (select count(*) from views.queue where not escalated and untold < $1) as untold"
 )
@@ -129,7 +129,7 @@ WORK_QUEUE_PROJECTION = Projection(
 
 
 class OfficeRoleTaskSelector(NamedTuple):
-    """Selects the tasks of one role in one office: those assigned to the account `holder`, or the unassigned ones."""
+    """Selects the tasks of one role in one office: either those assigned to the official `holder`, or the unassigned ones."""
 
     office: str
     role: Role
@@ -206,7 +206,10 @@ async def fetch_missed_deadlines_to_escalate(
     store: EventStore, before: datetime, after: tuple[datetime, str]
 ) -> list[tuple[datetime, str]]:
     """Return one page of (deadline, application) pairs whose deadline passed before `before` and was not escalated."""
-    return [(row["untold"], row["subject"]) for row in await store.pool.fetch(SELECT_OVERDUE_SQL, before, *after)]
+    return [
+        (row["untold"], row["subject"])
+        for row in await store.pool.fetch(SELECT_DEADLINES_TO_ESCALATE_SQL, before, *after)
+    ]
 
 
 async def fetch_due_reminders(store: EventStore, now: datetime, after: str) -> list[str]:
@@ -216,5 +219,5 @@ async def fetch_due_reminders(store: EventStore, now: datetime, after: str) -> l
 
 async def count_overdue_steps(store: EventStore, now: datetime) -> tuple[int, int]:
     """Return the numbers of overdue open steps: (escalated, not yet escalated)."""
-    [row] = await store.pool.fetch(COUNT_OVERDUE_SQL, now)
+    [row] = await store.pool.fetch(COUNT_OVERDUE_STEPS_SQL, now)
     return row["escalated"], row["untold"]

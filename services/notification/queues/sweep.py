@@ -33,7 +33,7 @@ async def run_escalation_loop(node: ServiceNode) -> None:
     """
     written_position: EventStorePosition | None = None
     while True:
-        if written_position is None or await _has_queue_projection_reached_position(node, written_position):
+        if written_position is None or await _has_work_queue_projection_caught_up(node, written_position):
             written_position = (
                 await node.store.get_head_position(OWN_INTEGRATION_EVENTS_FILTER)
                 if await escalate_overdue_actions(node)
@@ -42,7 +42,7 @@ async def run_escalation_loop(node: ServiceNode) -> None:
         await asyncio.sleep(POLL_SECONDS)
 
 
-async def _has_queue_projection_reached_position(node: ServiceNode, written_position: EventStorePosition) -> bool:
+async def _has_work_queue_projection_caught_up(node: ServiceNode, written_position: EventStorePosition) -> bool:
     return (await find_checkpoint(node.store, WORK_QUEUE_PROJECTION.name) or START_POSITION) >= written_position
 
 
@@ -70,7 +70,7 @@ async def have_other_services_events_arrived(node: ServiceNode, grace: timedelta
 
 
 async def escalate_cases(node: ServiceNode, applications: Sequence[str]) -> int:
-    """Escalate these cases in one commit and return the number of events written. Repeating it writes nothing new.
+    """Escalate the overdue actions of these cases in one commit, and return the number of events written. It is idempotent.
 
     If the commit fails, retry each case separately. A case with a version conflict is left for the next round, and
     other failures are logged.

@@ -8,15 +8,15 @@ from uuid import UUID
 
 from services.notification.cabinet.projections import SERVICE_NAME
 from services.notification.deadline.domain import (
-    find_limit_to_escalate,
-    is_any_limit_escalated,
+    find_time_limit_to_escalate,
+    is_any_time_limit_escalated,
     is_non_step_deadline_escalated,
     is_step_escalated,
     list_active_escalations,
     list_unescalated_deadlines,
 )
 from services.notification.deadline.non_step_deadlines import NonStepDeadline, list_non_step_deadlines
-from services.notification.deadline.refusal_schedule import build_refusal_schedule, list_hearing_replies
+from services.notification.deadline.refusal_schedule import build_refusal_hearing_schedule, list_hearing_replies
 from services.notification.deadline.reminders import (
     get_non_step_deadline_reminder_time,
     get_step_reminder_time,
@@ -51,7 +51,7 @@ from shared.procedure.kinds import (
 
 EXAMINE_STEP_KIND = "examine"
 COMMISSION_SITTING_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
-NO_DEADLINE = datetime(9999, 1, 1, tzinfo=UTC)
+FAR_FUTURE_DEADLINE = datetime(9999, 1, 1, tzinfo=UTC)
 UNASSIGNED_ACCOUNT_ID = UUID(int=0)
 TASK_ASSIGNMENT_EVENT_TYPES = (ExecutorAssigned, ExpertsNamed)
 """The events that assign a task to a specific person."""
@@ -60,13 +60,13 @@ TASK_ASSIGNMENT_EVENT_TYPES = (ExecutorAssigned, ExpertsNamed)
 def build_task_read_model_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     case, recorded = context.get_case(SERVICE_NAME, subject, rows), {row.id: row.at for row in rows}
     other_limits = list_limits_beyond_open_steps(case, list_time_limits(case)) if case.progress.open_steps else []
-    schedule = build_refusal_schedule(case)
+    schedule = build_refusal_hearing_schedule(case)
     step_rows = [
         _build_task_row(case, o, part, recorded, other_limits, schedule)
         for o in case.progress.open_steps
         for part in list_task_participants(case, o)
     ]
-    return [*step_rows, *_iter_non_step_task_rows(case, recorded)]
+    return [*step_rows, *_iter_complaint_and_payment_task_rows(case, recorded)]
 
 
 def _build_task_row(
@@ -83,7 +83,7 @@ def _build_task_row(
     holder = parse_participant_account_id(part) or (
         get_assigned_executor(case) if role == Role.EXECUTOR and office == provider else None
     )
-    first = get_earliest_deadline(case, opened, part or None) or NO_DEADLINE
+    first = get_earliest_deadline(case, opened, part or None) or FAR_FUTURE_DEADLINE
     assignments = _filter_case_events_by_type(case, *TASK_ASSIGNMENT_EVENT_TYPES) if holder else []
     replies = list_hearing_replies(case) if refusal_schedule and not part else []
     case_dates = {
@@ -91,7 +91,7 @@ def _build_task_row(
         "refusal_schedule": refusal_schedule,
     }
     return {
-        **_build_case_columns(case),
+        **_build_task_columns_from_case(case),
         "step": opened.step.code,
         "part": part,
         "role": role,
@@ -110,7 +110,7 @@ def _build_task_row(
     }
 
 
-def _build_case_columns(case: Case) -> dict[str, object]:
+def _build_task_columns_from_case(case: Case) -> dict[str, object]:
     return {
         "subject": case.subject,
         "provider": case.registered.provider,
@@ -123,9 +123,9 @@ def _build_escalation_columns(
     case: Case, opened: OpenStep, recorded: Mapping[UUID, datetime], other_limits: Sequence[TimeLimit]
 ) -> dict[str, object]:
     pending = [due for due, _ in list_unescalated_deadlines(case, opened)]
-    if limit := find_limit_to_escalate(case, other_limits):
+    if limit := find_time_limit_to_escalate(case, other_limits):
         pending.append(limit.due)
-    escalated = is_step_escalated(case, opened) or is_any_limit_escalated(case, other_limits)
+    escalated = is_step_escalated(case, opened) or is_any_time_limit_escalated(case, other_limits)
     escalations = (
         event
         for event in case.events.values()
@@ -148,7 +148,7 @@ def _build_earliest_time_limit_json(case: Case, limits: Sequence[TimeLimit]) -> 
 def _build_task_json(case: Case, opened: OpenStep, part: str, role: Role) -> dict[str, Any]:
     limit = case.calculate_deadline(opened)
     return {
-        **_build_case_json(case),
+        **_build_case_summary_json(case),
         "action": opened.action.code,
         "title": opened.action.title.text_by_language,
         "step": opened.step.code,
@@ -167,7 +167,7 @@ def _build_task_json(case: Case, opened: OpenStep, part: str, role: Role) -> dic
     }
 
 
-def _build_case_json(case: Case) -> dict[str, Any]:
+def _build_case_summary_json(case: Case) -> dict[str, Any]:
     return {
         "application": case.subject,
         "number": case.registered.number,
@@ -178,7 +178,7 @@ def _build_case_json(case: Case) -> dict[str, Any]:
     }
 
 
-def _iter_non_step_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
+def _iter_complaint_and_payment_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> Iterator[dict[str, object]]:
     """Yield the work queue rows for the case's pending payment and for each complaint that needs work.
 
     If a complaint has two open deadlines, the earlier one becomes the task. The later one is shown as its
@@ -189,21 +189,21 @@ def _iter_non_step_task_rows(case: Case, recorded: Mapping[UUID, datetime]) -> I
         task = deadlines[0]
         for role in task.roles:
             yield {
-                **_build_case_columns(case),
+                **_build_task_columns_from_case(case),
                 "step": task.action,
                 "part": f"{role}/{task.complaint_id or ''}",
                 "role": role,
                 "office": case.registered.provider,
                 "holder": UNASSIGNED_ACCOUNT_ID,
                 "due": None if task.is_held else task.due,
-                **dict.fromkeys(("first", "earliest"), NO_DEADLINE if task.is_held else task.due),
+                **dict.fromkeys(("first", "earliest"), FAR_FUTURE_DEADLINE if task.is_held else task.due),
                 **_build_non_step_escalation_columns(case, deadlines, role, recorded),
                 "reminded": was_deadline_reminder_sent(case, task.action, task.due, task.complaint_id),
                 "remind_at": get_non_step_deadline_reminder_time(case, task),
                 "at_sitting": False,
                 "came": _get_latest_recording_time(recorded, task.causes),
                 "person": case.person,
-                "shown": _build_non_step_task_json(case, deadlines, role),
+                "shown": _build_complaint_or_payment_task_json(case, deadlines, role),
             }
 
 
@@ -228,11 +228,13 @@ def _build_non_step_escalation_columns(
     }
 
 
-def _build_non_step_task_json(case: Case, deadlines: Sequence[NonStepDeadline], role: Role) -> dict[str, Any]:
+def _build_complaint_or_payment_task_json(
+    case: Case, deadlines: Sequence[NonStepDeadline], role: Role
+) -> dict[str, Any]:
     task, *later = deadlines
     title = get_time_limit_title(case.procedure, task.action).text_by_language
     return {
-        **_build_case_json(case),
+        **_build_case_summary_json(case),
         **dict.fromkeys(("action", "step", "kind"), task.action),
         "title": title,
         "step_title": title,
@@ -270,7 +272,7 @@ def build_procedure_json(case: Case) -> dict[str, Any]:
 
 
 def list_task_participants(case: Case, opened: OpenStep) -> tuple[str, ...]:
-    """Return the participants who each get their own task for an open step.
+    """Return the people, such as a protocol's signers, who each get their own task for one open step.
 
     These are the appointed experts, or the participants who have not responded yet. If there are none, return one empty
     string, which means one task for the whole step.

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from services.notification.cabinet.payment_details import describe_payment_destination, describe_payment_details
-from services.notification.cabinet.payments import find_confirmation_day_of_last_payment
+from services.notification.cabinet.payments import find_day_treasury_made_last_payment
 from shared.case.case import Case
 from shared.case.payment_details import PaymentHoldReason, find_payment_hold_reason
 from shared.contracts.commission import PaymentMade
@@ -23,7 +23,7 @@ def describe_applicant_payment(case: Case) -> dict[str, Any]:
     paid = case.get_latest_event(PaymentMade)
     return {
         "payment": describe_payment_details(case),
-        "paid_on": find_confirmation_day_of_last_payment(case),
+        "paid_on": find_day_treasury_made_last_payment(case),
         "paid_to": describe_payment_destination(paid.to if paid else None),
         "held": find_payment_hold_reason(case),
     }
@@ -58,7 +58,7 @@ async def describe_listed_person_payment(work: UnitOfWork, case: Case, benefit: 
 
 
 def _find_treasury_payment_day(work: UnitOfWork, batch_rows: Iterable[EventRow], person: UUID) -> date | None:
-    """Return the day on which the treasury paid the person's share, unless the payment came back afterwards."""
+    """Return the day on which the treasury paid a person on a list of benefit recipients, unless the money was returned."""
     day = None
     for row in batch_rows:
         if row.type == ShareConfirmed.name() and (confirmed := work.parse_event(ShareConfirmed, row)).person == person:

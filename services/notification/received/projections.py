@@ -26,7 +26,7 @@ create index on {table}(person, day desc);
 SELECT_BENEFITS_BY_PERSON_SQL = "select * from views.received where person = $1 order by day desc limit 100"
 
 
-def is_relevant_event(row: EventRow) -> bool:
+def affects_received_benefits(row: EventRow) -> bool:
     return row.type in (PeopleGranted.name(), ShareChanged.name(), ApplicationDetermined.name())
 
 
@@ -78,7 +78,7 @@ def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context:
 RECEIVED_BENEFITS_PROJECTION = Projection(
     "received",
     CREATE_TABLE_SQL,
-    is_relevant_event,
+    affects_received_benefits,
     load_projection_context,
     build_benefit_read_model_rows,
     person_column="person",

@@ -25,12 +25,12 @@ async def build_result_mail_command(work: UnitOfWork, case: Case) -> CandidateCo
         choose_result_by_email,
         path_params,
         {"wanted": True},
-        summary_values={"recipient": _mask_account_address(case, address)} if address else {},
+        summary_values={"recipient": _mask_email_address_from_account(case, address)} if address else {},
         example_refusals=(ApplicantHasNoEmail,),
     )
 
 
-def _mask_account_address(case: Case, address: str) -> str:
+def _mask_email_address_from_account(case: Case, address: str) -> str:
     """Mask an e-mail address that comes from the applicant's account, because clerks must not learn it.
 
     An address from the application itself is returned in full, so that a typo can be noticed.

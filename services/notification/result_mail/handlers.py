@@ -8,7 +8,7 @@ from services.notification.mail.result_rules import (
     find_open_result_mail_request,
     find_service_holding_result,
     get_result_mail_state,
-    list_events,
+    list_case_events_of_type,
 )
 from services.notification.result_mail import refusals
 from services.notification.result_mail.commands import ChooseResultByEmail
@@ -22,7 +22,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
 from shared.web.commands import ActorContext
 
-MAX_MAILINGS_PER_CASE = 3
+MAX_RESULT_EMAILS_PER_CASE = 3
 """How often one case's result may be e-mailed. It is limited, because each mailing stores the files again as events."""
 
 
@@ -36,7 +36,7 @@ async def choose_result_by_email(
     is_change = state not in ("asked", "sending") if command.wanted else state == "asked"
     if is_change:
         if command.wanted:
-            await _require_mailing_possible(work, case, has_mail_server)
+            await _require_result_can_be_emailed(work, case, has_mail_server)
         work.record_integration_event(case.subject, ResultByEmailChosen(happened_at=work.now, wanted=command.wanted))
     return case.subject
 
@@ -54,18 +54,18 @@ def _authorize_applicant_or_clerk(work: UnitOfWork, caller: Caller, case: Case) 
     work.actor = replace(actor, on_behalf=None if caller.account == applicant else applicant)
 
 
-async def _require_mailing_possible(work: UnitOfWork, case: Case, has_mail_server: bool) -> None:
+async def _require_result_can_be_emailed(work: UnitOfWork, case: Case, has_mail_server: bool) -> None:
     if not has_mail_server:
         raise refusals.NoMailServer
     if case.progress.ended and find_service_holding_result(case) is None:
         raise refusals.NoResultToMail
-    if len(list_events(case, ResultCopyOrdered)) >= MAX_MAILINGS_PER_CASE:
-        raise refusals.ResultMailedTooOften(times=MAX_MAILINGS_PER_CASE)
+    if len(list_case_events_of_type(case, ResultCopyOrdered)) >= MAX_RESULT_EMAILS_PER_CASE:
+        raise refusals.ResultMailedTooOften(times=MAX_RESULT_EMAILS_PER_CASE)
     if not (await load_applicant_contact(work, case)).email:
         raise refusals.ApplicantHasNoEmail
 
 
-def order_result_copy_if_due(work: UnitOfWork, case: Case) -> None:
+def request_result_files_for_email_if_due(work: UnitOfWork, case: Case) -> None:
     """Ask the service that holds the result for its files, if the case has ended and the applicant wants them by e-mail."""
     if (
         case.progress.ended

@@ -4,18 +4,18 @@ from shared.refusal import Refused
 
 
 class NoMailServer(Refused):
-    """The installation sends no e-mail."""
+    """The result cannot be sent by e-mail, because the installation has no mail server."""
 
 
 class ApplicantHasNoEmail(Refused):
-    """No address of the applicant is known."""
+    """The result cannot be sent by e-mail, because the applicant has given no e-mail address."""
 
 
 class NoResultToMail(Refused):
-    """The case has ended without a result, or its decision was cancelled."""
+    """The result cannot be sent by e-mail, because the case has ended without one, or its decision was cancelled."""
 
 
 class ResultMailedTooOften(Refused):
-    """The result was already sent `times` times."""
+    """The result cannot be e-mailed again, because it was already sent the maximum number of times (`times`)."""
 
     param_names = ("times",)
