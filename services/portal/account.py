@@ -35,7 +35,7 @@ async def _render_account(
     """Render the account page. `form` holds rejected input, to fill the form in again."""
     me = await visit.api.get(MY_ACCOUNT_PATH)
     sessions = await visit.api.get(f"{INTAKE_API_PATH}/sessions")
-    security = await fetch_account_security(visit)
+    security = await fetch_login_limits_and_account_notices(visit)
     details = visit.describe_error(problem) if problem else None
     return visit.render_page(
         "account.html",
@@ -48,7 +48,7 @@ async def _render_account(
     )
 
 
-async def fetch_account_security(visit: PortalRequestContext) -> dict[str, Any]:
+async def fetch_login_limits_and_account_notices(visit: PortalRequestContext) -> dict[str, Any]:
     """Fetch what the user's current login is restricted to, and the notices about changes to the user's account."""
     security = await none_if_forbidden_or_not_found(visit.api.get(f"{MY_ACCOUNT_PATH}/security"))
     return security or {"limited_to": None, "by_certificate": False, "notices": []}

@@ -60,7 +60,7 @@ class ApiError(Exception):
         }
         return ApiError(self.status, {**self.details, "errors": [error]})
 
-    def with_prefixed_error_field_paths(self, group: str) -> "ApiError":
+    def with_field_paths_prefixed(self, group: str) -> "ApiError":
         """Return this API error with the name of a form group put in front of the path of each invalid field."""
         errors = [{**e, "pointer": f"{group}{e['pointer']}"} for e in self.details["errors"]]
         return ApiError(self.status, {**self.details, "errors": errors})
@@ -72,7 +72,7 @@ def encode_path_segment(text: str | None) -> str:
 
 
 class _TokenClaims(BaseModel):
-    """The claims that the portal reads. A cookie can hold anything, so their types are checked."""
+    """The access token's claims that the portal reads. The token comes from a cookie, so their types are checked."""
 
     sub: str | None = None
     exp: float = 0

@@ -12,7 +12,7 @@ from uuid import uuid4
 from starlette.datastructures import UploadFile
 
 from services.portal.api_client import ApiError, encode_path_segment
-from services.portal.forms import KEPT_FILE_SEPARATOR, FormField, list_chosen_files
+from services.portal.forms import FILE_DIGEST_AND_NAME_SEPARATOR, FormField, list_chosen_files
 from services.portal.visit import PortalRequestContext
 
 MAX_SHOWN_FILE_NAME_CHARACTERS = 80
@@ -22,12 +22,12 @@ FILE_REFUSED_HTTP_STATUSES = (413, 422)
 async def upload_chosen_files(
     visit: PortalRequestContext, fields: list[FormField], submitted: dict[str, list[Any]]
 ) -> None:
-    """Upload the files chosen in a form, and record each accepted file in `submitted`, under its document's `.kept` input.
+    """Upload the files chosen in a form, and record each accepted file in `submitted`, so that it need not be chosen again.
 
     A refused file does not stop the others. Afterwards, raise an ApiError that names every refused file.
     """
     refusals: list[ApiError] = []
-    for form_field, option in _iter_document_options(fields):
+    for form_field, option in _iter_documents_listed_in_form(fields):
         name = f"{form_field.name}.{option['const']}"
         chosen = list_chosen_files(submitted.get(f"{name}.scan", []))
         for file in chosen:
@@ -41,7 +41,7 @@ async def upload_chosen_files(
                 continue
             kept = submitted.setdefault(f"{name}.kept", [])
             if not any(str(value).startswith(digest) for value in kept):
-                kept.append(f"{digest}{KEPT_FILE_SEPARATOR}{file_name}")
+                kept.append(f"{digest}{FILE_DIGEST_AND_NAME_SEPARATOR}{file_name}")
         if chosen:
             submitted[f"{name}.uploaded"] = ["yes"]
     if refusals:
@@ -52,12 +52,12 @@ async def copy_files_from_other_case(
     visit: PortalRequestContext, fields: list[FormField], submitted: Mapping[str, list[Any]]
 ) -> None:
     """Copy the files that a form takes over from another case (`copy_from`), by uploading them for the new applicant."""
-    for form_field, option in _iter_document_options(fields):
+    for form_field, option in _iter_documents_listed_in_form(fields):
         source, kept = (
             form_field.schema.get("copy_from"),
             submitted.get(f"{form_field.name}.{option['const']}.kept", ()),
         )
-        for digest in (str(value) for value in kept if source and KEPT_FILE_SEPARATOR not in str(value)):
+        for digest in (str(value) for value in kept if source and FILE_DIGEST_AND_NAME_SEPARATOR not in str(value)):
             original = await visit.api.send_request("GET", f"{source}/{encode_path_segment(digest)}")
             try:
                 await _upload_file(
@@ -71,7 +71,7 @@ async def copy_files_from_other_case(
                 raise problem.with_errors_moved_to_form_field(f"/{form_field.name}", option["title"]) from problem
 
 
-def _iter_document_options(fields: list[FormField]) -> Iterator[tuple[FormField, Mapping[str, Any]]]:
+def _iter_documents_listed_in_form(fields: list[FormField]) -> Iterator[tuple[FormField, Mapping[str, Any]]]:
     for form_field in (inner for top in fields for inner in top.self_and_nested_fields):
         if form_field.kind == "documents":
             yield from ((form_field, option) for option in form_field.options)
@@ -92,12 +92,12 @@ async def _upload_file(visit: PortalRequestContext, submitted: Mapping[str, list
 
 
 def _raise_unless_file_is_refused(problem: ApiError) -> None:
-    """Raise the error unless it concerns only the one file, because any other error would fail every upload.
+    """Re-raise an upload's error, unless the API rejected only this file. Any other error would make every upload fail.
 
     An error about the identification number is moved to the applicant's field of the form.
     """
     if any(error["pointer"] == "/number" for error in problem.details.get("errors") or ()):
-        raise problem.with_prefixed_error_field_paths("/applicant") from problem
+        raise problem.with_field_paths_prefixed("/applicant") from problem
     if not problem.details or problem.status not in FILE_REFUSED_HTTP_STATUSES:
         raise problem
 

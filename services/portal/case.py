@@ -12,7 +12,7 @@ from services.portal.complaint.sections import COMPLAINT_COMMANDS, fetch_complai
 from services.portal.conversation.sections import (
     COMMANDS_IN_OWN_SECTIONS,
     fetch_conversation,
-    group_mistake_commands,
+    group_mistake_correction_commands,
     prepare_inline_forms,
 )
 from services.portal.diagrams.progress import render_case_figure
@@ -53,10 +53,10 @@ async def case_page(visit: PortalRequestContext) -> Response:
         hearing_commands=hearing_commands,
         complaints=complaints,
         forms=await prepare_inline_forms(visit, other_commands),
-        mistakes=group_mistake_commands(other_commands),
+        mistakes=group_mistake_correction_commands(other_commands),
         opinions=opinions,
         contract=await _fetch_signed_contract(visit, state),
-        granting=await _fetch_unfinished_granting(visit, application, state),
+        granting=await _fetch_list_granting_progress(visit, application, state),
         verdict=verdict,
         papers=papers,
         channels=channels,
@@ -72,14 +72,14 @@ async def _fetch_notice_channels(visit: PortalRequestContext, application: str) 
 
 
 async def _fetch_commission_verdict(visit: PortalRequestContext, application: str) -> Any:
-    """Return what the commission decided, or None if it has not voted or the user may not know."""
+    """Return the commission's decision on the case, or None if it has not voted or the user may not see the decision."""
     if not {"head", "executor", "chancellery", "auditor"} & set(visit.roles):
         return None
     return await _none_if_unavailable(visit.api.get(f"/api/commission/v1/applications/{application}/verdict"))
 
 
-async def _fetch_unfinished_granting(visit: PortalRequestContext, application: str, state: dict[str, Any]) -> Any:
-    """Return the progress of granting a benefit to the people on the case's approved list, or None if that is not under way."""
+async def _fetch_list_granting_progress(visit: PortalRequestContext, application: str, state: dict[str, Any]) -> Any:
+    """Return the progress of granting a benefit to each person on a list of recipients, or None if it is not under way."""
     if not (visit.is_official and state.get("people")):
         return None
     granting = await _none_if_unavailable(visit.api.get(f"/api/commission/v1/lists/{application}/granting"))
@@ -97,7 +97,7 @@ async def _fetch_signed_contract(visit: PortalRequestContext, state: dict[str, A
 
 
 async def fetch_case_state(visit: PortalRequestContext, application: str, after: str | None = None) -> dict[str, Any]:
-    """Fetch an application's state from the API that this user may read.
+    """Fetch an application's state, from the applicants' API or the officials' API, depending on the user.
 
     Applicants use the cabinet (personal account) API, and the service provider's officials use the notification API.
     The fallback is the intake API, which commission members and experts may read.

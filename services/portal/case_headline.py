@@ -8,7 +8,7 @@ waiting for.
 from collections.abc import Mapping
 from typing import Any
 
-INCIDENTAL_MESSAGE_TEMPLATES = frozenset(
+NON_HEADLINE_MESSAGE_TEMPLATES = frozenset(
     {
         *("code-given", "representative-named", "representative-gone", "registration-corrected"),
         *("account-changed", "cash-chosen", "payment-held", "withdrawal-declined", "withdrawal-declined-contract"),
@@ -24,7 +24,7 @@ INCIDENTAL_MESSAGE_TEMPLATES = frozenset(
 
 def select_headline_message(state: Mapping[str, Any]) -> Mapping[str, Any] | None:
     """Return the latest message if it still describes the case. Otherwise return None, and the page shows the open step."""
-    messages = [m for m in state.get("messages", ()) if m["template"] not in INCIDENTAL_MESSAGE_TEMPLATES]
+    messages = [m for m in state.get("messages", ()) if m["template"] not in NON_HEADLINE_MESSAGE_TEMPLATES]
     return messages[-1] if messages and _is_message_still_true(messages[-1]["template"], state) else None
 
 

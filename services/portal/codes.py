@@ -1,4 +1,4 @@
-"""Pages that accept a one-time code.
+"""Pages on which a user enters a one-time code, to activate an account or to choose a password.
 
 The code on an application's receipt opens the applicant's cabinet (personal account page). A code from the operator
 sets a new password. The installation code creates the first operator.

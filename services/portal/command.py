@@ -21,13 +21,13 @@ from services.portal.forms import (
     attach_errors_to_fields,
     build_form_fields,
     build_request_body,
-    drop_unneeded_confirmations,
+    drop_unneeded_override_checkboxes,
     has_identification_number_field,
     restore_submitted_values,
 )
 from services.portal.incomplete.prefill import prefill_turn_away_form
 from services.portal.money.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
-from services.portal.questions.sections import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions
+from services.portal.questions.sections import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
 from shared.texts.texts import load_display_names
@@ -157,13 +157,15 @@ async def render_command_form(
 ) -> Response:
     """Render a command's form. `submitted` holds the previous input, and `problem` says why it was rejected."""
     form, context, progress = await asyncio.gather(
-        prepare_command_form(visit, offer), _fetch_form_context(visit, offer), _fetch_import_progress(visit, offer)
+        prepare_command_form(visit, offer),
+        _fetch_subject_of_command_form(visit, offer),
+        _fetch_import_progress(visit, offer),
     )
     prefill_from_query(form["fields"], visit.request.query_params)
     if submitted:
         restore_submitted_values(form["fields"], submitted)
         form["key"] = submitted.get("key", [form["key"]])[0]
-    form["fields"] = drop_unneeded_confirmations(form["fields"], problem or {})
+    form["fields"] = drop_unneeded_override_checkboxes(form["fields"], problem or {})
     summary = attach_errors_to_fields(form["fields"], problem) if problem else []
     return visit.render_page(
         "command.html",
@@ -185,24 +187,24 @@ async def _fetch_import_progress(visit: PortalRequestContext, offer: Mapping[str
     return await visit.api.get(url) if url else None
 
 
-async def _fetch_form_context(visit: PortalRequestContext, offer: dict[str, Any]) -> dict[str, Any]:
+async def _fetch_subject_of_command_form(visit: PortalRequestContext, offer: dict[str, Any]) -> dict[str, Any]:
     """Fetch the application, service or draft that the command is about, to show next to its form."""
     params = visit.request.path_params
     if application := params.get("application") or ("sitting" in params and offer["item"]):
         state, opinions, questions = await asyncio.gather(
             fetch_case_state(visit, application),
             fetch_expert_opinions(visit, application),
-            fetch_questions(visit, application, is_wanted=offer["name"] in COMMANDS_SHOWING_AGENCY_ANSWERS),
+            fetch_questions_to_agencies(visit, application, is_wanted=offer["name"] in COMMANDS_SHOWING_AGENCY_ANSWERS),
         )
         return {"state": state, "opinions": opinions, "questions": questions, "case": f"/cases/{application}"}
     if "act" in params:
-        return await _fetch_service_context(visit, f"{params['act']}/{params['procedure']}")
+        return await _fetch_public_service_for_form(visit, f"{params['act']}/{params['procedure']}")
     if "draft" in params and offer["papers"]:
         return {"draft": await visit.api.get(f"{INTAKE_API_PATH}/drafts/{params['draft']}")}
     return {}
 
 
-async def _fetch_service_context(visit: PortalRequestContext, code: str) -> dict[str, Any]:
+async def _fetch_public_service_for_form(visit: PortalRequestContext, code: str) -> dict[str, Any]:
     """Fetch the public service that a command's form is about.
 
     If the service is not found, it belongs to an example act, because only those offer commands before they are
@@ -235,7 +237,7 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
             await copy_files_from_other_case(visit, fields, submitted)
         body = build_request_body(offer["form"], fields, submitted, offer["zone"])
         result = await visit.api.send_command(
-            offer["method"], offer["href"], key, dry_run, **_build_request_arguments(offer, body)
+            offer["method"], offer["href"], key, dry_run, **_build_command_request_arguments(offer, body)
         )
     except ApiError as problem:
         if dry_run == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]:
@@ -254,7 +256,7 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
 async def _render_turn_away_form(
     visit: PortalRequestContext, register: dict[str, Any], submitted: dict[str, list[Any]], back: str
 ) -> Response:
-    """Replace the registration form with the form that turns away an incomplete set of documents. No scan is stored."""
+    """Replace the registration form with the form on which a clerk turns away an application that lacks documents."""
     if (offer := await _find_available_command(visit, "turn-away")) is None:
         return visit.redirect(back)
     return await render_command_form(visit, offer, prefill_turn_away_form(register, submitted), back)
@@ -284,7 +286,7 @@ def _respond_to_successful_command(
 
 
 def _build_success_message(visit: PortalRequestContext, offer: Mapping[str, Any], result: Mapping[str, Any]) -> str:
-    """Return the confirmation text of a command.
+    """Return the message that tells the user that a command succeeded.
 
     For an uploaded table, it says how many organisations were imported.
     """
@@ -335,7 +337,7 @@ async def _fetch_empty_drop_down_choices(_: str) -> list[Any]:
     return []
 
 
-def _build_request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dict[str, Any]:
+def _build_command_request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dict[str, Any]:
     if offer["media_type"] == "application/json":
         return {"json": body}
     parts = [(name, part) for name, value in body.items() for part in (value if isinstance(value, list) else [value])]

@@ -12,7 +12,7 @@ from services.portal.visit import PortalRequestContext
 class FormLimit(NamedTuple):
     """A form's maximum size in bytes, and the translation key of the error for exceeding it.
 
-    With `requires_login`, a user who is not logged in may send at most `MAX_TYPED_FORM_BYTES`.
+    With `requires_login`, a user who is not logged in may send at most `MAX_TEXT_ONLY_FORM_BYTES`.
     """
 
     max_bytes: int
@@ -20,21 +20,21 @@ class FormLimit(NamedTuple):
     requires_login: bool = False
 
 
-MAX_TYPED_FORM_BYTES = 250_000
+MAX_TEXT_ONLY_FORM_BYTES = 250_000
 """Enough for all the text of a command's form. A form of this size is read even after the session ends, so no input is lost."""
 DEFAULT_FORM_LIMIT = FormLimit(24_000)
 """The size limit of most forms. It allows a few short fields and an electronic signature with its certificates."""
 FORM_LIMIT_BY_PATH_ENDING = {
     "/{command}": FormLimit(100_000_000, "too-large", requires_login=True),
     "/acts": FormLimit(100_000_000, "too-large", requires_login=True),
-    "/offices/{office:path}": FormLimit(MAX_TYPED_FORM_BYTES),
-    "/new-agency": FormLimit(MAX_TYPED_FORM_BYTES),
-    "/agencies/{name}/change": FormLimit(MAX_TYPED_FORM_BYTES),
-    "/take-over-act": FormLimit(MAX_TYPED_FORM_BYTES),
-    "/values": FormLimit(4 * MAX_TYPED_FORM_BYTES, requires_login=True),
-    "/login/resume": FormLimit(2 * MAX_TYPED_FORM_BYTES),
+    "/offices/{office:path}": FormLimit(MAX_TEXT_ONLY_FORM_BYTES),
+    "/new-agency": FormLimit(MAX_TEXT_ONLY_FORM_BYTES),
+    "/agencies/{name}/change": FormLimit(MAX_TEXT_ONLY_FORM_BYTES),
+    "/take-over-act": FormLimit(MAX_TEXT_ONLY_FORM_BYTES),
+    "/values": FormLimit(4 * MAX_TEXT_ONLY_FORM_BYTES, requires_login=True),
+    "/login/resume": FormLimit(2 * MAX_TEXT_ONLY_FORM_BYTES),
     "/sittings/{sitting:uuid}/results": FormLimit(5_000_000, requires_login=True),
-    "/sittings/{sitting:uuid}/points": FormLimit(4 * MAX_TYPED_FORM_BYTES, requires_login=True),
+    "/sittings/{sitting:uuid}/points": FormLimit(4 * MAX_TEXT_ONLY_FORM_BYTES, requires_login=True),
     "/papers": FormLimit(1_000_000, "too-large-to-check"),
 }
 """The forms that may be larger than the default. The API also limits each file."""
@@ -57,7 +57,7 @@ async def refuse_oversized_form(visit: PortalRequestContext, limit: FormLimit) -
         problem = visit.build_portal_error(limit.error)
         problem["detail"] = problem["detail"].format(limit.max_bytes // 1_000_000)
         return visit.render_page("problem.html", 413, problem=problem)
-    if limit.requires_login and length > MAX_TYPED_FORM_BYTES and not await _is_logged_in(visit):
+    if limit.requires_login and length > MAX_TEXT_ONLY_FORM_BYTES and not await _is_logged_in(visit):
         return await render_login(visit, 401, to=visit.request.url.path)
     return None
 

@@ -43,7 +43,7 @@ class PageFormatter:
     words: dict[str, str]
 
     def translate(self, name: str, *values: object) -> str:
-        """Return a text with the values put in.
+        """Return a portal text in the user's language, with its placeholders filled in.
 
         A text that depends on a number lists its grammatical forms with `|` between them: one, few and many in Russian,
         and one and other in English. The first value chooses the form, as in «2 документа» and «5 документов».

@@ -7,7 +7,7 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.account import fetch_account_security
+from services.portal.account import fetch_login_limits_and_account_notices
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
 from services.portal.catalogue.pages import catalogue_page
 from services.portal.codes import is_new_installation
@@ -31,7 +31,7 @@ MAX_ACCOUNT_WARNINGS = 3
 NO_DEADLINE_SORT_KEY = "9999-01-01T00:00:00Z"
 TASK_URGENCY_BY_QUEUE_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
 """The tabs of the work queue, each with the urgency of the tasks that it shows."""
-API_PART_BY_QUEUE_TAB = {"all": "all", "overdue": "late", "today": "today", "colleagues": "colleagues"}
+API_FILTER_BY_QUEUE_TAB = {"all": "all", "overdue": "late", "today": "today", "colleagues": "colleagues"}
 """The API's `part` parameter for each tab of the work queue.
 
 The overdue tab uses `late`, which covers every running deadline. The API's `overdue` covers only the open step's
@@ -61,7 +61,7 @@ async def home_page(visit: PortalRequestContext) -> Response:
         visit.api.get("/api/cabinet/v1/received"),
         visit.api.get(f"{INTAKE_API_PATH}/drafts"),
         visit.api.get(f"{INCOMPLETE_PACKAGES_PATH}/mine"),
-        fetch_account_security(visit),
+        fetch_login_limits_and_account_notices(visit),
     )
     return visit.render_page(
         "mine.html",
@@ -97,7 +97,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     part, cursor = query.get("part", ""), query.get("from")
     part = part if part in TASK_URGENCY_BY_QUEUE_TAB else "all"
-    page = {"part": API_PART_BY_QUEUE_TAB[part], "cursor": cursor, "limit": ROWS_PER_PAGE}
+    page = {"part": API_FILTER_BY_QUEUE_TAB[part], "cursor": cursor, "limit": ROWS_PER_PAGE}
     queue, waiting, sittings, payers, applications, counter_requests, switched_off, unanswered = await asyncio.gather(
         none_if_forbidden_or_not_found(visit.api.get("/api/notification/v1/work", **page, names="true")),
         none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/waiting")),
@@ -107,9 +107,9 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         _fetch_own_applications(visit),
         _fetch_account_change_requests(visit),
         fetch_recently_switched_off_policies(visit),
-        _count_unanswered_cases(visit),
+        _count_cases_with_unanswered_message(visit),
     )
-    queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(API_PART_BY_QUEUE_TAB.values(), 0)}
+    queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(API_FILTER_BY_QUEUE_TAB.values(), 0)}
     waiting = await add_hearing_deadlines_to_tasks(visit, waiting["items"] if waiting else [])
     at_sittings = group_commission_sitting_tasks_by_tab(visit, waiting)
     rows = queue["items"] + ([] if cursor else at_sittings[part])
@@ -117,7 +117,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
     return visit.render_page(
         "work.html",
         part=part,
-        counts={tab: queue["counts"][name] + len(at_sittings[tab]) for tab, name in API_PART_BY_QUEUE_TAB.items()},
+        counts={tab: queue["counts"][name] + len(at_sittings[tab]) for tab, name in API_FILTER_BY_QUEUE_TAB.items()},
         groups=_group_tasks_by_step(row for row in rows if not _is_escalated_to_user(visit, row)),
         escalated_groups=_group_tasks_by_step(row for row in rows if _is_escalated_to_user(visit, row)),
         selectable=_list_selectable_cases(visit, queue["items"]),
@@ -158,7 +158,7 @@ def _list_selectable_cases(visit: PortalRequestContext, tasks: Iterable[WorkQueu
     return cases if visit.handles_cases and len(cases) > 1 else []
 
 
-async def _count_unanswered_cases(visit: PortalRequestContext) -> int:
+async def _count_cases_with_unanswered_message(visit: PortalRequestContext) -> int:
     """Count the cases in which the applicant's message awaits an answer. Answering is not a step, so the queue omits them."""
     if not visit.oversees_cases and "chancellery" not in visit.roles:
         return 0
@@ -168,7 +168,7 @@ async def _count_unanswered_cases(visit: PortalRequestContext) -> int:
 
 
 async def _fetch_account_change_requests(visit: PortalRequestContext) -> Any:
-    """Fetch colleagues' requests to change an account, which heads and clerks confirm."""
+    """Fetch the requests to change a person's account that a colleague has made and that this head or clerk can confirm."""
     if "head" not in visit.roles and "chancellery" not in visit.roles:
         return None
     return await none_if_forbidden_or_not_found(visit.api.get(f"{INTAKE_API_PATH}/counter-requests"))

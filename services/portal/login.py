@@ -8,14 +8,14 @@ import httpx
 from starlette.responses import Response
 
 from services.portal import eds, session
-from services.portal.agencies.pages import AGENCY_FORM_INPUT, restore_agency_form
+from services.portal.agencies.pages import AGENCY_FORM_MARKER_INPUT_NAME, restore_agency_form
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.command import render_command_form
 from services.portal.competition.points_form import SIGNED_FORM_ID_INPUT as POINTS_FORM_INPUT
 from services.portal.competition.routes import restore_points_after_login
 from services.portal.form_signing import ForgedForm
-from services.portal.person.offices import OFFICE_INPUT, show_office_form_after_login
-from services.portal.region.pages import VALUES_FORM_INPUT, restore_values_page
+from services.portal.person.offices import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
+from services.portal.region.pages import SIGNED_FORM_SUBJECT_INPUT_NAME, restore_values_page
 from services.portal.second_factor.pages import render_second_factor_step
 from services.portal.sitting.results import restore_results_form_after_login
 from services.portal.visit import SECONDS_PER_YEAR, PortalRequestContext
@@ -54,7 +54,7 @@ async def log_in(visit: PortalRequestContext) -> Response:
 
 
 async def _authenticate(visit: PortalRequestContext, form: Mapping[str, str]) -> httpx.Response:
-    """Create a session with whichever proof the form has: a signature, a ticket with a code, or a password."""
+    """Create a session with the credentials in the login form: a digital signature, a second-factor code, or a password."""
     if form["signature"]:
         signed = {"text": form["text"], "signature": form["signature"], "number": form["number"] or None}
         return await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/certificate", json=signed)
@@ -93,11 +93,11 @@ async def _restore_interrupted_form(
     Return None if that form belongs to a different account.
     """
     try:
-        if VALUES_FORM_INPUT in saved_input:
+        if SIGNED_FORM_SUBJECT_INPUT_NAME in saved_input:
             return await restore_values_page(visit, saved_input)
-        if AGENCY_FORM_INPUT in saved_input:
+        if AGENCY_FORM_MARKER_INPUT_NAME in saved_input:
             return await restore_agency_form(visit, saved_input)
-        if OFFICE_INPUT in saved_input:
+        if OFFICE_CODE_INPUT_NAME in saved_input:
             return await show_office_form_after_login(visit, saved_input)
         if POINTS_FORM_INPUT in saved_input:
             return await restore_points_after_login(visit, saved_input)

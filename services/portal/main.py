@@ -26,7 +26,7 @@ from services.portal.case import (
     receipt_page,
 )
 from services.portal.case_file import archive as case_file
-from services.portal.catalogue.pages import archive_page, catalogue_page, public_service_page
+from services.portal.catalogue.pages import catalogue_page, expired_services_page, public_service_page
 from services.portal.command import command_form_page, download_document_to_sign, download_table_template
 from services.portal.competition import routes as competition
 from services.portal.cookies import HostCookiesMiddleware
@@ -105,7 +105,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/papers", verify_document_page, GET_AND_POST),
     ("/papers/{code:path}", document_by_verification_code_page, ()),
     ("/services", catalogue_page, ()),
-    ("/services/archive", archive_page, ()),
+    ("/services/archive", expired_services_page, ()),
     ("/services/{act}/{procedure}", public_service_page, ()),
     *register.ROUTES,
     ("/cases/{application:uuid}", case_page, ()),

@@ -12,7 +12,7 @@ from services.portal.visit import PortalRequestContext
 
 ResultT = TypeVar("ResultT")
 DOCUMENT_ISSUING_SERVICES = ("commission", "intake", "notification", "expertise")
-MAX_CODE_LENGTH = 100
+MAX_VERIFICATION_CODE_LENGTH = 100
 
 
 async def verify_document_page(visit: PortalRequestContext) -> Response:
@@ -22,7 +22,9 @@ async def verify_document_page(visit: PortalRequestContext) -> Response:
     form = await visit.request.form()
     if "code" in form:
         code = re.split("[/#]", str(form["code"]).strip())[-1]  # The visitor may paste the whole printed link.
-        return await (_download_document if "download" in form else _show_document)(visit, code[:MAX_CODE_LENGTH])
+        return await (_download_document if "download" in form else _show_document)(
+            visit, code[:MAX_VERIFICATION_CODE_LENGTH]
+        )
     file = form.get("file")
     content = await file.read() if isinstance(file, UploadFile) else b""
     try:
@@ -41,11 +43,11 @@ async def document_by_verification_code_page(visit: PortalRequestContext) -> Res
     """Show or download the document whose verification code is in the URL path. Earlier releases printed such links."""
     code = visit.request.path_params["code"]
     open_document = _download_document if code.endswith("/file") else _show_document
-    return await open_document(visit, code.removesuffix("/file")[:MAX_CODE_LENGTH])
+    return await open_document(visit, code.removesuffix("/file")[:MAX_VERIFICATION_CODE_LENGTH])
 
 
 async def _show_document(visit: PortalRequestContext, code: str) -> Response:
-    """Show the current content of the document with this code, to compare with a printed copy."""
+    """Show the current content of the document with this verification code, so that the user can compare it with a printout."""
     try:
         response = await _fetch_from_issuing_service(
             lambda api: visit.api.send_request("POST", f"{api}/searches", json={"code": code})

@@ -15,7 +15,7 @@ STATIC_DIR = Path(__file__).parent / "static"
 BASE_FILE_STEMS = ("portal", "records", "office")
 """The files that come first, in this order, because the other files build on them."""
 INDENTATION_AND_COMMENTS_PATTERN = re.compile(r"^ +|^/\*.*\*/\n|^//.*\n", re.MULTILINE)
-CACHE_FOR_EVER = "public, max-age=31536000, immutable"
+CACHE_FOREVER_HEADER_VALUE = "public, max-age=31536000, immutable"
 
 
 def read_minified(path: Path) -> str:
@@ -47,7 +47,7 @@ class StaticFile:
     async def serve(self, request: Request) -> Response:
         """Return the file. If the URL has an outdated fingerprint, as on a page loaded before an upgrade, forbid caching."""
         headers = {
-            "Cache-Control": CACHE_FOR_EVER if request.url.path == self.url else "no-store",
+            "Cache-Control": CACHE_FOREVER_HEADER_VALUE if request.url.path == self.url else "no-store",
             "Vary": "Accept-Encoding",
         }
         if "gzip" not in request.headers.get("accept-encoding", ""):

@@ -6,7 +6,7 @@ import hashlib
 from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESSIV
 
-TEXT_PREFIX = b"."
+PLAINTEXT_PREFIX = b"."
 """Prepended to every text before encryption, because some versions of OpenSSL refuse to encrypt an empty text."""
 
 
@@ -20,7 +20,7 @@ class TextCipher:
         self._cipher = AESSIV(hashlib.sha512(b"text encryption:" + secret).digest())
 
     def encrypt(self, account: str, text: str) -> str:
-        encrypted = self._cipher.encrypt(TEXT_PREFIX + text.encode(), [account.encode()])
+        encrypted = self._cipher.encrypt(PLAINTEXT_PREFIX + text.encode(), [account.encode()])
         return base64.urlsafe_b64encode(encrypted).decode().rstrip("=")
 
     def decrypt(self, account: str, encrypted: str) -> str:
@@ -29,4 +29,4 @@ class TextCipher:
             text = self._cipher.decrypt(base64.urlsafe_b64decode(f"{encrypted}=="), [account.encode()])
         except (InvalidTag, ValueError):
             return ""
-        return text.removeprefix(TEXT_PREFIX).decode()
+        return text.removeprefix(PLAINTEXT_PREFIX).decode()

@@ -148,7 +148,7 @@ class PortalRequestContext:
 
     @property
     def work_path(self) -> str:
-        """The address of the user's own work or applications."""
+        """The URL path of an official's work queue, or of an applicant's list of applications."""
         return "/work" if self.start_page == "overview" else "/"
 
     @property

@@ -16,7 +16,7 @@ from services.intake.feed.subscription import get_agency_feed
 from services.intake.register.rows import get_register_outcome
 from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
 from services.notification.cabinet.messages import build_messages_with_trigger_events
-from services.portal.selection.actions import select_batch_commands
+from services.portal.selection.actions import select_commands_allowed_in_bulk
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.questions import build_answer_path
@@ -194,7 +194,7 @@ async def test_fee_reported_unpaid_after_admission_is_shown_and_can_be_paid(coun
     commands = (await counter.get(f"/applications/{application}/commands", Role.EXECUTOR)).json()
     admission = next(command for command in commands if command["name"] == "admit")
     assert [line["value"] for line in admission["says"]] == ["Not confirmed: check the receipt"]
-    assert "admit" not in select_batch_commands(commands)
+    assert "admit" not in select_commands_allowed_in_bulk(commands)
     assert (await admit(counter, application)).status_code == 200
     await answer(counter, gateway, application, "no")
     unpaid = await counter.get_application(application)

@@ -9,7 +9,7 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
-from services.portal.logs.security_log import ENTRY_KINDS_BY_CHOICE
+from services.portal.logs.security_log import ENTRY_KINDS_BY_FILTER_OPTION
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.store.security_log import (
@@ -94,7 +94,7 @@ def test_anonymous_refusals_from_many_addresses_share_a_limit() -> None:
 
 def test_every_kind_and_way_has_a_title_and_every_kind_a_filter() -> None:
     assert {*SecurityEntryKind, *LoginWay} <= load_display_names("security_log").keys()
-    assert sorted(chain(*ENTRY_KINDS_BY_CHOICE.values())) == sorted(SecurityEntryKind)
+    assert sorted(chain(*ENTRY_KINDS_BY_FILTER_OPTION.values())) == sorted(SecurityEntryKind)
 
 
 @pytest.mark.parametrize(

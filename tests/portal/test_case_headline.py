@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.portal.case_headline import INCIDENTAL_MESSAGE_TEMPLATES, select_headline_message
+from services.portal.case_headline import NON_HEADLINE_MESSAGE_TEMPLATES, select_headline_message
 from services.portal.formatting import PageFormatter
 from shared.procedure.messages import load_built_in_messages
 
@@ -33,7 +33,7 @@ def test_headline_is_a_message_only_while_it_is_true(templates, state, expected)
 
 
 def test_incidental_messages_exist():
-    assert set(load_built_in_messages()) >= INCIDENTAL_MESSAGE_TEMPLATES
+    assert set(load_built_in_messages()) >= NON_HEADLINE_MESSAGE_TEMPLATES
 
 
 @pytest.mark.parametrize(

@@ -9,9 +9,9 @@ import pytest
 
 from services.portal.selection.actions import (
     SelectedCase,
-    list_partial_actions,
-    list_shared_actions,
-    select_batch_commands,
+    list_actions_open_to_some_cases,
+    list_actions_shared_by_all_cases,
+    select_commands_allowed_in_bulk,
 )
 from tests.portal.test_pages import fake_token, portal_browser, stub_api
 
@@ -23,7 +23,7 @@ def build_offer(name: str, **fields: Any) -> dict[str, Any]:
 
 
 def build_case(*offers: dict[str, Any]) -> SelectedCase:
-    return SelectedCase(str(uuid4()), "SZK/2015/000001", "Күләш", "", False, select_batch_commands(offers))
+    return SelectedCase(str(uuid4()), "SZK/2015/000001", "Күләш", "", False, select_commands_allowed_in_bulk(offers))
 
 
 def build_notice(*channels: str) -> dict[str, Any]:
@@ -31,25 +31,34 @@ def build_notice(*channels: str) -> dict[str, Any]:
 
 
 def test_common_form_has_only_the_options_that_every_case_allows() -> None:
-    [action] = list_shared_actions([build_case(build_notice("cabinet", "paper")), build_case(build_notice("paper"))])
+    [action] = list_actions_shared_by_all_cases(
+        [build_case(build_notice("cabinet", "paper")), build_case(build_notice("paper"))]
+    )
     assert [option["const"] for option in action["form"]["properties"]["channel"]["oneOf"]] == ["paper"]
-    assert list_shared_actions([build_case(build_notice("cabinet")), build_case(build_notice("paper"))]) == []
+    assert (
+        list_actions_shared_by_all_cases([build_case(build_notice("cabinet")), build_case(build_notice("paper"))]) == []
+    )
 
 
 def test_each_case_keeps_its_own_fixed_values() -> None:
-    [action] = list_shared_actions([build_case(build_offer("pass-on", step={"const": s})) for s in ("send", "akim")])
+    [action] = list_actions_shared_by_all_cases(
+        [build_case(build_offer("pass-on", step={"const": s})) for s in ("send", "akim")]
+    )
     assert [case["fixed"] for case in action["cases"]] == [{"step": "send"}, {"step": "akim"}]
 
 
 def test_signatures_and_findings_stay_single() -> None:
     offers = (build_offer("prepare-result", signature={"format": "signature"}), build_offer("compute-income"))
-    assert select_batch_commands(offers) == {}
+    assert select_commands_allowed_in_bulk(offers) == {}
 
 
 def test_cases_at_different_steps_are_offered_each_step_separately() -> None:
     cases = [build_case(build_offer(name)) for name in ("pass-on", "inquire", "pass-on")]
-    assert list_shared_actions(cases) == []
-    assert [(a["name"], len(a["ids"])) for a in list_partial_actions(cases, [])] == [("pass-on", 2), ("inquire", 1)]
+    assert list_actions_shared_by_all_cases(cases) == []
+    assert [(a["name"], len(a["ids"])) for a in list_actions_open_to_some_cases(cases, [])] == [
+        ("pass-on", 2),
+        ("inquire", 1),
+    ]
 
 
 @pytest.mark.parametrize(("count", "expected"), [(0, "No case is selected"), (51, "at most 50 cases")])

@@ -61,7 +61,8 @@ APPLICATION_STATE_COLUMNS_SQL = (
 )
 SELECT_APPLICATION_SQL = f"select {APPLICATION_STATE_COLUMNS_SQL} from views.cabinet v where subject = $1"
 SELECT_ACCOUNT_APPLICATIONS_SQL = (
-    f"select {APPLICATION_STATE_COLUMNS_SQL} from views.cabinet v where (account = $1 or (representative = $1 and represented_until > $5))"
+    f"select {APPLICATION_STATE_COLUMNS_SQL} from views.cabinet v"
+    " where (account = $1 or (representative = $1 and represented_until > $5))"
     " and ($2::timestamptz is null or (registered_at, subject) < ($2, $3))"
     " order by registered_at desc, subject desc limit $4"
 )

@@ -8,21 +8,21 @@ from starlette.datastructures import FormData
 
 from shared.texts.pasted import remove_invisible_characters
 
-RIGHTS_BY_GROUP = {
+ACCESS_RIGHTS_BY_GROUP = {
     "nameless": ("cases", "terms", "money", "evaluations"),
     "personal": ("people", "lookup", "pay", "answers", "applications", "benefits", "portal"),
 }
 """An agency's possible access rights. The form lists those that reveal personal data apart: they need a stronger legal ground."""
-QUESTIONS = ("alive", "resident", "small-business", "tax-arrears", "fee-paid")
+AGENCY_QUESTION_CODES = ("alive", "resident", "small-business", "tax-arrears", "fee-paid")
 TEXT_FIELDS = ("title", "ground")
 OPTIONAL_TEXT_FIELDS = ("hook", "issuer", "audience", "keys")
 LIST_FIELDS = ("rights", "procedures", "questions")
-FIELDS_BY_RIGHT = {"answers": ("questions",), "portal": ("issuer", "audience", "keys")}
+EXTRA_FIELDS_BY_ACCESS_RIGHT = {"answers": ("questions",), "portal": ("issuer", "audience", "keys")}
 """The form fields that apply only if the agency has a certain access right, by that right."""
 FIELD_NAMES = ("name", *TEXT_FIELDS, *LIST_FIELDS, *OPTIONAL_TEXT_FIELDS)
 
 
-def read_submitted_values(form: FormData) -> dict[str, Any]:
+def read_agency_form_values(form: FormData) -> dict[str, Any]:
     """Return the values that the user entered in the agency form, in the shape that the form's template expects."""
     names = ("name", "version", *TEXT_FIELDS, *OPTIONAL_TEXT_FIELDS)
     texts = {name: remove_invisible_characters(str(form.get(name, ""))).strip() for name in names}
@@ -30,29 +30,29 @@ def read_submitted_values(form: FormData) -> dict[str, Any]:
     return {**texts, **lists, "kafka": "kafka" in form}
 
 
-def build_initial_values(agency: Mapping[str, Any]) -> dict[str, Any]:
+def build_initial_agency_form_values(agency: Mapping[str, Any]) -> dict[str, Any]:
     texts = {name: agency[name] or "" for name in (*TEXT_FIELDS, *OPTIONAL_TEXT_FIELDS)}
     keys = json.dumps(agency["keys"], indent=1) if agency["keys"] else ""
     return {**texts, **{name: agency[name] for name in (*LIST_FIELDS, "kafka", "version")}, "keys": keys}
 
 
-def build_request_body(typed: Mapping[str, Any]) -> dict[str, Any]:
+def build_agency_request_body(typed: Mapping[str, Any]) -> dict[str, Any]:
     body = {name: typed[name] for name in (*TEXT_FIELDS, *LIST_FIELDS, "kafka")}
     body |= {name: typed[name] or None for name in OPTIONAL_TEXT_FIELDS}
-    return body | {"keys": _parse_key_set(typed["keys"]) if typed["keys"] else None}
+    return body | {"keys": _parse_json_web_key_set(typed["keys"]) if typed["keys"] else None}
 
 
-def build_change_body(typed: Mapping[str, Any], agency: Mapping[str, Any]) -> dict[str, Any]:
+def build_agency_update_body(typed: Mapping[str, Any], agency: Mapping[str, Any]) -> dict[str, Any]:
     """Return the request body that updates an agency.
 
     If the agency loses an access right, the fields of that right are left out, so that the API removes them.
     """
     lost_rights = set(agency["rights"]).difference(typed["rights"])
-    unused = {name for right in lost_rights for name in FIELDS_BY_RIGHT.get(right, ())}
-    return {name: value for name, value in build_request_body(typed).items() if name not in unused}
+    unused = {name for right in lost_rights for name in EXTRA_FIELDS_BY_ACCESS_RIGHT.get(right, ())}
+    return {name: value for name, value in build_agency_request_body(typed).items() if name not in unused}
 
 
-def _parse_key_set(text: str) -> dict[str, Any]:
+def _parse_json_web_key_set(text: str) -> dict[str, Any]:
     """Parse a pasted JSON Web Key Set. Invalid text becomes an empty set, which the API refuses with an explanation."""
     try:
         key_set = json.loads(text)
@@ -63,7 +63,7 @@ def _parse_key_set(text: str) -> dict[str, Any]:
 
 
 def list_field_errors(problem: Mapping[str, Any]) -> dict[str, str]:
-    """Return the message for each input that the API has refused."""
+    """Return an error message for each input of the agency form that the API has rejected."""
     errors = {error["pointer"].strip("/").partition("/")[0]: error for error in problem.get("errors") or ()}
     return {name: _format_error(errors[name]) for name in FIELD_NAMES if name in errors}
 

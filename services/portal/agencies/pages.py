@@ -1,4 +1,4 @@
-"""The pages on which the operator adds, changes and ends outside agencies. An auditor may read them."""
+"""The pages on which the operator adds outside agencies, changes their settings and ends their access. Auditors may read them."""
 
 from collections.abc import Awaitable, Mapping
 from hashlib import sha256
@@ -13,14 +13,14 @@ from services.portal.session import render_login
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 AGENCIES_API_PATH = f"{INTAKE_API_PATH}/agencies"
-AGENCY_FORM_INPUT = "agency-form"
+AGENCY_FORM_MARKER_INPUT_NAME = "agency-form"
 """The name of the hidden, signed input that ties the form to the user's account and to the agency being edited."""
 SHOWN_SECRETS_COOKIE = "secrets-shown"
 """The cookie that identifies the last form whose response showed an agency's secrets, so that a reload does not show them."""
 
 
-def is_delivery_interrupted(agency: Mapping[str, Any]) -> bool:
-    """Return whether an active agency's webhook is paused, or its webhook or topic fails."""
+def is_event_delivery_interrupted(agency: Mapping[str, Any]) -> bool:
+    """Return whether events do not reach an active agency, because its webhook is paused or its webhook or Kafka topic fails."""
     is_failing = any(delivery["failing_since"] for delivery in agency["deliveries"])
     return not agency["ended_at"] and bool(agency["hook_paused_at"] or is_failing)
 
@@ -36,17 +36,17 @@ async def agency_page(visit: PortalRequestContext) -> Response:
 
 async def add_agency_page(visit: PortalRequestContext) -> Response:
     if visit.request.method == "POST":
-        return await _keep_form_across_login(visit, _add_agency(visit))
+        return await _keep_form_input_if_session_expired(visit, _add_agency(visit))
     _require_operator(visit)
-    return await _render_form(visit, None, {})
+    return await _render_agency_form(visit, None, {})
 
 
 async def change_agency_page(visit: PortalRequestContext) -> Response:
     if visit.request.method == "POST":
-        return await _keep_form_across_login(visit, _change_agency(visit))
+        return await _keep_form_input_if_session_expired(visit, _change_agency(visit))
     _require_operator(visit)
     agency = await _fetch_agency(visit)
-    return await _render_form(visit, agency, form.build_initial_values(agency))
+    return await _render_agency_form(visit, agency, form.build_initial_agency_form_values(agency))
 
 
 async def restore_agency_form(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
@@ -54,13 +54,13 @@ async def restore_agency_form(visit: PortalRequestContext, kept: Mapping[str, li
 
     Raises ForgedForm if the form belongs to another account.
     """
-    name = visit.signer.verify(visit.account_id, kept[AGENCY_FORM_INPUT][0])["name"]
+    name = visit.signer.verify(visit.account_id, kept[AGENCY_FORM_MARKER_INPUT_NAME][0])["name"]
     agency = await visit.api.get(f"{AGENCIES_API_PATH}/{name}") if name else None
     sent = FormData([(field, value) for field, values in kept.items() for value in values])
-    return await _render_form(visit, agency, form.read_submitted_values(sent))
+    return await _render_agency_form(visit, agency, form.read_agency_form_values(sent))
 
 
-async def _keep_form_across_login(visit: PortalRequestContext, handling: Awaitable[Response]) -> Response:
+async def _keep_form_input_if_session_expired(visit: PortalRequestContext, handling: Awaitable[Response]) -> Response:
     try:
         return await handling
     except ApiError as error:
@@ -72,50 +72,58 @@ async def _keep_form_across_login(visit: PortalRequestContext, handling: Awaitab
 
 
 async def _add_agency(visit: PortalRequestContext) -> Response:
-    typed = form.read_submitted_values(await visit.request.form())
-    body = {"name": typed["name"], **form.build_request_body(typed)}
+    typed = form.read_agency_form_values(await visit.request.form())
+    body = {"name": typed["name"], **form.build_agency_request_body(typed)}
     try:
-        return await _issue_secrets(visit, typed["name"], AGENCIES_API_PATH, body)
+        return await _issue_and_show_agency_secrets(visit, typed["name"], AGENCIES_API_PATH, body)
     except ApiError as error:
         if error.status in (401, 403):
             raise
-        return await _render_form(visit, None, typed, error)
+        return await _render_agency_form(visit, None, typed, error)
 
 
 async def _change_agency(visit: PortalRequestContext) -> Response:
     """Save the form that edits an agency. If another user changed the agency meanwhile, show its current settings instead."""
-    agency, typed = await _fetch_agency(visit), form.read_submitted_values(await visit.request.form())
+    agency, typed = await _fetch_agency(visit), form.read_agency_form_values(await visit.request.form())
     version = encode_path_segment(typed["version"])
     headers = {"Idempotency-Key": await _read_idempotency_key(visit), "If-Match": f'"{version}"'}
     try:
-        await visit.api.send_request("PATCH", _get_api_path(visit), headers, json=form.build_change_body(typed, agency))
+        await visit.api.send_request(
+            "PATCH", _build_agency_api_path(visit), headers, json=form.build_agency_update_body(typed, agency)
+        )
     except ApiError as error:
         if error.status in (401, 403):
             raise
         is_outdated = version != str(agency["version"])
-        return await _render_form(visit, agency, form.build_initial_values(agency) if is_outdated else typed, error)
+        return await _render_agency_form(
+            visit, agency, form.build_initial_agency_form_values(agency) if is_outdated else typed, error
+        )
     return _redirect_to_agency(visit, agency["name"], "agency-saved")
 
 
 async def renew_secrets_page(visit: PortalRequestContext) -> Response:
     if visit.request.method != "POST":
-        return await _render_confirmation(visit, "renew")
-    return await _issue_secrets(visit, visit.request.path_params["name"], f"{_get_api_path(visit)}/renewals", None)
+        return await _render_action_confirmation_page(visit, "renew")
+    return await _issue_and_show_agency_secrets(
+        visit, visit.request.path_params["name"], f"{_build_agency_api_path(visit)}/renewals", None
+    )
 
 
 async def resume_webhook(visit: PortalRequestContext) -> Response:
-    await visit.api.send_command("POST", f"{_get_api_path(visit)}/resumption", await _read_idempotency_key(visit))
+    await visit.api.send_command(
+        "POST", f"{_build_agency_api_path(visit)}/resumption", await _read_idempotency_key(visit)
+    )
     return _redirect_to_agency(visit, visit.request.path_params["name"], "agency-resumed")
 
 
 async def end_agency_page(visit: PortalRequestContext) -> Response:
     if visit.request.method != "POST":
-        return await _render_confirmation(visit, "end")
-    await visit.api.send_command("POST", f"{_get_api_path(visit)}/end", await _read_idempotency_key(visit))
+        return await _render_action_confirmation_page(visit, "end")
+    await visit.api.send_command("POST", f"{_build_agency_api_path(visit)}/end", await _read_idempotency_key(visit))
     return _redirect_to_agency(visit, visit.request.path_params["name"], "agency-ended")
 
 
-async def _issue_secrets(visit: PortalRequestContext, name: str, path: str, body: object) -> Response:
+async def _issue_and_show_agency_secrets(visit: PortalRequestContext, name: str, path: str, body: object) -> Response:
     """Send a command that returns an agency's secrets, and show them without a redirect, so that no URL or cookie holds them."""
     key = await _read_idempotency_key(visit)
     form_digest = sha256(f"{key} {path} {body}".encode()).hexdigest()
@@ -128,7 +136,7 @@ async def _issue_secrets(visit: PortalRequestContext, name: str, path: str, body
     return visit.render_page("agencies/secrets.html", secrets=secrets, url=url, is_renewal=body is None)
 
 
-async def _render_form(
+async def _render_agency_form(
     visit: PortalRequestContext,
     agency: Mapping[str, Any] | None,
     typed: Mapping[str, Any],
@@ -144,12 +152,12 @@ async def _render_form(
         problem=problem,
         wrong=form.list_field_errors(problem),
         procedures=await _fetch_procedures(visit),
-        rights_by_group=form.RIGHTS_BY_GROUP,
-        questions=form.QUESTIONS,
+        rights_by_group=form.ACCESS_RIGHTS_BY_GROUP,
+        questions=form.AGENCY_QUESTION_CODES,
     )
 
 
-async def _render_confirmation(visit: PortalRequestContext, action: str) -> Response:
+async def _render_action_confirmation_page(visit: PortalRequestContext, action: str) -> Response:
     _require_operator(visit)
     return visit.render_page("agencies/confirm.html", agency=await _fetch_agency(visit), action=action)
 
@@ -164,7 +172,7 @@ def _redirect_to_agency(visit: PortalRequestContext, name: str, message_key: str
     return visit.redirect_with_message(visit.translate(message_key), f"/agencies/{encode_path_segment(name)}")
 
 
-def _get_api_path(visit: PortalRequestContext) -> str:
+def _build_agency_api_path(visit: PortalRequestContext) -> str:
     return f"{AGENCIES_API_PATH}/{encode_path_segment(visit.request.path_params['name'])}"
 
 
@@ -173,7 +181,7 @@ async def _read_idempotency_key(visit: PortalRequestContext) -> str:
 
 
 async def _fetch_agency(visit: PortalRequestContext) -> dict[str, Any]:
-    return dict(await visit.api.get(_get_api_path(visit)))
+    return dict(await visit.api.get(_build_agency_api_path(visit)))
 
 
 async def _fetch_procedures(visit: PortalRequestContext) -> dict[str, Any]:

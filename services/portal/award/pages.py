@@ -9,11 +9,11 @@ from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
 from services.portal.visit import PageRoute, PortalRequestContext
 
 BUDGETS_PATH = "/api/commission/v1/budgets"
-CALLS_PATH = "/api/commission/v1/calls"
+CALLS_FOR_APPLICATIONS_API_PATH = "/api/commission/v1/calls"
 
 
 async def budgets_page(visit: PortalRequestContext) -> Response:
-    """Show the budgets of all the user's providers, or of the one in the URL."""
+    """Show the budgets of all service providers for which the user works, or of the provider named in the URL."""
     code = visit.request.path_params.get("provider")
     providers: list[dict[str, Any]] = [p for p in await visit.api.get(BUDGETS_PATH) if code in (None, p["provider"])]
     if code and not providers:
@@ -23,7 +23,7 @@ async def budgets_page(visit: PortalRequestContext) -> Response:
     commands = {provider["provider"]: offers for provider, offers in zip(own, lists, strict=True)}
     calls = [
         call
-        for call in await none_if_forbidden_or_not_found(visit.api.get(CALLS_PATH)) or ()
+        for call in await none_if_forbidden_or_not_found(visit.api.get(CALLS_FOR_APPLICATIONS_API_PATH)) or ()
         if code in (None, call["provider"])
     ]
     return visit.render_page("award/budgets.html", providers=providers, commands=commands, calls=calls)

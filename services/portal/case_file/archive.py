@@ -27,7 +27,7 @@ from services.portal.visit import (
 MAX_FILE_NAME_CHARACTERS = 70
 """Keeps a file name within the 255 bytes that file systems allow, even if every character takes three bytes."""
 UNSAFE_IN_FILE_NAMES_PATTERN = re.compile(r"[^\w,.№ -]+")
-DECISION_KINDS = ("refusal", "decision", "extract")
+DECISION_DOCUMENT_KINDS = ("refusal", "decision", "extract")
 MISSING_DOCUMENT_HTTP_STATUSES = (403, 404, 409, 410, 422)
 """If fetching a document gives one of these statuses, the index marks it as missing. Any other error aborts the download."""
 
@@ -110,7 +110,7 @@ async def stream_archive(
     with ZipFile(buffer, "w") as archive:
         for number, document in enumerate(documents, 1):
             title, file = document["title"][:1].upper() + document["title"][1:], None
-            if cancelled and document["kind"] in DECISION_KINDS:
+            if cancelled and document["kind"] in DECISION_DOCUMENT_KINDS:
                 title = visit.translate("case-file-cancelled").format(title)
             try:
                 response = await visit.api.send_request("GET", document["href"], timeout=DOWNLOAD_TIMEOUT_SECONDS)
@@ -119,7 +119,7 @@ async def stream_archive(
                     raise
             else:
                 extension = mimetypes.guess_extension(response.headers["content-type"].partition(";")[0]) or ""
-                file = f"{number:0{digits}} {_make_file_name(title)}{extension}"
+                file = f"{number:0{digits}} {_make_safe_file_name(title)}{extension}"
                 archive.writestr(file, response.content)
                 yield buffer.drain()
             entries.append(IndexEntry(title, file))
@@ -130,7 +130,7 @@ async def stream_archive(
     yield buffer.drain()
 
 
-def _make_file_name(title: str) -> str:
+def _make_safe_file_name(title: str) -> str:
     return UNSAFE_IN_FILE_NAMES_PATTERN.sub("-", title)[:MAX_FILE_NAME_CHARACTERS].strip(" .-")
 
 

@@ -28,8 +28,8 @@ async def catalogue_page(visit: PortalRequestContext) -> Response:
     return visit.render_page("catalogue/services.html", services=current, has_archive=bool(ended))
 
 
-async def archive_page(visit: PortalRequestContext) -> Response:
-    """List the services whose act is no longer in force. Every installation has some, among the built-in acts."""
+async def expired_services_page(visit: PortalRequestContext) -> Response:
+    """List the public services whose legal act is no longer in force. Some of the built-in acts are such."""
     _, ended = await _fetch_current_and_ended_services(visit)
     return visit.render_page("catalogue/archive.html", services=ended)
 
@@ -59,7 +59,7 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
         procedure=service["procedure"],
         guide=guide,
         benefits=sorted(guide["benefits"], key=lambda benefit: Decimal(benefit["tenge"] or 0), reverse=True),
-        offices=_select_receiving_offices(offices, guide),
+        offices=_select_offices_accepting_applications(offices, guide),
         eligibility=_select_eligibility_text(offices, service, guide),
         year=statistics["year"],
         results=next((line for line in statistics["items"] if line["procedure"] == service["code"]), None),
@@ -84,7 +84,7 @@ def _find_last_day_of_ended_service(visit: PortalRequestContext, service: Mappin
     return str(date.fromisoformat(until) - timedelta(days=1))
 
 
-def _select_receiving_offices(offices: list[Any], guide: Mapping[str, Any]) -> list[Any]:
+def _select_offices_accepting_applications(offices: list[Any], guide: Mapping[str, Any]) -> list[Any]:
     """Return the offices that accept applications and have an address, in the order of the regulation."""
     return [
         office

@@ -6,12 +6,12 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.competition.points_form import Json, is_any_point_typed, read_points
+from services.portal.competition.points_form import Json, are_any_points_entered, read_points
 from services.portal.sitting.page import SITTINGS_PATH
 from services.portal.visit import PortalRequestContext
 
 
-async def paper_points_page(visit: PortalRequestContext) -> Response:
+async def paper_score_sheet_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     return await render_score_sheet_form(visit, str(params["sitting"]), str(params["member"]))
 
@@ -25,7 +25,7 @@ async def render_score_sheet_form(
     problem: Mapping[str, Any] | None = None,
     status: int = 200,
 ) -> Response:
-    """Show the form with the applications that this member has not scored yet.
+    """Show the form for entering a commission member's points, with the applications that the member has not scored yet.
 
     They are sorted by application number, which is easier to match with the paper sheet than their place in the
     ranking.
@@ -53,7 +53,7 @@ async def submit_score_sheet_form(visit: PortalRequestContext, form: Json, typed
     ranking = await visit.api.get(f"{SITTINGS_PATH}/{sitting_id}/ranking")
     rows, errors = [], dict[str, str]()
     for application in (row["application"] for row in ranking["rows"]):
-        if is_any_point_typed(ranking["criteria"], typed, application):
+        if are_any_points_entered(ranking["criteria"], typed, application):
             points, wrong = read_points(visit, ranking["criteria"], typed, application)
             rows.append({"application": application, "member": member, "points": points})
             errors |= wrong

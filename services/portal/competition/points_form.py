@@ -26,5 +26,5 @@ def read_points(
     return points, errors
 
 
-def is_any_point_typed(criteria: Sequence[Json], typed: Mapping[str, str], application: str) -> bool:
+def are_any_points_entered(criteria: Sequence[Json], typed: Mapping[str, str], application: str) -> bool:
     return any(typed.get(f"{application}.{criterion['code']}", "").strip() for criterion in criteria)

@@ -1,4 +1,4 @@
-"""The pages of a competition: a sitting's ranking, the confirmation before closing it, and a call for applications' budget."""
+"""The pages of a competition: the ranking of applications, the confirmation before closing it, and the competition's budget."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -6,7 +6,7 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.award.pages import CALLS_PATH
+from services.portal.award.pages import CALLS_FOR_APPLICATIONS_API_PATH
 from services.portal.sitting.page import SITTINGS_PATH
 from services.portal.visit import PortalRequestContext
 
@@ -58,6 +58,8 @@ async def _render_ranking(
     )
 
 
-async def call_page(visit: PortalRequestContext) -> Response:
+async def call_for_applications_page(visit: PortalRequestContext) -> Response:
     path = "{act}/{procedure}/{call}".format_map(visit.request.path_params)
-    return visit.render_page("competition/call.html", call=await visit.api.get(f"{CALLS_PATH}/{path}"))
+    return visit.render_page(
+        "competition/call.html", call=await visit.api.get(f"{CALLS_FOR_APPLICATIONS_API_PATH}/{path}")
+    )

@@ -6,14 +6,14 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.competition.paper import paper_points_page, render_score_sheet_form, submit_score_sheet_form
+from services.portal.competition.paper import paper_score_sheet_page, render_score_sheet_form, submit_score_sheet_form
 from services.portal.competition.points_form import SIGNED_FORM_ID_INPUT
-from services.portal.competition.ranking import call_page, close_ranking_page, ranking_page
-from services.portal.competition.scoring import render_scoring, scoring_page, submit_own_points
+from services.portal.competition.ranking import call_for_applications_page, close_ranking_page, ranking_page
+from services.portal.competition.scoring import render_scoring_page, scoring_page, submit_own_points
 from services.portal.session import render_login
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
-MAX_POINTS_FIELDS = 6100
+MAX_POINTS_FORM_FIELDS = 6100
 """The most inputs that a points form may have. It is enough for the longest agenda: 200 applications with 30 criteria each."""
 
 
@@ -22,7 +22,7 @@ async def submit_points(visit: PortalRequestContext) -> Response:
 
     If the session has ended, show the login page and carry the typed points through it.
     """
-    submitted = await visit.request.form(max_fields=MAX_POINTS_FIELDS)
+    submitted = await visit.request.form(max_fields=MAX_POINTS_FORM_FIELDS)
     typed = {name: value for name, value in submitted.items() if isinstance(value, str) and value}
     try:
         if visit.api.token:
@@ -44,14 +44,14 @@ async def restore_points_after_login(visit: PortalRequestContext, kept: Mapping[
     form = visit.signer.verify(visit.account_id, typed[SIGNED_FORM_ID_INPUT])
     if "member" in form:
         return await render_score_sheet_form(visit, form["sitting"], form["member"], typed)
-    return await render_scoring(visit, form["sitting"], form["item"], typed)
+    return await render_scoring_page(visit, form["sitting"], form["item"], typed)
 
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/sittings/{sitting:uuid}/points", scoring_page, ()),
     ("/sittings/{sitting:uuid}/points", submit_points, ("POST",)),
-    ("/sittings/{sitting:uuid}/points/{member:uuid}", paper_points_page, ()),
+    ("/sittings/{sitting:uuid}/points/{member:uuid}", paper_score_sheet_page, ()),
     ("/sittings/{sitting:uuid}/ranking", ranking_page, ()),
     ("/sittings/{sitting:uuid}/ranking/closing", close_ranking_page, GET_AND_POST),
-    ("/calls/{act}/{procedure}/{call}", call_page, ()),
+    ("/calls/{act}/{procedure}/{call}", call_for_applications_page, ()),
 )

@@ -13,13 +13,13 @@ from services.portal.visit import PortalRequestContext
 
 
 async def scoring_page(visit: PortalRequestContext) -> Response:
-    """Show the application in the URL, or else the first one that waits for this member's points."""
-    return await render_scoring(
+    """Show the scoring form for the application in the URL, or else for the first one that this member has not scored."""
+    return await render_scoring_page(
         visit, str(visit.request.path_params["sitting"]), visit.request.query_params.get("item")
     )
 
 
-async def render_scoring(
+async def render_scoring_page(
     visit: PortalRequestContext,
     sitting_id: str,
     application: str | None,
@@ -48,13 +48,13 @@ async def render_scoring(
 
 
 async def submit_own_points(visit: PortalRequestContext, form: Json, typed: Mapping[str, str]) -> Response:
-    """Record the points of the application that the signed `form` names, and go on to the next one."""
+    """Record the commission member's points for one application, and go on to the next application."""
     sitting_id, application = form["sitting"], form["item"]
     path = f"{SITTINGS_PATH}/{sitting_id}"
     own = await visit.api.get(f"{path}/points")
     points, errors = read_points(visit, own["criteria"], typed, application)
     if errors:
-        return await render_scoring(visit, sitting_id, application, typed, errors, status=422)
+        return await render_scoring_page(visit, sitting_id, application, typed, errors, status=422)
     try:
         await visit.api.send_command(
             "POST", f"{path}/items/{application}/points", typed.get("key", ""), json={"points": points}
@@ -63,6 +63,6 @@ async def submit_own_points(visit: PortalRequestContext, form: Json, typed: Mapp
         if refused.status == 401:
             raise
         problem = visit.describe_error(refused)
-        return await render_scoring(visit, sitting_id, application, typed, None, problem, refused.status)
+        return await render_scoring_page(visit, sitting_id, application, typed, None, problem, refused.status)
     message = visit.translate("own-points-recorded").format(sum(points.values()))
     return visit.redirect_with_message(message, f"/sittings/{sitting_id}/points")

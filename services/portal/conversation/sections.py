@@ -24,7 +24,7 @@ COMMANDS_IN_OWN_SECTIONS = frozenset((*COMMANDS_WITH_INLINE_FORM, *MISTAKE_CORRE
 
 
 async def fetch_conversation(visit: PortalRequestContext, application: str) -> dict[str, Any] | None:
-    """Return the case's thread and notes, or None if the user may not read them."""
+    """Return the messages between applicant and office, and the officials' notes, or None if the user may not read them."""
     is_insider = visit.handles_cases or "auditor" in visit.roles
     if not (is_insider or visit.is_applicant):
         return None
@@ -54,7 +54,7 @@ async def prepare_inline_forms(visit: PortalRequestContext, commands: Sequence[C
     }
 
 
-def group_mistake_commands(commands: Sequence[Command]) -> dict[str, list[Command]]:
+def group_mistake_correction_commands(commands: Sequence[Command]) -> dict[str, list[Command]]:
     return {
         name: [c for c in commands if c["name"] == name and not c["blocked"]] for name in MISTAKE_CORRECTION_COMMANDS
     }

@@ -14,8 +14,8 @@ from services.portal.api_client import ApiError, encode_path_segment
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 DEMONSTRATION_API = "/api/demonstration/v1"
-FILLING_PATH = "/demonstration/filling"
-EXAMPLES_PATH = "/demonstration/examples"
+SAMPLE_CASES_PROGRESS_PAGE_PATH = "/demonstration/filling"
+EXAMPLE_CASES_PAGE_PATH = "/demonstration/examples"
 CASE_PLAYBACK_CONTROLS = ("step", "resume", "stop")
 
 
@@ -37,11 +37,11 @@ async def demonstration_page(visit: PortalRequestContext) -> Response:
     if not visit.is_demonstration:
         return _render_not_found(visit)
     if visit.request.method != "POST":
-        return await _render_first_page(visit)
+        return await _render_demo_start_page(visit)
     try:
         return await _enter_demo_office(visit, (await visit.read_form()).get("person", ""))
     except ApiError as problem:
-        return await _render_first_page(visit, problem)
+        return await _render_demo_start_page(visit, problem)
 
 
 async def _enter_demo_office(visit: PortalRequestContext, handle: str) -> Response:
@@ -60,11 +60,13 @@ async def _enter_demo_office(visit: PortalRequestContext, handle: str) -> Respon
             await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{play['id']}/stop")
     wanted = {"cases": office["cases"], "example_office": is_example_office}
     filling = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/fillings", json=wanted)
-    await _log_in_as(visit, handle)
-    return visit.redirect(_choose_office_start_page(visit) if filling.json()["state"] == "ended" else FILLING_PATH)
+    await _log_in_as_demo_user(visit, handle)
+    return visit.redirect(
+        _choose_office_start_page(visit) if filling.json()["state"] == "ended" else SAMPLE_CASES_PROGRESS_PAGE_PATH
+    )
 
 
-async def _log_in_as(visit: PortalRequestContext, handle: str) -> None:
+async def _log_in_as_demo_user(visit: PortalRequestContext, handle: str) -> None:
     path = f"{DEMONSTRATION_API}/people/{encode_path_segment(handle)}/sessions"
     await session.start_session(visit, (await visit.api.send_request("POST", path)).json())
 
@@ -73,7 +75,7 @@ def _choose_office_start_page(visit: PortalRequestContext) -> str:
     return "/overview" if "head" in visit.roles else "/"
 
 
-async def _render_first_page(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:
+async def _render_demo_start_page(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:
     office, clock = await asyncio.gather(
         *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in ("office", "clock"))
     )
@@ -82,35 +84,35 @@ async def _render_first_page(visit: PortalRequestContext, problem: ApiError | No
     return visit.render_page("demonstration/first.html", status, problem=details, office=office)
 
 
-async def filling_page(visit: PortalRequestContext) -> Response:
+async def sample_cases_progress_page(visit: PortalRequestContext) -> Response:
     """Show the progress of creating the demo's sample cases, and redirect to the user's start page once that is done."""
     if not visit.is_demonstration:
         return _render_not_found(visit)
     office = await visit.api.get(f"{DEMONSTRATION_API}/office")
     filling, start_page = office["filling"], _choose_office_start_page(visit)
     if filling is None or filling["state"] == "failed":
-        return await _render_first_page(visit)
+        return await _render_demo_start_page(visit)
     if filling["state"] == "ended":
         return visit.redirect(start_page)
     return visit.render_page("demonstration/filling.html", office=office, filling=filling, start_page=start_page)
 
 
-async def examples_page(visit: PortalRequestContext) -> Response:
+async def example_cases_page(visit: PortalRequestContext) -> Response:
     """Show the demo page with the example cases, the simulated clock, and the demo users whose roles apply in every region."""
     if not visit.is_demonstration:
         return _render_not_found(visit)
     if visit.request.method != "POST":
-        return await _render_examples(visit)
+        return await _render_example_cases_page(visit)
     form = await visit.read_form()
     try:
         if "person" in form and "play" in form:
             return await _take_over_playback(visit, form["play"], form["person"])
         if "person" in form:
-            await _log_in_as(visit, form["person"])
+            await _log_in_as_demo_user(visit, form["person"])
             return visit.redirect("/")
-        return visit.redirect(f"{EXAMPLES_PATH}#{await _run_demo_page_action(visit, form)}")
+        return visit.redirect(f"{EXAMPLE_CASES_PAGE_PATH}#{await _run_demo_page_action(visit, form)}")
     except ApiError as problem:
-        return await _render_examples(visit, problem)
+        return await _render_example_cases_page(visit, problem)
 
 
 async def _take_over_playback(visit: PortalRequestContext, play: str, handle: str) -> Response:
@@ -119,7 +121,7 @@ async def _take_over_playback(visit: PortalRequestContext, play: str, handle: st
     The applicant and the head are redirected to the case's page, and everybody else to their start page.
     """
     stopped = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{encode_path_segment(play)}/stop")
-    await _log_in_as(visit, handle)
+    await _log_in_as_demo_user(visit, handle)
     application = stopped.json()["application"]
     return visit.redirect(f"/cases/{application}" if application and {"applicant", "head"} & {*visit.roles} else "/")
 
@@ -142,7 +144,7 @@ async def _run_demo_page_action(visit: PortalRequestContext, form: Mapping[str, 
     return "play"
 
 
-async def _render_examples(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:
+async def _render_example_cases_page(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:
     paths = ("people", "clock", "clock/next", "cases", "plays")
     people, clock, coming, cases, plays = await asyncio.gather(
         *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in paths)
@@ -159,6 +161,6 @@ def _render_not_found(visit: PortalRequestContext) -> Response:
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/demonstration", demonstration_page, GET_AND_POST),
-    (FILLING_PATH, filling_page, ()),
-    (EXAMPLES_PATH, examples_page, GET_AND_POST),
+    (SAMPLE_CASES_PROGRESS_PAGE_PATH, sample_cases_progress_page, ()),
+    (EXAMPLE_CASES_PAGE_PATH, example_cases_page, GET_AND_POST),
 )

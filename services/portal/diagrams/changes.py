@@ -1,4 +1,4 @@
-"""Highlights on the diagrams of an uploaded act what would change, so that the operator can review it before publishing."""
+"""Highlights on procedure diagrams what an uploaded legal act would change, for the operator to review before publishing."""
 
 import asyncio
 from collections.abc import Mapping, Sequence

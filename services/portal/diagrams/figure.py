@@ -26,31 +26,31 @@ async def render_figure(visit: PortalRequestContext, diagram: Diagram, picture: 
     cached. The cache key ignores the digits in notes, which all have the same width, so cases that took the same path
     share one entry.
     """
-    diagram, images = picture.adapt_diagram(diagram), {}
+    diagram, images = picture.hide_contradictions_unless_wanted(diagram), {}
     marks_without_numbers = tuple(
         (code, Mark(mark.state, tuple(re.sub(r"\d", "0", note) for note in mark.notes)))
         for code, mark in picture.marks.items()
     )
-    sizes = await asyncio.to_thread(_measure_pictures, diagram, marks_without_numbers)
+    sizes = await asyncio.to_thread(_measure_diagram_images, diagram, marks_without_numbers)
     for layout, address in build_picture_urls(visit, picture).items():
         width, height = sizes[layout]
         images[layout] = IMAGE_HTML.format(address=address, width=width, height=height, title=diagram.title)
-    return _render_html(diagram, picture.marks, images)
+    return _render_figure_html(diagram, picture.marks, images)
 
 
 def render_inline_figure(diagram: Diagram, marks: Marks) -> Markup:
     """Return the HTML figure of an unpublished diagram. It has no URL, so its SVG is embedded in the page."""
     pictures = {layout: render_svg(diagram, marks, narrow=layout == "narrow") for layout in LAYOUTS}
-    return _render_html(diagram, marks, pictures)
+    return _render_figure_html(diagram, marks, pictures)
 
 
 @lru_cache(MAX_CACHED_IMAGE_SIZES)
-def _measure_pictures(diagram: Diagram, marks: tuple[tuple[str, Mark], ...]) -> dict[str, tuple[int, int]]:
-    """Return the width and the height of the picture in each layout."""
+def _measure_diagram_images(diagram: Diagram, marks: tuple[tuple[str, Mark], ...]) -> dict[str, tuple[int, int]]:
+    """Return the width and the height of a diagram's image in its wide and its narrow layout."""
     return {layout: measure_svg(diagram, dict(marks), narrow=layout == "narrow") for layout in LAYOUTS}
 
 
-def _render_html(diagram: Diagram, marks: Marks, html_by_layout: Mapping[str, str]) -> Markup:
+def _render_figure_html(diagram: Diagram, marks: Marks, html_by_layout: Mapping[str, str]) -> Markup:
     html = TEMPLATES.get_template("diagrams/figure.html").render(
         diagram=diagram,
         legend=[*build_mark_legend(diagram, marks), *build_symbol_legend(diagram)],

@@ -32,7 +32,7 @@ class Picture(BaseModel):
     marks: dict[str, Mark] = {}
     with_contradictions: bool = False
 
-    def adapt_diagram(self, diagram: Diagram) -> Diagram:
+    def hide_contradictions_unless_wanted(self, diagram: Diagram) -> Diagram:
         """Return the diagram without its notes on contradictions in the legal act, unless `with_contradictions` is set."""
         if self.with_contradictions:
             return diagram
@@ -58,5 +58,7 @@ async def serve_picture(visit: PortalRequestContext) -> Response:
     diagram = next((diagram for diagram in diagrams if diagram.kind == picture.kind), None)
     if diagram is None or layout not in LAYOUTS:
         raise ApiError(404, {})
-    svg = await asyncio.to_thread(render_svg, picture.adapt_diagram(diagram), picture.marks, narrow=layout == "narrow")
+    svg = await asyncio.to_thread(
+        render_svg, picture.hide_contradictions_unless_wanted(diagram), picture.marks, narrow=layout == "narrow"
+    )
     return Response(svg, headers=PICTURE_HEADERS, media_type="image/svg+xml")

@@ -42,16 +42,16 @@ class CaseProgressMarker:
 
     def mark_nodes(self) -> dict[str, Mark]:
         marks = {node.code: self._mark_box(node) for node in self.diagram.nodes if node.steps}
-        marks |= {node.code: self._mark_end(node) for node in self.diagram.nodes if node.kind in END_KINDS}
+        marks |= {node.code: self._mark_end_node(node) for node in self.diagram.nodes if node.kind in END_KINDS}
         return {code: mark for code, mark in marks.items() if mark}
 
-    def _list_steps(self, box: Node, *states: str) -> list[Mapping[str, Any]]:
+    def _list_box_steps_in_states(self, box: Node, *states: str) -> list[Mapping[str, Any]]:
         return [step for step in self.state["path"]["steps"] if step["step"] in box.steps and step["state"] in states]
 
-    def _list_deadlines(self, box: Node, *, running: bool) -> list[Mapping[str, Any]]:
+    def _list_box_deadlines(self, box: Node, *, running: bool) -> list[Mapping[str, Any]]:
         return [d for d in self.state["deadlines"] if d["action"] == box.action and d["running"] == running]
 
-    def _format_last_day(self, steps: Sequence[Mapping[str, Any]]) -> str:
+    def _format_date_of_latest_step(self, steps: Sequence[Mapping[str, Any]]) -> str:
         return self.say.format_numeric_date(max((step["at"] for step in steps), key=datetime.fromisoformat))
 
     def _mark_box(self, box: Node) -> Mark | None:
@@ -63,18 +63,22 @@ class CaseProgressMarker:
         is_first = box is next(node for node in self.diagram.nodes if node.action == box.action)
         missed = [
             self._describe_deadline("diagram-due-missed", d)
-            for d in self._list_deadlines(box, running=False)
+            for d in self._list_box_deadlines(box, running=False)
             if is_first
         ]
-        if self._list_steps(box, "open"):
+        if self._list_box_steps_in_states(box, "open"):
             return self._mark_open_box(box, missed)
-        if stopped := self._list_steps(box, "stopped"):
+        if stopped := self._list_box_steps_in_states(box, "stopped"):
             code = self.state["status"]["code"] if "status" in self.state else self.state["state"]
             status = format_value_in_language(code, self.say.language, "statuses")
-            return Mark("stopped", (f"{status}, {self._format_last_day(stopped)}", *missed))
-        done = self._list_steps(box, "done")
-        if len(self._list_steps(box, "done", "not-taken")) == len(box.steps):
-            return Mark("done", (self._format_last_day(done), *missed)) if done else Mark("not-taken", tuple(missed))
+            return Mark("stopped", (f"{status}, {self._format_date_of_latest_step(stopped)}", *missed))
+        done = self._list_box_steps_in_states(box, "done")
+        if len(self._list_box_steps_in_states(box, "done", "not-taken")) == len(box.steps):
+            return (
+                Mark("done", (self._format_date_of_latest_step(done), *missed))
+                if done
+                else Mark("not-taken", tuple(missed))
+            )
         overdue = self._find_overdue_deadline(box)
         if overdue and is_first and not done:  # Its time limit runs although an earlier action is not finished.
             return Mark(
@@ -91,7 +95,7 @@ class CaseProgressMarker:
             notes.append(self.say.translate("diagram-paused", self.say.format_numeric_date(pause["end"])))
         if overdue := self._find_overdue_deadline(box):
             return Mark("overdue", (self._describe_deadline("diagram-due-was", overdue), *notes))
-        due = [*self._list_deadlines(box, running=True), *(s for s in self.state["open"] if s["step"] in box.steps)]
+        due = [*self._list_box_deadlines(box, running=True), *(s for s in self.state["open"] if s["step"] in box.steps)]
         upcoming = [d for d in due if d["due"] and self.say.get_deadline_urgency(d["due"]) != "late"]
         return Mark("current", (*(self._describe_deadline("diagram-due-until", d) for d in upcoming[:1]), *notes))
 
@@ -102,7 +106,7 @@ class CaseProgressMarker:
         steps.
         """
         passed = [
-            d for d in self._list_deadlines(box, running=True) if self.say.get_deadline_urgency(d["due"]) == "late"
+            d for d in self._list_box_deadlines(box, running=True) if self.say.get_deadline_urgency(d["due"]) == "late"
         ]
         passed += [step for step in self.state["open"] if step["step"] in box.steps and step.get("overdue")]
         return passed[0] if passed else None
@@ -114,7 +118,7 @@ class CaseProgressMarker:
     def _describe_deadline(self, text_key: str, deadline: Mapping[str, Any]) -> str:
         return self.say.translate(text_key, self.say.format_numeric_date(deadline["due"]))
 
-    def _mark_end(self, node: Node) -> Mark | None:
+    def _mark_end_node(self, node: Node) -> Mark | None:
         ending = self.state["path"]["ending"]
         if ending is None or node.code != f"end_{ending['number']}":
             return None

@@ -41,7 +41,7 @@ async def fetch_data_required_for_evaluation(visit: PortalRequestContext, path: 
 
 
 async def evaluations_page(visit: PortalRequestContext) -> Response:
-    """List one year's evaluations by state body, each with what it is waiting for. The default is the latest year."""
+    """List one year's evaluations by state body, each with its next step. The default is the latest year."""
     bodies = await visit.api.get(f"{SCORING_API_PATH}/bodies", fresh=bool(visit.flash_message))
     all_evaluations, commands, parts = await asyncio.gather(
         visit.api.get_all_pages(f"{SCORING_API_PATH}/evaluations"),

@@ -23,7 +23,7 @@ The `missing` filter shows fewer, because it lists every missing data item under
 
 
 async def organisations_page(visit: PortalRequestContext) -> Response:
-    """List the organisations in an evaluation: all of them, those with missing data, or those that lower the score.
+    """List the organisations that a state body manages: all, those with missing data, or those that lower the body's score.
 
     The list can be limited to one row of the evaluation sheet.
     """

@@ -17,6 +17,7 @@ ACCESS_LOG_ENTRIES_PER_PAGE = 200
 
 
 async def disclosures_page(visit: PortalRequestContext) -> Response:
+    """Show a citizen which offices opened their data."""
     paging = {"cursor": visit.request.query_params.get("from"), "limit": ACCESS_LOG_ENTRIES_PER_PAGE}
     first = await visit.api.get(f"{INTAKE_API_PATH}/accounts/me/disclosures", **paging)
     links = map(httpx.URL, first["elsewhere"])

@@ -15,9 +15,9 @@ from services.portal.visit import PortalRequestContext
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 
 ENTRIES_PER_PAGE = 20
-NAMES_PER_REQUEST = 200
+ACCOUNT_NAMES_PER_REQUEST = 200
 FILTER_NAMES = ("person", "kind", "since", "until")
-ENTRY_KINDS_BY_CHOICE = {
+ENTRY_KINDS_BY_FILTER_OPTION = {
     "roles": ("role-granted", "role-revoked", "seat-granted", "seat-revoked"),
     "credentials": (
         "code-issued",
@@ -42,7 +42,7 @@ COMMAND_LINE_ACCOUNT = str(SERVER_TOKEN_ACCOUNT)
 
 async def security_log_page(visit: PortalRequestContext) -> Response:
     if visit.request.method == "POST":
-        return await _apply_filters(visit)
+        return await _redirect_to_filtered_log(visit)
     filters = _read_filters(visit.request.query_params)
     try:
         params = _build_api_params(filters) | {"cursor": visit.request.query_params.get("from")}
@@ -65,13 +65,15 @@ async def fetch_account_labels(visit: PortalRequestContext, accounts: Iterable[s
     """
     ids = sorted({account for account in accounts if account})
     labels = {account: f"{visit.translate('log-citizen')} {account[:8]}" for account in ids}
-    for start in range(0, len(ids), NAMES_PER_REQUEST):
-        found = await visit.api.get(f"{INTAKE_API_PATH}/officials/names", account=ids[start:][:NAMES_PER_REQUEST])
+    for start in range(0, len(ids), ACCOUNT_NAMES_PER_REQUEST):
+        found = await visit.api.get(
+            f"{INTAKE_API_PATH}/officials/names", account=ids[start:][:ACCOUNT_NAMES_PER_REQUEST]
+        )
         labels |= {official["account"]: official["name"] for official in found}
     return labels | {COMMAND_LINE_ACCOUNT: visit.translate("log-command-line")}
 
 
-async def _apply_filters(visit: PortalRequestContext) -> Response:
+async def _redirect_to_filtered_log(visit: PortalRequestContext) -> Response:
     """Redirect to the filtered log. The form is sent by POST, so that a name or an IIN never appears in a URL."""
     form = await visit.read_form()
     filters, who = _read_filters(form), form.get("who", "").strip()
@@ -95,7 +97,7 @@ async def _render_security_log(
     labels = await fetch_account_labels(visit, [filters.get("person"), *accounts])
     agencies = {agency["account"]: agency for agency in await visit.api.get(AGENCIES_API_PATH)}
     labels |= {account: agency["title"] for account, agency in agencies.items()}
-    values |= {"choices": ENTRY_KINDS_BY_CHOICE, "command_line": COMMAND_LINE_ACCOUNT, "agencies": agencies}
+    values |= {"choices": ENTRY_KINDS_BY_FILTER_OPTION, "command_line": COMMAND_LINE_ACCOUNT, "agencies": agencies}
     return visit.render_page("logs/security_log.html", status, filters=filters, labels=labels, **values)
 
 
@@ -110,7 +112,7 @@ def _build_api_params(filters: Mapping[str, str]) -> dict[str, Any]:
         raise ValueError("the period ends before it begins")
     return {
         "account": filters.get("person"),
-        "kind": ENTRY_KINDS_BY_CHOICE.get(filters.get("kind", "")),
+        "kind": ENTRY_KINDS_BY_FILTER_OPTION.get(filters.get("kind", "")),
         "since": since and _format_start_of_day(since),
         "until": until and _format_start_of_day(until + timedelta(days=1)),
     }

@@ -15,7 +15,7 @@ from services.portal.operator.policies import POLICIES_API_PATH
 from services.portal.visit import PortalRequestContext
 
 LEGAL_ACTS_API_PATH = f"{INTAKE_API_PATH}/acts"
-MAX_CHECKED_ARCHIVE_BYTES = 8_000_000
+MAX_PREVIEWED_ARCHIVE_BYTES = 8_000_000
 """The size, after Base64 encoding, of the largest archive of a legal act that the API accepts."""
 
 
@@ -26,7 +26,7 @@ async def legal_acts_page(visit: PortalRequestContext) -> Response:
     """
     if visit.request.method != "POST":
         return await _render_legal_acts_page(visit)
-    async with visit.request.form(max_part_size=MAX_CHECKED_ARCHIVE_BYTES) as form:
+    async with visit.request.form(max_part_size=MAX_PREVIEWED_ARCHIVE_BYTES) as form:
         key, only_check = str(form.get("key", "")), "check" in form
         policies = {"policies": [str(name) for name in form.getlist("policies")]}
         archive = await _read_archive(form)
@@ -34,7 +34,7 @@ async def legal_acts_page(visit: PortalRequestContext) -> Response:
     try:
         if only_check:
             checked = await visit.api.send_request("POST", f"{LEGAL_ACTS_API_PATH}/checks", files=file)
-            return await _render_checked_act(visit, checked.json(), archive or b"", policies["policies"])
+            return await _render_act_preview(visit, checked.json(), archive or b"", policies["policies"])
         result = await visit.api.send_command("POST", LEGAL_ACTS_API_PATH, key, files=file, data=policies)
     except ApiError as problem:
         if problem.status == 401:
@@ -55,10 +55,10 @@ async def _read_archive(form: FormData) -> bytes | None:
         return None
 
 
-async def _render_checked_act(
+async def _render_act_preview(
     visit: PortalRequestContext, checked: dict[str, Any], archive: bytes, policies: list[str]
 ) -> Response:
-    """Show what an act would change. The form carries the archive, so that exactly the checked files are published."""
+    """Show what publishing an uploaded act would change. The form carries the same archive on to publishing."""
     return visit.render_page(
         "operator/checked_act.html",
         checked=checked,

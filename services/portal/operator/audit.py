@@ -10,7 +10,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, none_if_forbidden_or_not_found
 from services.portal.operator.policies import fetch_recently_switched_off_policies
-from services.portal.questions.sections import fetch_questions
+from services.portal.questions.sections import fetch_questions_to_agencies
 from services.portal.visit import PortalRequestContext
 
 ACCESS_LOG_BATCH_SIZE = 100
@@ -41,7 +41,7 @@ async def case_history_page(visit: PortalRequestContext) -> Response:
         for sitting in sitting_ids
     ]
     has_questions = any(event["type"] == "QuestionAsked" for event in events)
-    questions = await fetch_questions(visit, application, is_wanted=has_questions)
+    questions = await fetch_questions_to_agencies(visit, application, is_wanted=has_questions)
     return visit.render_page(
         "operator/history.html", state=state, done=history_rows, sittings=[*filter(None, sittings)], questions=questions
     )

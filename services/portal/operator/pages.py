@@ -5,7 +5,7 @@ from services.portal.operator.acts import download_legal_act_archive, legal_act_
 from services.portal.operator.audit import audit_page, case_access_log_page, case_history_page, person_access_log_page
 from services.portal.operator.bodies import commission_or_council_page, commissions_and_councils_page
 from services.portal.operator.people import user_account_details_page, user_accounts_page
-from services.portal.operator.policies import policies_page, switch_policy
+from services.portal.operator.policies import policies_page, switch_policy_on_or_off
 from services.portal.operator.system import system_status_page
 from services.portal.operator.trace import trace_page, trace_search_page
 from services.portal.visit import GET_AND_POST, PageRoute
@@ -23,7 +23,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/acts/{act}.zip", download_legal_act_archive, ()),
     ("/acts/{act}", legal_act_page, ()),
     ("/policies", policies_page, ()),
-    ("/policies/{provider}/{name}", switch_policy, ("POST",)),
+    ("/policies/{provider}/{name}", switch_policy_on_or_off, ("POST",)),
     ("/people", user_accounts_page, GET_AND_POST),
     ("/people/{account:uuid}", user_account_details_page, ()),
     ("/bodies", commissions_and_councils_page, ()),

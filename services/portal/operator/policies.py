@@ -18,7 +18,7 @@ async def policies_page(visit: PortalRequestContext) -> Response:
     return visit.render_page("operator/policies.html", policies=await visit.api.get(POLICIES_API_PATH))
 
 
-async def switch_policy(visit: PortalRequestContext) -> Response:
+async def switch_policy_on_or_off(visit: PortalRequestContext) -> Response:
     form, params = await visit.read_form(), visit.request.path_params
     is_on = {"on": True, "off": False}.get(form.get("state", ""))  # The API refuses a form that says neither.
     path = f"{INTAKE_API_PATH}/providers/{quote(params['provider'])}/policies/{quote(params['name'])}"

@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 from starlette.responses import Response
 
-from services.portal.agencies.pages import AGENCIES_API_PATH, is_delivery_interrupted
+from services.portal.agencies.pages import AGENCIES_API_PATH, is_event_delivery_interrupted
 from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, encode_path_segment
 from services.portal.award.pages import BUDGETS_PATH
 from services.portal.formatting import PageFormatter
@@ -55,7 +55,7 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
     values = {"services": services, "standing": stuck, "acts": current, "lacking": missing_setup}
     values["unlimited_grants"] = [provider for provider in unfunded if not provider["is_required"]]
     values["policies_off"] = [policy for policy in policies if policy["is_provider_active"] and not policy["on"]]
-    values["unreached"] = [agency for agency in agencies if is_delivery_interrupted(agency)]
+    values["unreached"] = [agency for agency in agencies if is_event_delivery_interrupted(agency)]
     return visit.render_page("operator/system.html", 200, known=bool(acts), backups=backups, **values)
 
 

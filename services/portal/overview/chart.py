@@ -53,13 +53,13 @@ def build_chart(report: Mapping[str, Any], period: Period, today: date, language
         return Chart("overview-by-week", bars)
     first_day = max(period.first, date.fromisoformat(months[0]["key"]).replace(month=1))
     last_day = max(last_day, date.fromisoformat(months[-1]["key"]))
-    spans, title, pattern = list(_split_period(first_day, last_day, 1)), "overview-by-month", "LLL"
+    spans, title, pattern = list(_split_period_into_bars(first_day, last_day, 1)), "overview-by-month", "LLL"
     if len(spans) > MAX_MONTH_BARS:
-        spans, title, pattern = list(_split_period(first_day, last_day, 12)), "overview-by-year", "y"
+        spans, title, pattern = list(_split_period_into_bars(first_day, last_day, 12)), "overview-by-year", "y"
     return Chart(title, [_build_bar(s, period, months, format_date(s.first, pattern, locale=locale)) for s in spans])
 
 
-def _split_period(first_day: date, last_day: date, month_count: int) -> Iterator[Period]:
+def _split_period_into_bars(first_day: date, last_day: date, month_count: int) -> Iterator[Period]:
     yield (span := Period.around(first_day, month_count))
     while span.last < last_day:
         yield (span := Period.around(span.last + timedelta(days=1), month_count))

@@ -47,7 +47,7 @@ async def overview_page(visit: PortalRequestContext) -> Response:
     received, ended, own_work, budgets, grant_budgets = await asyncio.gather(
         visit.api.get(REPORT_PATH, **scope, **period.filters),
         visit.api.get(REPORT_PATH, **scope, **period.filters, by="ended"),
-        _count_own_work(visit, payers or []),
+        _count_users_own_tasks(visit, payers or []),
         asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
         _fetch_grant_budgets(visit, scope),
     )
@@ -77,7 +77,7 @@ async def _fetch_if_available(visit: PortalRequestContext, path: str, **params: 
     return await none_if_service_down(none_if_forbidden_or_not_found(visit.api.get(path, **params)))
 
 
-async def _count_own_work(visit: PortalRequestContext, payers: list[dict[str, Any]]) -> dict[str, Any] | None:
+async def _count_users_own_tasks(visit: PortalRequestContext, payers: list[dict[str, Any]]) -> dict[str, Any] | None:
     """Count the user's open tasks, tasks due today and pending confirmations. Return None if the user has no work queue."""
     if not visit.has_work_queue:
         return None

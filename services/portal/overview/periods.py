@@ -25,7 +25,7 @@ class Period(NamedTuple):
 
     @classmethod
     def around(cls, day: date, month_count: int) -> "Period":
-        """Return the calendar month (1), quarter (3) or year (12) that includes the day."""
+        """Return the calendar month, quarter or year (a length of 1, 3 or 12 months) that includes the day."""
         first_month = (day.month - 1) // month_count * month_count + 1
         last_month = first_month + month_count - 1
         return cls(date(day.year, first_month, 1), date(day.year, last_month, monthrange(day.year, last_month)[1]))

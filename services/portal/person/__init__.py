@@ -1,1 +1,1 @@
-"""The applicant and the office on the pages: contacts, earlier help, and the page for an office's details."""
+"""Portal pages and sections that show contact details of applicants and offices, and the help that an applicant got earlier."""

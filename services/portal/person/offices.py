@@ -13,8 +13,8 @@ from shared.texts.phones import format_phone
 
 OFFICES_API_PATH = f"{INTAKE_API_PATH}/offices"
 TEXT_FIELDS = ("address", "hours", "head_post")
-ELIGIBILITY_PREFIX = "eligibility."
-OFFICE_INPUT = "details-of"
+ELIGIBILITY_INPUT_NAME_PREFIX = "eligibility."
+OFFICE_CODE_INPUT_NAME = "details-of"
 """The name of the hidden, signed input that says which office the form edits."""
 
 
@@ -30,7 +30,7 @@ async def office_page(visit: PortalRequestContext) -> Response:
     code = visit.request.path_params["office"]
     if visit.request.method != "POST":
         office = await _fetch_editable_office(visit, code)
-        return _render_form(visit, office, _build_initial_values(office))
+        return _render_office_form(visit, office, _build_initial_office_form_values(office))
     form = await visit.read_form()
     try:
         return await _save_office_details(visit, await _fetch_editable_office(visit, code), form)
@@ -46,24 +46,24 @@ async def show_office_form_after_login(visit: PortalRequestContext, kept: Mappin
     Raises ForgedForm if the form belongs to another account.
     """
     typed = {name: texts[0] for name, texts in kept.items()}
-    code = visit.signer.verify(visit.account_id, typed[OFFICE_INPUT])["office"]
-    return _render_form(visit, await _fetch_editable_office(visit, code), typed)
+    code = visit.signer.verify(visit.account_id, typed[OFFICE_CODE_INPUT_NAME])["office"]
+    return _render_office_form(visit, await _fetch_editable_office(visit, code), typed)
 
 
 async def _save_office_details(
     visit: PortalRequestContext, office: Mapping[str, Any], form: Mapping[str, str]
 ) -> Response:
-    code, body = office["office"], _build_request_body(form, office)
+    code, body = office["office"], _build_office_request_body(form, office)
     try:
         await visit.api.send_command("PUT", f"{OFFICES_API_PATH}/{code}/details", form.get("key", ""), json=body)
     except ApiError as error:
         if error.status == 401:
             raise
-        return _render_form(visit, office, form, visit.describe_error(error), error.status)
+        return _render_office_form(visit, office, form, visit.describe_error(error), error.status)
     return visit.redirect_with_message(visit.translate("office-saved"), f"/offices/{code}")
 
 
-def _render_form(
+def _render_office_form(
     visit: PortalRequestContext,
     office: Mapping[str, Any],
     typed: Mapping[str, str],
@@ -71,7 +71,9 @@ def _render_form(
     status: int = 200,
 ) -> Response:
     wrong = {
-        _get_field_name(error["pointer"]): ". ".join(dict.fromkeys((error["what"], error["how"]))).rstrip(". ")
+        _get_input_group_of_error(error["pointer"]): ". ".join(dict.fromkeys((error["what"], error["how"]))).rstrip(
+            ". "
+        )
         for error in (problem or {}).get("errors") or ()
     }
     seal = visit.signer.sign(visit.account_id, {"office": office["office"]})
@@ -98,12 +100,12 @@ async def _fetch_editable_offices(visit: PortalRequestContext) -> list[dict[str,
     raise ApiError(404, {})
 
 
-def _build_initial_values(office: Mapping[str, Any]) -> dict[str, str]:
+def _build_initial_office_form_values(office: Mapping[str, Any]) -> dict[str, str]:
     """Return the office's stored details by input name. A translation that equals the Russian text is left empty."""
     if not (translations := office["translations"]):
         return {}
     texts = {name: translations[name] for name in TEXT_FIELDS if translations[name]}
-    texts |= {ELIGIBILITY_PREFIX + service: text for service, text in translations["eligibility"].items()}
+    texts |= {ELIGIBILITY_INPUT_NAME_PREFIX + service: text for service, text in translations["eligibility"].items()}
     values = {
         f"{name}.{language}": text[language]
         for name, text in texts.items()
@@ -113,12 +115,12 @@ def _build_initial_values(office: Mapping[str, Any]) -> dict[str, str]:
     return values | {"telephone": format_phone(office["telephone"])}
 
 
-def _build_request_body(form: Mapping[str, str], office: Mapping[str, Any]) -> dict[str, Any]:
+def _build_office_request_body(form: Mapping[str, str], office: Mapping[str, Any]) -> dict[str, Any]:
     def read_text(name: str) -> dict[str, str]:
         typed = {language: form.get(f"{name}.{language}", "").replace("\r\n", "\n") for language in LANGUAGES}
         return {language: text for language, text in typed.items() if text.strip()}
 
-    eligibility = {service: read_text(ELIGIBILITY_PREFIX + service) for service in office["services"]}
+    eligibility = {service: read_text(ELIGIBILITY_INPUT_NAME_PREFIX + service) for service in office["services"]}
     return {
         "address": read_text("address"),
         "hours": read_text("hours"),
@@ -128,10 +130,10 @@ def _build_request_body(form: Mapping[str, str], office: Mapping[str, Any]) -> d
     }
 
 
-def _get_field_name(pointer: str) -> str:
+def _get_input_group_of_error(pointer: str) -> str:
     """Return the group of inputs that an error's JSON pointer lies in, such as `address` for `/address/kk`."""
     parts = [part for part in pointer.strip("/").replace("~1", "/").split("/") if part not in LANGUAGES]
-    return ELIGIBILITY_PREFIX + "/".join(parts[1:]) if parts[:1] == ["eligibility"] else "/".join(parts)
+    return ELIGIBILITY_INPUT_NAME_PREFIX + "/".join(parts[1:]) if parts[:1] == ["eligibility"] else "/".join(parts)
 
 
 ROUTES: tuple[PageRoute, ...] = (

@@ -8,7 +8,7 @@ from services.portal.visit import PortalRequestContext
 COMMANDS_SHOWING_AGENCY_ANSWERS = frozenset({"admit", "refuse", "grant-service", "refuse-service", "ask-question"})
 
 
-async def fetch_questions(visit: PortalRequestContext, application: str, *, is_wanted: bool = True) -> Any:
+async def fetch_questions_to_agencies(visit: PortalRequestContext, application: str, *, is_wanted: bool = True) -> Any:
     """Return the case's questions to other agencies (`items`) and its `fee`. Return None if not wanted or not permitted."""
     if not is_wanted:
         return None

@@ -21,7 +21,7 @@ from services.portal.region import value_form
 from services.portal.region.value_form import Inputs, Values, select_inputs_under
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
-VALUES_FORM_INPUT = "values-of"
+SIGNED_FORM_SUBJECT_INPUT_NAME = "values-of"
 """The name of the hidden, signed input that lists the procedures being edited and holds the answers from the first page."""
 EXPAND_BUTTON_NAME = "open"
 """The name of the buttons that expand a row or add a new one. A button's value is the id of the row or list."""
@@ -32,8 +32,8 @@ Submitted = Mapping[str, list[Any]]
 
 
 @dataclass
-class ProcedureForm:
-    """The form for one procedure's values.
+class RegionalValuesForm:
+    """The form in which an operator edits one procedure's regional values, such as amounts and time limits.
 
     - `before`: the API's description of the published values, or of those that a new act would copy.
     - `after`: the API's description of the values in `inputs`. It equals `before` until they pass the check.
@@ -54,7 +54,7 @@ class ProcedureForm:
         return line
 
     def list_changes(self) -> list[tuple[str, Any, Any]]:
-        """Return the key, the old line and the new line of each changed value. An absent line is None."""
+        """Return each regional value that the operator changed, as (key, old description or None, new description or None)."""
         old, new = self.before["lines"], self.after["lines"]
         changed = (key for key in old | new if _find_value(self.before, key) != _find_value(self.after, key))
         return [(key, old.get(key), new.get(key)) for key in changed]
@@ -65,7 +65,7 @@ def _find_value(shown: Mapping[str, Any], key: str) -> Any:
     return shown["values"][part].get(code) if code else shown["values"][part]
 
 
-async def continue_takeover(visit: PortalRequestContext) -> Response:
+async def continue_copying_act_for_region(visit: PortalRequestContext) -> Response:
     """Validate the first form for introducing an act in a region, and show the second form, with the act's values.
 
     Nothing is published yet.
@@ -90,7 +90,7 @@ async def continue_takeover(visit: PortalRequestContext) -> Response:
     return await _render_values_page(visit, subject, offer.get(KEPT_INPUTS_KEY, {}))
 
 
-async def values_page(visit: PortalRequestContext) -> Response:
+async def regional_values_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     if visit.request.method != "POST":
         return await _render_values_page(visit, {"act": params["act"], "codes": [params["procedure"]]}, {})
@@ -98,7 +98,7 @@ async def values_page(visit: PortalRequestContext) -> Response:
     submitted = {name: form.getlist(name) for name in form}
     try:
         if visit.api.token is not None:
-            return await _handle_submission(visit, submitted)
+            return await _handle_values_form(visit, submitted)
     except ApiError as problem:
         if problem.status != 401:
             raise
@@ -107,19 +107,19 @@ async def values_page(visit: PortalRequestContext) -> Response:
 
 async def restore_values_page(visit: PortalRequestContext, submitted: Submitted) -> Response:
     """Show the form that the operator was filling in when the session ended. Raises ForgedForm."""
-    return await _render_values_page(visit, *_read_submission(visit, submitted))
+    return await _render_values_page(visit, *_read_values_form(visit, submitted))
 
 
-def _read_submission(visit: PortalRequestContext, submitted: Submitted) -> tuple[dict[str, Any], Inputs]:
+def _read_values_form(visit: PortalRequestContext, submitted: Submitted) -> tuple[dict[str, Any], Inputs]:
     typed = {name: str(values[-1]).strip() for name, values in submitted.items()}
-    return visit.signer.verify(visit.account_id, typed.get(VALUES_FORM_INPUT, "")), typed
+    return visit.signer.verify(visit.account_id, typed.get(SIGNED_FORM_SUBJECT_INPUT_NAME, "")), typed
 
 
-async def _handle_submission(visit: PortalRequestContext, submitted: Submitted) -> Response:
-    subject, typed = _read_submission(visit, submitted)
+async def _handle_values_form(visit: PortalRequestContext, submitted: Submitted) -> Response:
+    subject, typed = _read_values_form(visit, submitted)
     if "first-page" in typed and "first_page" in subject:
-        return await _render_first_page(visit, subject, typed)
-    if "publish" not in typed or subject.get("checked") != _compute_digest(subject, typed):
+        return await _render_act_takeover_form(visit, subject, typed)
+    if "publish" not in typed or subject.get("checked") != _compute_values_digest(subject, typed):
         return await _render_values_page(visit, subject, typed)
     try:
         result = await _publish_values(visit, subject, typed)
@@ -131,7 +131,7 @@ async def _handle_submission(visit: PortalRequestContext, submitted: Submitted) 
     return visit.redirect_with_message(message, f"/acts/{result['id'].partition('/')[0]}", after=result["after"])
 
 
-async def _render_first_page(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Response:
+async def _render_act_takeover_form(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Response:
     code = subject["codes"][0]
     offers = await visit.api.get(f"{_build_procedure_api_path(subject, code)}/commands")
     if (offer := next((offer for offer in offers if offer["name"] == "take-over-act"), None)) is None:
@@ -141,7 +141,7 @@ async def _render_first_page(visit: PortalRequestContext, subject: Mapping[str, 
 
 
 async def _publish_values(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Any:
-    (code, values), *others = _read_all_values(subject, typed).items()
+    (code, values), *others = _read_values_of_all_procedures(subject, typed).items()
     headers = {"Idempotency-Key": subject["key"]}
     body: dict[str, Any] = {"values": values}
     if "takeover" in subject:
@@ -160,12 +160,12 @@ async def _render_values_page(
     visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs, problem: ApiError | None = None
 ) -> Response:
     """Render the page of a procedure's values, after checking any inputs in `typed`. `problem` says why publishing failed."""
-    forms = [await _fetch_form(visit, subject, code, typed) for code in subject["codes"]]
+    forms = [await _fetch_values_form(visit, subject, code, typed) for code in subject["codes"]]
     if "takeover" not in subject and not forms[0].before["amendable"]:
         return visit.redirect(f"/acts/{subject['act']}")
     is_wrong = any(form.errors for form in forms)
     is_complete = EXPAND_BUTTON_NAME not in typed and all(select_inputs_under(typed, code) for code in subject["codes"])
-    checked = _compute_digest(subject, typed) if is_complete and not is_wrong else None
+    checked = _compute_values_digest(subject, typed) if is_complete and not is_wrong else None
     signed = {**subject, "checked": checked, "version": forms[0].before["version"], "key": uuid4().hex}
     return visit.render_page(
         "region/values.html",
@@ -182,18 +182,24 @@ async def _render_values_page(
     )
 
 
-async def _fetch_form(
+async def _fetch_values_form(
     visit: PortalRequestContext, subject: Mapping[str, Any], code: str, typed: Inputs
-) -> ProcedureForm:
+) -> RegionalValuesForm:
     path, takeover = f"{_build_procedure_api_path(subject, code)}/values/checks", subject.get("takeover")
     request = {"takeover": True, "since": takeover["since"]} if takeover else {}
     before = (await visit.api.send_request("POST", path, json=request)).json()
-    original = value_form.to_inputs(before["values"], visit.language)
+    original = value_form.convert_values_to_inputs(before["values"], visit.language)
     if not select_inputs_under(typed, code):
-        return ProcedureForm(code, before, before, value_form.collapse_rows(original))
+        return RegionalValuesForm(code, before, before, value_form.collapse_rows(original))
     opened = typed.get(EXPAND_BUTTON_NAME, "").removeprefix(f"{code}/")
-    form = ProcedureForm(code, before, before, value_form.expand_row(_select_inputs(typed, code), original, opened))
-    request = {"since": typed.get("since") or None, **request, "values": value_form.to_values(form.inputs)}
+    form = RegionalValuesForm(
+        code, before, before, value_form.expand_row(_select_inputs_of_procedure(typed, code), original, opened)
+    )
+    request = {
+        "since": typed.get("since") or None,
+        **request,
+        "values": value_form.convert_inputs_to_values(form.inputs),
+    }
     try:
         form.after = (await visit.api.send_request("POST", path, json=request)).json()
     except ApiError as problem:
@@ -205,18 +211,20 @@ async def _fetch_form(
     return form
 
 
-def _select_inputs(typed: Inputs, code: str) -> Inputs:
+def _select_inputs_of_procedure(typed: Inputs, code: str) -> Inputs:
     """Return one procedure's inputs, plus the `compared` checkbox, which all procedures on the page share."""
     return select_inputs_under(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
 
 
-def _read_all_values(subject: Mapping[str, Any], typed: Inputs) -> dict[str, Values]:
-    return {code: value_form.to_values(_select_inputs(typed, code)) for code in subject["codes"]}
+def _read_values_of_all_procedures(subject: Mapping[str, Any], typed: Inputs) -> dict[str, Values]:
+    return {
+        code: value_form.convert_inputs_to_values(_select_inputs_of_procedure(typed, code)) for code in subject["codes"]
+    }
 
 
-def _compute_digest(subject: Mapping[str, Any], typed: Inputs) -> str:
-    """Return a digest of the values, to notice a change that was made after they were checked."""
-    values = [{**values, "compared": None} for values in _read_all_values(subject, typed).values()]
+def _compute_values_digest(subject: Mapping[str, Any], typed: Inputs) -> str:
+    """Return a digest of the form's values, to detect an edit that the operator made after reviewing them."""
+    values = [{**values, "compared": None} for values in _read_values_of_all_procedures(subject, typed).values()]
     return sha256(json.dumps([values, typed.get("since", "")], sort_keys=True).encode()).hexdigest()
 
 
@@ -225,6 +233,6 @@ def _build_procedure_api_path(subject: Mapping[str, Any], code: str) -> str:
 
 
 ROUTES: tuple[PageRoute, ...] = (
-    ("/services/{act}/{procedure}/take-over-act", continue_takeover, ("POST",)),
-    ("/acts/{act}/{procedure}/values", values_page, GET_AND_POST),
+    ("/services/{act}/{procedure}/take-over-act", continue_copying_act_for_region, ("POST",)),
+    ("/acts/{act}/{procedure}/values", regional_values_page, GET_AND_POST),
 )

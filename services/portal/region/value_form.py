@@ -1,4 +1,4 @@
-"""Convert between a procedure's values, as the API has them, and the inputs of the page that edits them.
+"""Convert between a procedure's regional values (amounts, time limits, documents) in the API and the form that edits them.
 
 An input is named by its value's path, such as `gives/cattle/amount`. Each row also has a hidden input `…/row`. The
 API validates everything, so a text that is not a number is passed on as it is.
@@ -14,21 +14,21 @@ from shared.texts.pasted import normalize_pasted_text
 
 Inputs = dict[str, str]
 Values = dict[str, Any]
-LIST_PARTS = ("gives", "terms", "documents", "requisites")
-SINGLE_PARTS = ("asks", "means", "total")
-TERM_FIELDS = ("term", "valid", "within")
+MULTI_ROW_SECTIONS = ("gives", "terms", "documents", "requisites")
+SINGLE_ROW_SECTIONS = ("asks", "means", "total")
+TIME_LIMIT_FIELDS = ("term", "valid", "within")
 TITLE_FIELDS = ("title", "name", "to")
-NEW_ROW = "new"
+NEW_ROW_MARKER = "new"
 """The value of a row's hidden `row` input if the user is adding that row to the procedure."""
-COLLAPSED_ROW = "folded"
+COLLAPSED_ROW_MARKER = "folded"
 """The value of a row's hidden `row` input if the row is collapsed. Its details are not sent, so they stay unchanged."""
-COLLAPSIBLE_PARTS = ("gives", "documents")
+COLLAPSIBLE_SECTIONS = ("gives", "documents")
 COLLAPSED_ROW_INPUTS = ("row", "amount", "unit", "valid.count", "valid.unit", "required")
 
 
-def to_inputs(values: Values, language: Language) -> Inputs:
-    rows = {f"{part}/{code}": row for part in LIST_PARTS for code, row in values.get(part, {}).items()}
-    rows |= {part: values[part] or {} for part in SINGLE_PARTS if part in values}
+def convert_values_to_inputs(values: Values, language: Language) -> Inputs:
+    rows = {f"{part}/{code}": row for part in MULTI_ROW_SECTIONS for code, row in values.get(part, {}).items()}
+    rows |= {part: values[part] or {} for part in SINGLE_ROW_SECTIONS if part in values}
     return {
         f"{key}/{name}": text
         for key, row in rows.items()
@@ -42,7 +42,7 @@ def _iter_row_inputs(row: Values, language: Language) -> Iterator[tuple[str, str
             continue
         if name in ("mci", "tenge"):
             yield from (("amount", value if language == "en" else value.replace(".", ",")), ("unit", name))
-        elif name in TERM_FIELDS:
+        elif name in TIME_LIMIT_FIELDS:
             [(unit, count)] = value.items()
             yield from ((f"{name}.count", str(count)), (f"{name}.unit", unit))
         elif name in TITLE_FIELDS:
@@ -59,16 +59,16 @@ def collapse_rows(inputs: Inputs) -> Inputs:
     """Return the inputs without the details of benefits and documents, whose titles in three languages would double the page."""
     folded = {}
     for name, text in inputs.items():
-        if name.partition("/")[0] not in COLLAPSIBLE_PARTS:
+        if name.partition("/")[0] not in COLLAPSIBLE_SECTIONS:
             folded[name] = text
         elif (field := name.rpartition("/")[2]) in COLLAPSED_ROW_INPUTS:
-            folded[name] = COLLAPSED_ROW if field == "row" else text
+            folded[name] = COLLAPSED_ROW_MARKER if field == "row" else text
     return folded
 
 
 def expand_row(typed: Inputs, original: Inputs, key: str) -> Inputs:
     """Expand one collapsed row: return the submitted inputs plus that row's details from `original`."""
-    if typed.get(f"{key}/row") != COLLAPSED_ROW:
+    if typed.get(f"{key}/row") != COLLAPSED_ROW_MARKER:
         return typed
     details = select_inputs_under(original, key).items()
     return typed | {
@@ -77,17 +77,17 @@ def expand_row(typed: Inputs, original: Inputs, key: str) -> Inputs:
 
 
 def list_rows(inputs: Inputs, part: str) -> list[str]:
-    """Return the keys of a list's rows, without a new row that was left empty."""
+    """Return the keys of the rows in one section of the form, leaving out a new row that was left empty."""
     keys = (name.removesuffix("/row") for name in inputs if name.startswith(f"{part}/") and name.endswith("/row"))
     return [key for key in keys if not _is_unused_new_row(select_inputs_under(inputs, key))]
 
 
-def to_values(inputs: Inputs) -> Values:
+def convert_inputs_to_values(inputs: Inputs) -> Values:
     values: Values = {"compared": "compared" in inputs}
-    for part in LIST_PARTS:
+    for part in MULTI_ROW_SECTIONS:
         rows = {key.removeprefix(f"{part}/"): select_inputs_under(inputs, key) for key in list_rows(inputs, part)}
         values[part] = {code: None if "drop" in row else _read_row(part, row) for code, row in rows.items()}
-    for part in SINGLE_PARTS:
+    for part in SINGLE_ROW_SECTIONS:
         if row := select_inputs_under(inputs, part):
             is_set = part == "means" or row.get("amount") or row.get("term.count")
             values[part] = _read_row(part, row) if is_set else None
@@ -101,7 +101,7 @@ def select_inputs_under(inputs: Inputs, key: str) -> Inputs:
 
 def _is_unused_new_row(row: Inputs) -> bool:
     is_started = any(text for name, text in row.items() if name == "amount" or name.startswith("title."))
-    return row["row"] == NEW_ROW and ("drop" in row or not is_started)
+    return row["row"] == NEW_ROW_MARKER and ("drop" in row or not is_started)
 
 
 def _read_row(part: str, row: Inputs) -> Values:
@@ -111,7 +111,7 @@ def _read_row(part: str, row: Inputs) -> Values:
         for name in ("paragraph", "every", "bin", "address", "account", "signatory")
         if name in row
     }
-    boxes = {"gives": () if row.get("row") == COLLAPSED_ROW else ("up_to", "family"), "documents": ("required",)}
+    boxes = {"gives": () if row.get("row") == COLLAPSED_ROW_MARKER else ("up_to", "family"), "documents": ("required",)}
     fields |= {name: name in row for name in boxes.get(part, ())}
     fields |= {name: _read_integer(row[name]) for name in ("percent", "months") if name in row}
     if "times" in row:
@@ -120,7 +120,7 @@ def _read_row(part: str, row: Inputs) -> Values:
         fields["tenge" if row.get("unit") == "tenge" else "mci"] = row["amount"]
     if "day.day" in row:
         fields["day"] = f"{row.get('day.month')}-{row['day.day']:0>2}" if row["day.day"] else None
-    for name in TERM_FIELDS:
+    for name in TIME_LIMIT_FIELDS:
         if (count := row.get(f"{name}.count")) is not None:
             is_left_out = name == "within" and not count
             fields[name] = None if is_left_out else {row.get(f"{name}.unit", ""): _read_integer(count)}
@@ -144,7 +144,8 @@ def group_errors_by_row(problem: Mapping[str, Any], inputs: Inputs) -> dict[str,
     for error in problem.get("errors") or ():
         parts = error["pointer"].removeprefix("/values/").split("/")
         key = next(
-            (key for key in ("/".join(parts[:2]), parts[0]) if f"{key}/row" in inputs or key in LIST_PARTS), None
+            (key for key in ("/".join(parts[:2]), parts[0]) if f"{key}/row" in inputs or key in MULTI_ROW_SECTIONS),
+            None,
         )
         if key:
             errors.setdefault(key, f"{error['what']}. {error['how']}")

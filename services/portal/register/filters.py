@@ -6,9 +6,9 @@ from typing import Any, NamedTuple
 
 from services.portal.formatting import PageFormatter
 
-CHOICE_FILTER_NAMES = ("provider", "procedure", "unit", "step", "executor")
+DROP_DOWN_FILTER_NAMES = ("provider", "procedure", "unit", "step", "executor")
 TAB_FILTER_NAMES = ("outcome", "late", "unanswered", "hearing")
-FILTER_NAMES = ("from", "to", "by", *CHOICE_FILTER_NAMES, *TAB_FILTER_NAMES, "channel", "anew", "sort")
+FILTER_NAMES = ("from", "to", "by", *DROP_DOWN_FILTER_NAMES, *TAB_FILTER_NAMES, "channel", "anew", "sort")
 FILTER_BY_TAB: Mapping[str, Mapping[str, str]] = {
     "all": {},
     "running": {"outcome": "running"},
@@ -59,7 +59,7 @@ def describe_filters(
         days = [say.format_numeric_date(date.fromisoformat(filters[name]).isoformat()) for name in ends]
         by = "ended" if filters.get("by") == "ended" else "received"
         applied.append(AppliedFilter(say.translate(f"register-{by}-{'-'.join(ends)}", *days), ("from", "to", "by")))
-    for name in CHOICE_FILTER_NAMES:
+    for name in DROP_DOWN_FILTER_NAMES:
         if filters.get(name) == "none" and name in ("unit", "step", "executor"):
             applied.append(AppliedFilter(say.translate(f"register-no-{name}"), (name,)))
         elif name in filters:

@@ -24,7 +24,7 @@ ROWS_PER_PAGE = 30
 ROWS_PER_PRINT_REQUEST = 200
 MAX_PRINTED_ROWS = 5_000
 """The most rows that the register's print view shows, about 250 sheets. A browser takes minutes to lay out more."""
-SEARCH_COOKIE = "sought"
+SEARCH_TEXT_COOKIE = "sought"
 """Name of the encrypted cookie that holds the search text.
 
 The text may name a person, so it is never put in a URL.
@@ -41,7 +41,7 @@ async def register_page(visit: PortalRequestContext) -> Response:
     has_valid_period = is_period_valid(asked)
     filters = asked if has_valid_period else {name: asked[name] for name in asked.keys() - {"from", "to"}}
     found, counts, choices = await asyncio.gather(
-        _fetch_page(visit, search_text, {**filters, "cursor": query.get("cursor"), "limit": ROWS_PER_PAGE}),
+        _fetch_register_page(visit, search_text, {**filters, "cursor": query.get("cursor"), "limit": ROWS_PER_PAGE}),
         _fetch_counts_per_tab(visit, search_text, filters),
         visit.api.get(f"{REGISTER_PATH}/choices"),
     )
@@ -70,13 +70,15 @@ async def printed_register_page(visit: PortalRequestContext) -> Response:
     if not is_period_valid(filters):
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))
     page, choices = await asyncio.gather(
-        _fetch_page(visit, search_text, {**filters, "limit": 1}), visit.api.get(f"{REGISTER_PATH}/choices")
+        _fetch_register_page(visit, search_text, {**filters, "limit": 1}), visit.api.get(f"{REGISTER_PATH}/choices")
     )
     if page["total"] > MAX_PRINTED_ROWS:
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-too-long"))
     rows = page["items"]
     while cursor := page["next"]:
-        page = await _fetch_page(visit, search_text, {**filters, "cursor": cursor, "limit": ROWS_PER_PRINT_REQUEST})
+        page = await _fetch_register_page(
+            visit, search_text, {**filters, "cursor": cursor, "limit": ROWS_PER_PRINT_REQUEST}
+        )
         rows += page["items"]
     return await asyncio.to_thread(  # Thousands of rows take long enough to hold up other requests.
         visit.render_page,
@@ -94,10 +96,12 @@ async def download_register(visit: PortalRequestContext) -> Response:
 
 
 def _read_search_text(visit: PortalRequestContext) -> str:
-    return visit.read_encrypted_cookie(SEARCH_COOKIE) if "search" in visit.request.query_params else ""
+    return visit.read_encrypted_cookie(SEARCH_TEXT_COOKIE) if "search" in visit.request.query_params else ""
 
 
-async def _fetch_page(visit: PortalRequestContext, search_text: str, filters: Mapping[str, Any]) -> dict[str, Any]:
+async def _fetch_register_page(
+    visit: PortalRequestContext, search_text: str, filters: Mapping[str, Any]
+) -> dict[str, Any]:
     """Fetch one page of the register. If the search text is invalid, return an empty page with the problem."""
     params = {name: value for name, value in filters.items() if value}
     if not search_text:
@@ -126,7 +130,7 @@ async def _handle_search(visit: PortalRequestContext) -> Response:
     search_text = (await visit.read_form()).get("sought", "").strip()[:200]
     if not search_text:
         return visit.redirect("/cases")
-    visit.set_encrypted_cookie(SEARCH_COOKIE, search_text)
+    visit.set_encrypted_cookie(SEARCH_TEXT_COOKIE, search_text)
     return visit.redirect("/cases", search="1")
 
 

@@ -14,7 +14,7 @@ SETTINGS_PAGE_PATH = "/account/second-factor"
 async def render_second_factor_step(
     visit: PortalRequestContext, step: str, ticket: str, problem: ApiError | None = None, **values: Any
 ) -> Response:
-    """Render the login step `code` or `enrol`. Its form posts the ticket and a code to the login page."""
+    """Render the login step in which an official enters a second-factor code, or sets up a second factor."""
     if step == "enrol":
         path = f"{INTAKE_API_PATH}/second-factor/enrolments"
         values["enrolment"] = (await visit.api.send_request("POST", path, json={"ticket": ticket})).json()
@@ -27,7 +27,7 @@ async def second_factor_settings_page(visit: PortalRequestContext) -> Response:
         return await _render_settings(visit)
     form = await visit.read_form()
     try:
-        return await _apply_change(
+        return await _change_second_factor(
             visit, form.get("change"), {name: form.get(name, "") for name in ("password", "code")}
         )
     except ApiError as problem:
@@ -36,7 +36,7 @@ async def second_factor_settings_page(visit: PortalRequestContext) -> Response:
         return await _render_settings(visit, problem)
 
 
-async def _apply_change(visit: PortalRequestContext, change: str | None, proof: dict[str, str]) -> Response:
+async def _change_second_factor(visit: PortalRequestContext, change: str | None, proof: dict[str, str]) -> Response:
     if change == "remove":
         await visit.api.send_request("POST", f"{MY_SECOND_FACTOR_PATH}/removal", json=proof)
         return visit.redirect_with_message(visit.translate("factor-removed"), SETTINGS_PAGE_PATH)

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 Json = dict[str, Any]
-BATCH_COMMANDS = (
+COMMANDS_ALLOWED_IN_BULK = (
     *("pass-on", "admit", "inquire", "send-materials", "name-experts", "prepare-result", "register-result"),
     *("issue-result", "notify", "record-missed", "name-executor", "suspend-case", "resume-case", "extend-term"),
 )
@@ -33,7 +33,7 @@ class SelectedCase:
         return {"id": self.id, "number": self.number, "person": self.person}
 
 
-def select_batch_commands(offers: Sequence[Json]) -> dict[str, Json]:
+def select_commands_allowed_in_bulk(offers: Sequence[Json]) -> dict[str, Json]:
     """Return those of a case's available commands that can be part of a bulk action, by name.
 
     A command that is offered twice is ambiguous and left out. So is an admission with a warning, such as an unconfirmed
@@ -43,16 +43,18 @@ def select_batch_commands(offers: Sequence[Json]) -> dict[str, Json]:
     return {
         offer["name"]: offer
         for offer in offers
-        if offer["name"] in BATCH_COMMANDS
+        if offer["name"] in COMMANDS_ALLOWED_IN_BULK
         and names.count(offer["name"]) == 1
         and not (offer["name"] == "admit" and offer.get("says"))
         and not (
-            offer["blocked"] or offer["papers"] or _list_asked_fields(offer).keys() & set(FIELDS_PREVENTING_BULK_ACTION)
+            offer["blocked"]
+            or offer["papers"]
+            or _list_editable_fields(offer).keys() & set(FIELDS_PREVENTING_BULK_ACTION)
         )
     }
 
 
-def list_shared_actions(cases: Sequence[SelectedCase]) -> list[Json]:
+def list_actions_shared_by_all_cases(cases: Sequence[SelectedCase]) -> list[Json]:
     """Return the bulk actions that apply to all selected cases that are still running. Those that complete a step come first.
 
     Ended cases do not restrict the choice. Each action lists them under `ended`, so that the result page can report
@@ -60,15 +62,15 @@ def list_shared_actions(cases: Sequence[SelectedCase]) -> list[Json]:
     """
     running = [case for case in cases if not case.has_ended]
     ended = [{**case.label, "status": case.status} for case in cases if case.has_ended]
-    shared = (name for name in BATCH_COMMANDS if running and all(name in case.commands for case in running))
+    shared = (name for name in COMMANDS_ALLOWED_IN_BULK if running and all(name in case.commands for case in running))
     actions = [{**action, "ended": ended} for name in shared if (action := _merge_commands(name, running))]
     return sorted(actions, key=lambda action: not action["is_step"])
 
 
-def list_partial_actions(cases: Sequence[SelectedCase], shared: Sequence[Json]) -> list[Json]:
+def list_actions_open_to_some_cases(cases: Sequence[SelectedCase], shared: Sequence[Json]) -> list[Json]:
     """Return the steps that only some of the cases have reached, each with the ids of those cases."""
     shared_names, partial = {action["name"] for action in shared}, []
-    for name in BATCH_COMMANDS:
+    for name in COMMANDS_ALLOWED_IN_BULK:
         reached = [case for case in cases if name in case.commands and case.commands[name]["step"]]
         if reached and name not in shared_names and _merge_commands(name, reached):
             partial.append({"name": name, "title": reached[0].commands[name]["title"], "ids": [c.id for c in reached]})
@@ -78,7 +80,7 @@ def list_partial_actions(cases: Sequence[SelectedCase], shared: Sequence[Json]) 
 def _merge_commands(name: str, cases: Sequence[SelectedCase]) -> Json | None:
     """Merge the cases' commands of this name into one with a common form. Return None if no input would suit all cases."""
     offers = [case.commands[name] for case in cases]
-    asked = [_list_asked_fields(offer) for offer in offers]
+    asked = [_list_editable_fields(offer) for offer in offers]
     names = dict.fromkeys(field for fields in asked for field in fields)
     properties = {field: _merge_field([fields[field] for fields in asked if field in fields]) for field in names}
     if None in properties.values() or len({offer["zone"] for offer in offers}) > 1:
@@ -111,7 +113,7 @@ def _merge_field(schemas: Sequence[Json]) -> Json | None:
     return {**plain[0], "oneOf": options, **default} if options else None
 
 
-def _list_asked_fields(offer: Json) -> Json:
+def _list_editable_fields(offer: Json) -> Json:
     return {name: schema for name, schema in offer["form"]["properties"].items() if "const" not in schema}
 
 

@@ -22,9 +22,9 @@ from services.portal.forms import (
 from services.portal.selection.actions import (
     Json,
     SelectedCase,
-    list_partial_actions,
-    list_shared_actions,
-    select_batch_commands,
+    list_actions_open_to_some_cases,
+    list_actions_shared_by_all_cases,
+    select_commands_allowed_in_bulk,
 )
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
@@ -36,7 +36,7 @@ BULK_ACTION_ABORT_STATUSES = (401, 429, 503)
 """A bulk action stops after one of these HTTP statuses, because the remaining cases would fail in the same way."""
 
 
-async def selection_page(visit: PortalRequestContext) -> Response:
+async def bulk_action_page(visit: PortalRequestContext) -> Response:
     """Show the form of a bulk action for the selected cases, or run the action on POST.
 
     Without an action in the URL, the likeliest one is shown. The page links to the other possible actions.
@@ -50,7 +50,7 @@ async def selection_page(visit: PortalRequestContext) -> Response:
         error["detail"] = error["detail"].format(MAX_SELECTED_CASES)
         return visit.render_page("selection/refused.html", 422, problem=error, back=_get_return_url(visit))
     cases = await _fetch_selected_cases(visit, ids)
-    shared, chosen = list_shared_actions(cases), visit.request.path_params.get("command")
+    shared, chosen = list_actions_shared_by_all_cases(cases), visit.request.path_params.get("command")
     likely = (a for a in shared if (a["name"] == chosen if chosen else a["is_step"] or a["name"] == "name-executor"))
     action = next(likely, None)
     return visit.render_page(
@@ -59,8 +59,11 @@ async def selection_page(visit: PortalRequestContext) -> Response:
         unreadable_count=len(ids) - len(cases),
         cases=[case.label for case in cases if not case.has_ended],
         ended=[{**case.label, "status": case.status} for case in cases if case.has_ended],
-        others=[_build_link(visit, other, ids) for other in shared if other is not action],
-        partial=[_build_link(visit, other, other["ids"]) for other in list_partial_actions(cases, shared)],
+        others=[_build_bulk_action_link(visit, other, ids) for other in shared if other is not action],
+        partial=[
+            _build_bulk_action_link(visit, other, other["ids"])
+            for other in list_actions_open_to_some_cases(cases, shared)
+        ],
         back=_get_return_url(visit),
         **(await prepare_command_form(visit, action) if action else {}),
     )
@@ -81,7 +84,7 @@ def _get_return_url(visit: PortalRequestContext) -> str:
     return address if RETURN_URL_PATTERN.fullmatch(address) else "/"
 
 
-def _build_link(visit: PortalRequestContext, action: Json, ids: list[str]) -> Json:
+def _build_bulk_action_link(visit: PortalRequestContext, action: Json, ids: list[str]) -> Json:
     query = httpx.QueryParams({"all": ",".join(ids), "back": _get_return_url(visit)})
     return {
         "name": action["name"],
@@ -101,7 +104,7 @@ async def _fetch_selected_cases(visit: PortalRequestContext, ids: list[str]) -> 
         has_ended = bool(state.get("result"))
         offers = [] if has_ended else await fetch_case_commands(visit, application)
         person = state["applicant"]["name"] or visit.translate("applicant-erased")
-        commands = select_batch_commands(offers)
+        commands = select_commands_allowed_in_bulk(offers)
         return SelectedCase(application, state["number"], person, state["status"]["title"], has_ended, commands)
 
     cases: list[SelectedCase] = []
@@ -117,7 +120,7 @@ async def _run_bulk_action(visit: PortalRequestContext, submitted: dict[str, lis
     if visit.api.token is None:
         return await session.render_login(visit, 401, to="/selection", kept=submitted)
     action = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
-    fields = await build_form_fields(action["form"], _fetch_no_choices)
+    fields = await build_form_fields(action["form"], _fetch_empty_drop_down_choices)
     body = build_request_body(action["form"], fields, submitted, action["zone"])
     done, errors = await _send_commands(visit, action, body, submitted.get("key", [""])[0])
     statuses = {error.status for error in errors.values()}
@@ -180,12 +183,12 @@ async def _render_form_again(
     )
 
 
-async def _fetch_no_choices(_: str) -> list[Any]:
+async def _fetch_empty_drop_down_choices(_: str) -> list[Any]:
     """Stand in for fetching a field's options, which parsing a submitted form does not need."""
     return []
 
 
 ROUTES: tuple[PageRoute, ...] = (
-    ("/selection", selection_page, ()),
-    ("/selection/{command}", selection_page, GET_AND_POST),
+    ("/selection", bulk_action_page, ()),
+    ("/selection/{command}", bulk_action_page, GET_AND_POST),
 )

@@ -26,9 +26,9 @@ async def render_sitting(
     problem: Mapping[str, Any] | None = None,
     status: int = 200,
 ) -> Response:
-    """Render a sitting. `typed` is what the secretary has entered in the table, and `problem` why it was refused."""
+    """Render a sitting's page. `typed` is the secretary's input in the results table, and `problem` says why it was rejected."""
     path = f"{SITTINGS_PATH}/{sitting_id}"
-    table, commands = await asyncio.gather(_fetch_table(visit, path), visit.api.get(f"{path}/commands"))
+    table, commands = await asyncio.gather(_fetch_results_table(visit, path), visit.api.get(f"{path}/commands"))
     sitting = table["sitting"]
     items = [item for item in sitting["items"] if not item["off"]]
     current_item = None if sitting["call"] else next((item for item in items if not item["count"]), None)
@@ -47,7 +47,7 @@ async def render_sitting(
         "items": items,
         "now": current_item,
         "conclusions": await _fetch_expert_conclusions(visit, path, current_item),
-        "refused": {row["application"]: row for row in await _fetch_refused_items(visit, path, sitting)},
+        "refused": {row["application"]: row for row in await _fetch_refused_agenda_items(visit, path, sitting)},
         "commands": [c for c in commands if c is not vote and c not in barred],
         "barred": barred,
         "vote": vote,
@@ -60,15 +60,15 @@ async def render_sitting(
     return visit.render_page("sitting/sitting.html", status, typed=typed, **values, **errors, **form)
 
 
-async def _fetch_table(visit: PortalRequestContext, path: str) -> Json:
+async def _fetch_results_table(visit: PortalRequestContext, path: str) -> Json:
     """Fetch the sitting's results table if the user is its secretary. For other users, return only the `sitting` entry."""
     is_secretary = "secretary" in visit.roles
     table = await none_if_forbidden_or_not_found(visit.api.get(f"{path}/results")) if is_secretary else None
     return table or {"sitting": await visit.api.get(path)}
 
 
-async def _fetch_refused_items(visit: PortalRequestContext, path: str, sitting: Json) -> Any:
-    """Fetch the grounds and hearings of the refused items, if there are any."""
+async def _fetch_refused_agenda_items(visit: PortalRequestContext, path: str, sitting: Json) -> Any:
+    """Fetch the grounds for refusal and the hearings of the applications that the commission refused at this sitting."""
     is_any_refused = any(item["state"] == "refused" for item in sitting["items"])
     return await visit.api.get(f"{path}/refused-items") if is_any_refused else []
 

@@ -36,7 +36,7 @@ async def submit_sitting_results(visit: PortalRequestContext) -> Response:
             return await render_sitting(visit, sitting_id, typed)
         if button in ("record", "record-and-draw") and visit.api.token:
             return await _record_results(visit, sitting_id, typed, submitted)
-        return await _render_confirmation(visit, sitting_id, typed, seal)
+        return await _render_results_preview(visit, sitting_id, typed, seal)
     except ApiError as problem:
         if problem.status != 401:
             raise
@@ -55,7 +55,7 @@ async def restore_results_form_after_login(visit: PortalRequestContext, kept: Ma
     )
 
 
-async def _render_confirmation(
+async def _render_results_preview(
     visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, seal: str
 ) -> Response:
     path = f"{SITTINGS_PATH}/{sitting_id}/results"
@@ -71,7 +71,7 @@ async def _render_confirmation(
     try:
         preview = (await visit.api.send_request("POST", f"{path}/preview", json=request)).json()
     except ApiError as refused:
-        return await _render_refused_table(visit, sitting_id, typed, request, refused, errors)
+        return await _render_results_table_with_errors(visit, sitting_id, typed, request, refused, errors)
     errors += [
         _build_row_error(visit, row, "ground", "ground-not-chosen")
         for row in list_refusals_without_ground(request, preview)
@@ -107,7 +107,7 @@ async def _record_results(
     try:
         await visit.api.send_command("POST", f"{path}/results", key, json=request)
     except ApiError as refused:
-        return await _render_refused_table(visit, sitting_id, typed, request, refused, [])
+        return await _render_results_table_with_errors(visit, sitting_id, typed, request, refused, [])
     message = visit.translate("results-recorded")
     if submitted["do"] == "record-and-draw":
         with suppress(ApiError):  # The results stand, and the sitting's page offers the protocol again.
@@ -116,7 +116,7 @@ async def _record_results(
     return visit.redirect_with_message(message, f"/sittings/{sitting_id}")
 
 
-async def _render_refused_table(
+async def _render_results_table_with_errors(
     visit: PortalRequestContext,
     sitting_id: str,
     typed: SittingResultsInput,

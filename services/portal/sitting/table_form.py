@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 Json = dict[str, Any]
-ROW_POINTER_PATTERN = re.compile(r"/items/([^/]+)")
+ROW_JSON_POINTER_PATTERN = re.compile(r"/items/([^/]+)")
 FORM_CONTROL_FIELDS = ("do", "request", "key", "table")
 UNANIMOUS_VOTES = ("for", "against")
 
@@ -26,7 +26,9 @@ class SittingResultsInput:
         """Return the form's initial values: all members are present, and each item shows its current proposal."""
         values = {f"present.{member}": "yes" for member in sitting["composition"]["members"]}
         for item in sitting["items"]:
-            values |= {f"{field}.{item['application']}": value for field, value in _get_proposal(item).items()}
+            values |= {
+                f"{field}.{item['application']}": value for field, value in _get_proposal_form_values(item).items()
+            }
         return cls(values)
 
     @classmethod
@@ -54,7 +56,7 @@ class SittingResultsInput:
         sitting = table["sitting"]
         present = sitting["present"] or [m for m in sitting["composition"]["members"] if self.get("present", m)]
         items = [item for item in _list_undecided_items(sitting) if self.get_vote(item["application"])]
-        request: Json = {"items": [self._build_row(item, table, present) for item in items]}
+        request: Json = {"items": [self._build_request_row(item, table, present) for item in items]}
         if sitting["present"] is None:
             request["present"] = present
         if held_at := self.get("at"):
@@ -67,11 +69,11 @@ class SittingResultsInput:
         return [item["application"] for item in unmarked if self._has_new_input(item)]
 
     def _has_new_input(self, item: Json) -> bool:
-        application, proposal = item["application"], _get_proposal(item)
+        application, proposal = item["application"], _get_proposal_form_values(item)
         visible = ("what", "count", "reasons") if self.get("what", application) else ("sum", "reasons")
         return any(self.get(field, application) not in ("", proposal.get(field)) for field in visible)
 
-    def _build_row(self, item: Json, table: Json, present: list[str]) -> Json:
+    def _build_request_row(self, item: Json, table: Json, present: list[str]) -> Json:
         application = item["application"]
         vote = self.get_vote(application)
         if vote == "later":
@@ -96,7 +98,7 @@ class SittingResultsInput:
         """Return the request fields for a row's proposed benefit or amount. A benefit of fixed size gets no count."""
         application = item["application"]
         if not options:
-            is_changed = self.get("sum", application) not in ("", _get_proposal(item).get("sum"))
+            is_changed = self.get("sum", application) not in ("", _get_proposal_form_values(item).get("sum"))
             return {"sum": self.get("sum", application)} if is_changed else {}
         what = self.get("what", application) or (self.get("rest-what") if self.get_vote(application) == "for" else "")
         is_fixed = any(option["what"] == what and not option["up_to"] for option in options)
@@ -107,7 +109,7 @@ def _list_undecided_items(sitting: Json) -> list[Json]:
     return [item for item in sitting["items"] if not (item["off"] or item["count"])]
 
 
-def _get_proposal(item: Json) -> dict[str, str]:
+def _get_proposal_form_values(item: Json) -> dict[str, str]:
     """Return the form values for the benefit or amount that is currently proposed for an agenda item."""
     if item["benefit"]:
         return {"what": item["benefit"]["what"], "count": item["benefit"]["count"]}
@@ -115,7 +117,7 @@ def _get_proposal(item: Json) -> dict[str, str]:
 
 
 def list_refusals_without_ground(request: Json, preview: Json) -> list[str]:
-    """Return the applications that the request refuses without the ground that the law demands."""
+    """Return the applications that the entered results refuse without naming the legal ground for the refusal."""
     submitted = {row["application"] for row in request["items"]}
     refused = (i["application"] for i in preview["sitting"]["items"] if i["state"] == "refused" and not i["ground"])
     return [
@@ -126,7 +128,7 @@ def list_refusals_without_ground(request: Json, preview: Json) -> list[str]:
 
 
 def spell_out_member_votes(request: Json, previewed_sitting: Json) -> Json:
-    """Return the request with each member's vote spelled out, exactly as the preview shows it.
+    """Return the sitting results with a separate vote for each commission member, exactly as the preview shows them.
 
     If a member votes differently before the secretary confirms, the API then refuses the row instead of recording
     another result.
@@ -137,7 +139,7 @@ def spell_out_member_votes(request: Json, previewed_sitting: Json) -> Json:
 
 
 def replace_row_numbers_in_errors(problem: Mapping[str, Any], request: Json) -> Json:
-    """Replace the row numbers in a problem's pointers by application ids, because a request omits the empty rows."""
+    """Replace the row numbers in an API error's JSON pointers with application ids, because the request omits empty rows."""
 
     def replace_row_number(match: re.Match[str]) -> str:
         return f"/items/{request['items'][int(match[1])]['application']}"
@@ -145,7 +147,7 @@ def replace_row_numbers_in_errors(problem: Mapping[str, Any], request: Json) -> 
     errors = problem.get("errors") or ()
     return {
         **problem,
-        "errors": [{**e, "pointer": ROW_POINTER_PATTERN.sub(replace_row_number, e["pointer"], 1)} for e in errors],
+        "errors": [{**e, "pointer": ROW_JSON_POINTER_PATTERN.sub(replace_row_number, e["pointer"], 1)} for e in errors],
     }
 
 
@@ -153,7 +155,7 @@ def list_row_errors(problem: Mapping[str, Any]) -> dict[str, list[Json]]:
     """Return the errors of each row, by application. `field` is the request's field that an error points to."""
     errors: dict[str, list[Json]] = {}
     for error in problem.get("errors") or ():
-        if match := ROW_POINTER_PATTERN.match(error["pointer"]):
+        if match := ROW_JSON_POINTER_PATTERN.match(error["pointer"]):
             errors.setdefault(match[1], []).append({**error, "field": error["pointer"][match.end() + 1 :]})
     return errors
 
@@ -166,7 +168,7 @@ def list_table_errors(problem: Mapping[str, Any], sitting: Json) -> list[tuple[s
     }
     summary = []
     for error in problem.get("errors") or ():
-        if match := ROW_POINTER_PATTERN.match(error["pointer"]):
+        if match := ROW_JSON_POINTER_PATTERN.match(error["pointer"]):
             summary.append((f"item-{match[1]}", f"{names.get(match[1], '–')}. {error['what']}."))
         else:
             summary.append((error["pointer"].split("/")[-1], f"{error['what']}. {error['how']}"))

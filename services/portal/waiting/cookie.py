@@ -1,4 +1,4 @@
-"""Tells the browser's waiting indicator that the response has arrived.
+"""Tells the spinner that a page shows after a click that the response has arrived.
 
 The script `static/waiting.js` sets a cookie when the user follows a link or submits a form. If the response is a file
 download, the page stays open, so the script notices the end of the wait only because the portal deletes that cookie.
