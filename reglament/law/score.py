@@ -20,7 +20,7 @@ from services.scoring.sheet.edition import (
     SheetPartNotFound,
     find_scoring_rules_for_period,
 )
-from services.scoring.sheet.effect import find_row_changes, replace_reported_fact
+from services.scoring.sheet.effect import find_sheet_rows_with_changed_score, replace_reported_fact
 from services.scoring.sheet.fact_validation import validate_reported_fact, validate_reported_facts
 from services.scoring.sheet.facts import (
     ReportedFact,
@@ -92,7 +92,7 @@ def _score_with_hypothetical_value(
         raise InvalidRegulation([RegulationFileFault(path, None, "organisation", message)])
     tallies = count_verdicts_by_row(assess_organisations(edition, sheet, facts))
     other = replace_reported_fact(organisation, change.fact)
-    changes = find_row_changes(edition, sheet, facts.period, tallies, organisation, other)
+    changes = find_sheet_rows_with_changed_score(edition, sheet, facts.period, tallies, organisation, other)
     others = (*(o for o in merge_organisations_by_business_id(facts.organisations) if o.bin != other.bin), other)
     total = score_sheet_part(edition, sheet, facts.model_copy(update={"organisations": others})).total
     return {

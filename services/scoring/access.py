@@ -31,7 +31,7 @@ def can_see_all_state_bodies(caller: Caller) -> bool:
 
 
 def get_visible_state_body_ids(caller: Caller) -> list[UUID] | None:
-    """Return the ids of the state bodies that the caller represents or reports to.
+    """Return the ids of the evaluated state bodies that the caller represents, or for which the caller reports data.
 
     Return None if the caller may see all state bodies.
     """
@@ -55,7 +55,7 @@ def get_visible_organisations(caller: Caller, body: UUID) -> list[str] | None:
 
 
 def find_role_grant_for_reporting(caller: Caller, body: UUID, organisation: str | None = None) -> AccountRoleGrant:
-    """Return the caller's broadest role grant that allows reporting facts to this state body.
+    """Return the caller's broadest role grant that allows reporting data about this state body's organisations.
 
     If an organisation is given, the grant must cover it. Raises UnknownEvaluation or NotYourOrganisation.
     """

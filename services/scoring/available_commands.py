@@ -13,7 +13,7 @@ from services.scoring.body import api as bodies
 from services.scoring.body.projections import StateBodyResponse
 from services.scoring.evaluation import api
 from services.scoring.evaluation.domain import Evaluation, Stage
-from services.scoring.evaluation.handlers import get_local_date, get_sheet_part_titles, list_evaluable_years
+from services.scoring.evaluation.handlers import get_sheet_part_titles, get_today_in_act_time_zone, list_evaluable_years
 from services.scoring.evaluation.objections import load_objection_rules
 from services.scoring.evaluation.stages import build_stage_progress
 from services.scoring.importing import api as imports
@@ -120,7 +120,9 @@ def _list_commands_before_sheet_is_sent(
     )
     table = table_uploads.build_spreadsheet_field_schema(f"{imports_path}/template.xlsx?lang={language}", imports_path)
     yield CandidateCommand("import-table", imports.import_file, path_params, schema={"file": table})
-    yield build_add_organisation_command(evaluation, edition, own_bins, get_local_date(edition, now), language)
+    yield build_add_organisation_command(
+        evaluation, edition, own_bins, get_today_in_act_time_zone(edition, now), language
+    )
     yield CandidateCommand("close-reporting", api.close_evaluation_data_reporting, path_params)
     yield CandidateCommand("compute-points", api.compute_evaluation_scores, path_params)
     yield CandidateCommand("send-sheet", api.send_sheet_for_objections, path_params)
@@ -145,16 +147,14 @@ def _list_answer_objection_commands(evaluation: Evaluation, language: Language) 
                 objection_params,
                 item=str(objection.number),
                 summary_values=labels,
-                schema=_build_accept_objection_field_schema(language),
+                schema=_build_accept_or_reject_field(language),
             )
 
 
 def _list_sheet_review_commands(
     evaluation: Evaluation, edition: ScoringRulesEdition, language: Language
 ) -> Iterator[CandidateCommand]:
-    """Yield the commands for reviewing an evaluation sheet: answer objections, approve it, agree to it, object to
-    it.
-    """
+    """Yield the commands on an evaluation sheet that was sent for review: object, agree, answer objections and approve."""
     yield from _list_answer_objection_commands(evaluation, language)
     if evaluation.stage is not Stage.SENT:
         return
@@ -182,7 +182,7 @@ def _list_sheet_review_commands(
     )
 
 
-def _build_accept_objection_field_schema(language: Language) -> dict[str, object]:
+def _build_accept_or_reject_field(language: Language) -> dict[str, object]:
     """Return the form field in which the evaluator chooses whether to accept or reject an objection.
 
     The field has two options and is not a checkbox. A checkbox left empty by mistake would reject the objection, and an

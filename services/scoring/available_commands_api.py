@@ -17,7 +17,7 @@ from services.scoring.available_commands import list_commands_to_open_evaluation
 from services.scoring.body.projections import list_state_bodies
 from services.scoring.edition.adopted import load_scoring_rules_edition
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.evaluation.handlers import get_local_date
+from services.scoring.evaluation.handlers import get_today_in_act_time_zone
 from services.scoring.evaluation.projections import list_existing_evaluation_keys
 from services.scoring.reporting.api import BusinessIdPathParam
 from services.scoring.reporting.available_commands import list_organisation_commands
@@ -81,7 +81,9 @@ async def get_organisation_commands(
         await load_scoring_rules_edition(work, aggregate.edition),
         await load_organisation(work, evaluation, bin),
     )
-    offers = list_organisation_commands(aggregate, edition, organisation, get_local_date(edition, work.now), language)
+    offers = list_organisation_commands(
+        aggregate, edition, organisation, get_today_in_act_time_zone(edition, work.now), language
+    )
     return await filter_available_commands(
         request,
         await _label_commands_with_evaluation(work, aggregate, edition, offers, managed=(organisation.name, bin)),

@@ -19,7 +19,7 @@ class TextHasUnprintableCharacters(Refused, ValueError, code="cant-be-printed"):
 
 
 class StateBodyAlreadyRegistered(Refused, code="body-there"):
-    """A different state body is already registered with this BIN."""
+    """The state body cannot be registered, because a different one already has this business id (BIN)."""
 
     status = 422
     field = "/bin"
@@ -48,7 +48,7 @@ class UnknownOrganisation(NotFound):
 
 
 class ReportedDataProcessingFailed(Refused, code="cant-be-counted"):
-    """The facts reported for these organisations could not be processed.
+    """Scores cannot be computed, because the facts reported for these organisations could not be added to the read model.
 
     They are left out of the scores until an operator fixes the problem.
     """
@@ -57,7 +57,7 @@ class ReportedDataProcessingFailed(Refused, code="cant-be-counted"):
 
 
 class ReadModelNotUpToDate(Refused, code="view-behind"):
-    """Some reported facts are not in the read model yet. It catches up by itself, so retry shortly."""
+    """Scores cannot be computed yet, because the read model lacks some reported facts. It catches up by itself, so retry."""
 
     param_names = ("organisations",)
     default_retry_after = 1

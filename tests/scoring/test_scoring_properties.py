@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from services.scoring.sheet.compute import assess_organisations, count_verdicts_by_row, score_sheet_part
 from services.scoring.sheet.edition import find_scoring_rules_for_period
-from services.scoring.sheet.effect import find_row_changes
+from services.scoring.sheet.effect import find_sheet_rows_with_changed_score
 from services.scoring.sheet.facts import StateBodyReportedData
 from services.scoring.sheet.result import ComputedSheetPart
 from tests.scoring.builders import KIND_BY_PART, PERIOD, build_organisation_json, parse_facts
@@ -198,7 +198,9 @@ def test_what_if_prediction_matches_a_full_recount(body: tuple[str, Body], other
     if not old.organisations or not new.organisations:
         return
     tallies = count_verdicts_by_row(assess_organisations(EDITION, part, old))
-    predicted = find_row_changes(EDITION, part, 2022, tallies, old.organisations[0], new.organisations[0])
+    predicted = find_sheet_rows_with_changed_score(
+        EDITION, part, 2022, tallies, old.organisations[0], new.organisations[0]
+    )
     after = score_sheet_part(
         EDITION, part, old.model_copy(update={"organisations": (new.organisations[0], *old.organisations[1:])})
     )

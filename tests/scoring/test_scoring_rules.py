@@ -23,7 +23,11 @@ from services.scoring.sheet.edition import (
     create_scoring_rules_edition,
     find_scoring_rules_for_period,
 )
-from services.scoring.sheet.effect import SimulatedRowScoreChange, find_row_changes, replace_reported_fact
+from services.scoring.sheet.effect import (
+    SimulatedRowScoreChange,
+    find_sheet_rows_with_changed_score,
+    replace_reported_fact,
+)
 from services.scoring.sheet.facts import StateBodyReportedData
 from services.scoring.sheet.questions import assess_organisation
 from services.scoring.sheet.rules import decide_row_outcome
@@ -206,14 +210,14 @@ class TestWhatIfChange:
         data = self.build_body({}, {})
         new = build_organisation(1, ENTERPRISES, instead=[self.LOSS])
         tallies = count_verdicts_by_row(assess_organisations(EDITION, ENTERPRISES, data))
-        changes = find_row_changes(EDITION, ENTERPRISES, 2022, tallies, data.organisations[1], new)
+        changes = find_sheet_rows_with_changed_score(EDITION, ENTERPRISES, 2022, tallies, data.organisations[1], new)
         assert changes == (SimulatedRowScoreChange("1", ("none", 2), ("not-fewer", 0)),)
 
     def test_what_if_lists_nothing_when_no_outcome_changes(self) -> None:
         data = self.build_body({"instead": [self.LOSS]}, {})
         new = build_organisation(1, ENTERPRISES, instead=[self.LOSS])
         tallies = count_verdicts_by_row(assess_organisations(EDITION, ENTERPRISES, data))
-        assert find_row_changes(EDITION, ENTERPRISES, 2022, tallies, data.organisations[1], new) == ()
+        assert find_sheet_rows_with_changed_score(EDITION, ENTERPRISES, 2022, tallies, data.organisations[1], new) == ()
 
     def test_what_if_fact_replaces_all_reports_of_that_fact(self) -> None:
         contradictory = build_organisation(0, ENTERPRISES, also=[self.LOSS])

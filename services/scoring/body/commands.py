@@ -22,7 +22,7 @@ PRINTABLE_TEXT_PATTERN = re.compile("[ -~\u00a0-\u017f\u0400-\u052f\u2010-\u2027
 
 
 def validate_printable_text(name: str) -> str:
-    """Raise TextHasUnprintableCharacters if the name has a character that the PDF font lacks.
+    """Raise TextHasUnprintableCharacters if the text has a character that the font of the PDF documents lacks.
 
     A state body's name is signed and printed on its evaluation sheet.
     """

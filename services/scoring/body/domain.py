@@ -12,7 +12,7 @@ from shared.contracts.schema_names import published_as
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.procedure.basics import TrilingualName
 
-ID_NAMESPACE = UUID("6f0b1c58-2a64-5d3e-9d0c-47b1f2022047")
+STATE_BODY_ID_NAMESPACE = UUID("6f0b1c58-2a64-5d3e-9d0c-47b1f2022047")
 """UUID namespace for deterministic ids, so that the same state body or evaluation always gets the same id."""
 
 
@@ -44,7 +44,7 @@ class StateBody(Aggregate):
 
     @staticmethod
     def derive_id(bin: str) -> UUID:
-        return uuid5(ID_NAMESPACE, bin)
+        return uuid5(STATE_BODY_ID_NAMESPACE, bin)
 
     @staticmethod
     def create_id(body: UUID) -> str:

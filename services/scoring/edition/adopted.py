@@ -34,9 +34,7 @@ async def load_scoring_rules_editions(store: EventStore, digests: Iterable[str])
 
 
 def require_scored_sheet_row(edition: ScoringRulesEdition, part: str, row: str | None) -> None:
-    """Raise UnknownEvaluationSheetRow if `row` is given but is not a row that awards points in this part of the
-    evaluation sheet.
-    """
+    """Raise UnknownEvaluationSheetRow if `row` is given, but this part of the evaluation sheet awards no points in that row."""
     numbers = [part_row.number for part_row in edition.get_scored_rows(part)]
     if row is not None and row not in numbers:
         raise UnknownEvaluationSheetRow(rows=numbers)

@@ -35,7 +35,7 @@ OrganisationResultPredicate = Callable[[CriterionResult, CriterionResult | None]
 
 @dataclass(frozen=True)
 class SheetWithOrganisationCounts:
-    """A computed evaluation sheet with the number of organisations that it covers.
+    """A computed evaluation sheet of a state body, with the number of its organisations that were assessed.
 
     `missing_counts` gives, for each row that cannot be scored, how many organisations lack a required fact. The count
     is 1 if there are no organisations at all.
@@ -73,22 +73,22 @@ async def compute_sheet_from_read_model(
     evaluation: Evaluation,
     max_listed: int = MAX_LISTED_ORGANISATIONS,
 ) -> SheetWithOrganisationCounts:
-    """Compute the evaluation sheet from the facts reported so far.
+    """Compute a state body's evaluation sheet from the facts reported so far about its organisations.
 
     Each row lists the first few organisations that determined its score, or whose facts are missing.
     """
     rows = edition.get_scored_rows(evaluation.part)
     groups = await projections.count_organisations_by_result(connection, evaluation.evaluation, rows, max_listed)
-    tallies = {number: standings.sum_organisation_groups(row_groups) for number, row_groups in groups.items()}
+    tallies = {number: standings.sum_organisation_counts_by_result(row_groups) for number, row_groups in groups.items()}
     listed_by_row: dict[str, list[Any]] = {}
     missing_counts: dict[str, int] = {}
     for row_index, row in enumerate(rows):
         row_outcome = decide_row_outcome(row, tallies[row.number])
-        is_listed = _choose_listed_organisations_filter(row_outcome, tallies[row.number])
+        is_listed = _choose_filter_for_organisations_in_row(row_outcome, tallies[row.number])
         listed_groups = [
             group for group in groups[row.number] if is_listed(group.this_year_result, group.last_year_result)
         ]
-        listed_by_row[row.number] = await projections.fetch_first_organisations_in_groups(
+        listed_by_row[row.number] = await projections.fetch_first_organisations_with_results(
             connection, evaluation.evaluation, row_index, listed_groups, max_listed
         )
         if row_outcome is None:
@@ -116,7 +116,7 @@ def _list_missing_reported_facts(
     return ((bin, MissingOrConflictingReportedFact(*gap)) for bin, (number, *gap) in gaps if number == row.number)
 
 
-def _choose_listed_organisations_filter(
+def _choose_filter_for_organisations_in_row(
     row_outcome: SheetRowOutcome | None, tally: RowResultCounts
 ) -> OrganisationResultPredicate:
     """Return the predicate that selects the organisations to list in a row of the evaluation sheet.

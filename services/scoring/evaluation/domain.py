@@ -20,7 +20,7 @@ from zoneinfo import ZoneInfo
 from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
-from services.scoring.body.domain import ID_NAMESPACE
+from services.scoring.body.domain import STATE_BODY_ID_NAMESPACE
 from services.scoring.evaluation.figures import ApprovedSheetVersion, ComputedEvaluationScores, SignedEvaluationSheet
 from services.scoring.evaluation.objections import AnswerToObjection, Objection
 from services.scoring.evaluation.refusals import (
@@ -151,7 +151,7 @@ class Evaluation(Aggregate):
 
     @staticmethod
     def derive_id(body: UUID, period: int, part: str) -> UUID:
-        return uuid5(ID_NAMESPACE, f"{body}:{period}:{part}")
+        return uuid5(STATE_BODY_ID_NAMESPACE, f"{body}:{period}:{part}")
 
     @staticmethod
     def create_id(evaluation: UUID) -> str:
@@ -195,11 +195,11 @@ class Evaluation(Aggregate):
         Until it is complete, the same file may be sent again to resume it, and any other file is refused.
         """
         self.require_open_for_reporting()
-        self.require_no_other_import(file)
+        self.require_no_other_import_running(file)
         if self.importing is None:
             self._apply_import_started(file, rows, at)
 
-    def require_no_other_import(self, file: str) -> None:
+    def require_no_other_import_running(self, file: str) -> None:
         if self.importing not in (None, file):
             raise AnotherImportInProgress(file=self.importing)
 
@@ -214,7 +214,7 @@ class Evaluation(Aggregate):
         return self.imported_files[by, taken.file]
 
     def abandon_import(self, reason: str, at: datetime) -> None:
-        """Give up an unfinished import whose file cannot be sent again. The facts imported so far remain."""
+        """Give up an unfinished import of a spreadsheet that the user can no longer upload. The facts imported so far remain."""
         if self.importing:
             self._apply_import_abandoned(self.importing, reason, at)
 
@@ -290,7 +290,7 @@ class Evaluation(Aggregate):
             self._apply_evaluation_reopened(by, reason, at)
 
     def approve_sheet(self, by: UUID, digest: str, at: datetime) -> None:
-        """Approve the evaluation sheet that has exactly this digest.
+        """Approve the evaluation sheet, provided that its digest is still the one that the evaluator confirmed.
 
         The objection period must be over and every objection must be answered. If an objection was upheld, the scores
         must have been corrected.

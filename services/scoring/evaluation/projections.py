@@ -9,7 +9,7 @@ from pydantic import AwareDatetime, BaseModel, Field, TypeAdapter
 from services.scoring.aggregates import accept_every_event, load_empty_projection_context, replay_aggregate
 from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import ScoredSheetRow
-from services.scoring.organisation.projections import check_for_missing_reported_data
+from services.scoring.organisation.projections import find_whether_evaluations_lack_data
 from shared.contracts.schema_names import published_as
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -35,7 +35,7 @@ LIST_EVALUATIONS_SQL = (
     " and ($3::text is null or e.part = $3) and ($4::text is null or e.stage = $4)"
     " and ($5::int is null or (-e.period, e.id) > (-$5, $6::uuid)) order by e.period desc, e.id limit $7"
 )
-RANKING_SQL = f"""select *, rank() over (partition by period order by total desc) as place \
+RANK_STATE_BODIES_SQL = f"""select *, rank() over (partition by period order by total desc) as place \
 from ({SELECT_EVALUATION_WITH_BODY_NAME_SQL}) named
   where ($1::int is null or period = $1) and part = $2 and total is not null order by period desc, total desc, bin"""
 APPROVED_YEARLY_RESULTS_SQL = (
@@ -136,11 +136,11 @@ async def list_evaluations(
         )
         for r in rows[:limit]
     ]
-    has_missing_facts = await check_for_missing_reported_data(
+    has_missing_facts = await find_whether_evaluations_lack_data(
         pool, [line.id for line in items if line.awaits in STEPS_NEEDING_COMPLETE_DATA]
     )
     for line in items:
-        line.awaits = _adjust_next_step_for_data_and_deadline(line, has_missing_facts.get(line.id), now)
+        line.awaits = _get_effective_next_step(line, has_missing_facts.get(line.id), now)
     last = items[-1] if len(rows) > limit else None
     return Page(items=items, next=encode_cursor(last.period, str(last.id)) if last else None)
 
@@ -151,7 +151,7 @@ async def list_existing_evaluation_keys(pool: DbPool) -> set[tuple[int, UUID, st
 
 
 async def rank_state_bodies(pool: DbPool, period: int | None, part: str) -> list[StateBodyRankingItem]:
-    records = await pool.fetch(RANKING_SQL, period, part)
+    records = await pool.fetch(RANK_STATE_BODIES_SQL, period, part)
     return [
         StateBodyRankingItem(
             place=r["place"],
@@ -194,7 +194,7 @@ def _derive_next_evaluation_step(evaluation: Evaluation) -> NextEvaluationStep:
     return "approval" if evaluation.stage is Stage.SENT and evaluation.agreed else NEXT_STEP_BY_STAGE[evaluation.stage]
 
 
-def _adjust_next_step_for_data_and_deadline(
+def _get_effective_next_step(
     line: EvaluationListItem, has_missing_facts: bool | None, now: datetime
 ) -> NextEvaluationStep | None:
     """Return an evaluation's next step, taking account of missing facts and a passed objection deadline.

@@ -4,7 +4,7 @@ from shared.refusal import NotFound, Refused
 
 
 class NoScoringRulesForPeriod(Refused, code="no-edition-then"):
-    """No installed edition of the scoring rules was in force at the end of this period."""
+    """An evaluation cannot be opened for this year, because no installed scoring rules were in force at its end."""
 
     status = 422
     field = "/period"
@@ -38,7 +38,7 @@ class DataReportingStillOpen(Refused, code="still-open"):
 
 
 class AnotherImportInProgress(Refused, code="other-import-under-way"):
-    """The import of a file has started and is not complete."""
+    """Reporting cannot be closed, and no other file can be imported, while the import of a file is unfinished."""
 
     param_names = ("file",)
     is_temporary = True
@@ -55,15 +55,15 @@ class RequiredScoringDataMissing(Refused, code="facts-missing"):
 
 
 class ScoresNotComputedYet(Refused, code="not-computed"):
-    """The evaluation's scores have not been computed yet."""
+    """The evaluation sheet cannot be sent or signed, because its scores have not been computed yet."""
 
 
 class EvaluationSheetNotSentYet(Refused, code="not-sent"):
-    """The evaluation sheet has not been sent to the evaluated state body yet."""
+    """The evaluation sheet cannot be agreed to, objected to or approved until it is sent to the evaluated state body."""
 
 
 class EvaluationSheetAlreadySent(Refused, code="sent-already"):
-    """The evaluation sheet was already sent to the state body.
+    """New scores cannot be recorded, because the evaluation sheet was already sent to the evaluated state body.
 
     To change the scores, reopen the evaluation with a reason.
     """
@@ -88,18 +88,18 @@ class NoSuchObjection(NotFound):
 
 
 class ObjectionAlreadyAnswered(Refused, code="answered-already"):
-    """The objection already has a different answer."""
+    """This answer cannot be recorded, because the objection was already answered differently."""
 
 
 class ObjectionsUnanswered(Refused):
-    """All objections must be answered before approval."""
+    """The evaluation sheet cannot be approved until all of the evaluated state body's objections are answered."""
 
     param_names = ("numbers",)
     is_temporary = True
 
 
 class DisputedScoresNotCorrected(Refused, code="objection-upheld"):
-    """An objection was upheld (accepted), but the disputed scores have not been corrected."""
+    """The evaluation sheet cannot be sent or approved until the scores disputed in an accepted objection are corrected."""
 
     param_names = ("numbers",)
     is_temporary = True
@@ -113,7 +113,7 @@ class ObjectionPeriodStillOpen(Refused, code="objections-may-come"):
 
 
 class ScoresChangedBeforeApproval(Refused, code="figures-changed"):
-    """The digest confirmed for approval does not match the evaluation's current scores."""
+    """The evaluation sheet cannot be approved, because its scores differ from those that the evaluator confirmed."""
 
     param_names = ("expected",)
 

@@ -67,7 +67,7 @@ async def get_evaluation_sheet(
     language: RequestLanguage,
     number: VersionQuery = None,
 ) -> EvaluationSheetResponse:
-    work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
+    work, aggregate = await _load_fully_visible_evaluation(request, caller, evaluation)
     return await build_sheet_response(work, aggregate, number, language)
 
 
@@ -128,7 +128,7 @@ async def get_evaluation_sheet_html(
     lang: LanguageQuery = None,
 ) -> Response:
     form = await _load_printable_sheet(request, caller, evaluation, number, lang)
-    _, aggregate = await _load_visible_evaluation(request, caller, evaluation)
+    _, aggregate = await _load_fully_visible_evaluation(request, caller, evaluation)
     return Response(
         render_sheet_html_page(form, await _load_yearly_total_scores(request, aggregate.body, aggregate.part)),
         media_type="text/html; charset=utf-8",
@@ -241,7 +241,9 @@ async def get_state_body_ranking(
     return await projections.rank_state_bodies(get_service_node(request).store.pool, period, part)
 
 
-async def _load_visible_evaluation(request: Request, caller: Caller, evaluation: UUID) -> tuple[UnitOfWork, Evaluation]:
+async def _load_fully_visible_evaluation(
+    request: Request, caller: Caller, evaluation: UUID
+) -> tuple[UnitOfWork, Evaluation]:
     """Load an evaluation that the caller may see in full. Raises UnknownEvaluation otherwise."""
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
@@ -252,7 +254,7 @@ async def _load_visible_evaluation(request: Request, caller: Caller, evaluation:
 async def _load_printable_sheet(
     request: Request, caller: Caller, evaluation: UUID, number: int | None, lang: Language | None
 ) -> PrintableSheet:
-    work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
+    work, aggregate = await _load_fully_visible_evaluation(request, caller, evaluation)
     return await build_printable_sheet(work, aggregate, number, lang or caller.language)
 
 
@@ -263,7 +265,7 @@ async def _load_all_printable_sheet_parts(
 
     Parts for which no evaluation was opened are included, without points. Raises UnknownEvaluation.
     """
-    work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
+    work, aggregate = await _load_fully_visible_evaluation(request, caller, evaluation)
     parts, language = (
         (await load_scoring_rules_edition(work, aggregate.edition)).evaluation.scale.parts,
         lang or caller.language,

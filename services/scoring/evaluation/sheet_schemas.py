@@ -28,7 +28,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 
-MAX_ORGANISATIONS_IN_DRAFT = 5_000
+MAX_ORGANISATIONS_LISTED_IN_DRAFT_ROW = 5_000
 """How many organisations per row a draft evaluation document may list, before the scores are computed and stored."""
 
 
@@ -103,7 +103,7 @@ async def build_sheet_response(
 
     Without a number, return the stored scores. If none are stored yet, calculate them from the facts reported so far.
     """
-    version = _select_version(evaluation, number)
+    version = _select_sheet_version(evaluation, number)
     if version:
         sheet, organisations, behind_count = version.sheet, version.signed.figures.organisations, 0
     else:
@@ -136,13 +136,18 @@ async def build_printable_sheet(
 
     The version is chosen as in `build_sheet_response`.
     """
-    edition, version = await load_scoring_rules_edition(work, evaluation.edition), _select_version(evaluation, number)
+    edition, version = (
+        await load_scoring_rules_edition(work, evaluation.edition),
+        _select_sheet_version(evaluation, number),
+    )
     part, zone = edition.get_sheet_part(evaluation.part), ZoneInfo(edition.evaluation.act.zone)
     if version:
         return build_sheet_view_model(version.sheet, part, _build_sheet_metadata(evaluation, version, zone), language)
     async with open_read_snapshot(work.store.pool) as connection:
         behind_count = await count_organisations_not_in_read_model(connection, evaluation.evaluation)
-        counted_sheet = await compute_sheet_from_read_model(connection, edition, evaluation, MAX_ORGANISATIONS_IN_DRAFT)
+        counted_sheet = await compute_sheet_from_read_model(
+            connection, edition, evaluation, MAX_ORGANISATIONS_LISTED_IN_DRAFT_ROW
+        )
     body = await load_state_body(work, evaluation.body)
     metadata = SheetMetadata(body=body.name, drawn=evaluation.since.astimezone(zone).date(), behind=behind_count)
     return build_sheet_view_model(counted_sheet.sheet, part, metadata, language)
@@ -176,7 +181,7 @@ def _build_sheet_metadata(evaluation: Evaluation, version: SheetVersion, zone: Z
     return SheetMetadata(body=name, drawn=day, approved=day, digest=approval.digest, version=approval.number)
 
 
-def _select_version(evaluation: Evaluation, number: int | None) -> SheetVersion | None:
+def _select_sheet_version(evaluation: Evaluation, number: int | None) -> SheetVersion | None:
     """Choose the version of the evaluation sheet to show.
 
     In order of preference: the requested version, the currently approved one, or the unapproved computed scores. Return

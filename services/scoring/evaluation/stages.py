@@ -1,4 +1,4 @@
-"""Progress indicator of an evaluation: its stages in order, each marked as done, current or ahead."""
+"""Builds the progress indicator of an evaluation: its stages in order, each marked as done, current or still to come."""
 
 from datetime import datetime
 

@@ -22,7 +22,7 @@ HEARTBEAT_SECONDS = 5.0
 IMPORT_HEARTBEAT_TIMEOUT_INTERVAL = "30 seconds"
 """An import without a heartbeat for this PostgreSQL interval counts as interrupted."""
 
-MAX_IMPORTS_KEPT = 20
+MAX_IMPORT_PROGRESS_RECORDS = 20
 IS_IMPORT_RUNNING_SQL = (
     f"stage in ('checking', 'taking') and at > now() - interval '{IMPORT_HEARTBEAT_TIMEOUT_INTERVAL}'"
 )
@@ -32,7 +32,7 @@ START_IMPORT_SQL = (
 )
 DELETE_OLD_IMPORTS_SQL = (
     "delete from imports where evaluation = $1"
-    f" and id not in (select id from imports where evaluation = $1 order by at desc limit {MAX_IMPORTS_KEPT})"
+    f" and id not in (select id from imports where evaluation = $1 order by at desc limit {MAX_IMPORT_PROGRESS_RECORDS})"
 )
 UPDATE_PROGRESS_SQL = "update imports set stage = $2, done = $3, rows = $4, at = now() where id = $1"
 END_IMPORT_SQL = "update imports set stage = $2, at = now() where id = $1"
@@ -41,7 +41,7 @@ LIST_IMPORTS_SQL = (
     f"select id, file, case when stage in ('checking', 'taking') and not ({IS_IMPORT_RUNNING_SQL})"
     " then 'broken-off' else stage end stage,"
     " done, rows, at from imports where evaluation = $1 and ($2::uuid is null or account = $2)"
-    f" order by at desc, id limit {MAX_IMPORTS_KEPT}"
+    f" order by at desc, id limit {MAX_IMPORT_PROGRESS_RECORDS}"
 )
 
 
@@ -79,7 +79,7 @@ class FileImportProgress(BaseModel):
     title: str = Field(description="Translated name of the stage", examples=["Being checked"])
 
 
-class ProgressTracker:
+class ImportProgressTracker:
     """Writes the progress of one import. Transient database errors are ignored, so they never stop the import."""
 
     def __init__(self, pool: DbPool) -> None:
@@ -106,12 +106,14 @@ class ProgressTracker:
 
 
 @asynccontextmanager
-async def track_import(pool: DbPool, evaluation: UUID, account: UUID, file: str) -> AsyncIterator[ProgressTracker]:
+async def track_import_progress(
+    pool: DbPool, evaluation: UUID, account: UUID, file: str
+) -> AsyncIterator[ImportProgressTracker]:
     """Track a file's import while the block runs.
 
     Raises SameFileAlreadyBeingImported if the same file is already being imported.
     """
-    tracker = ProgressTracker(pool)
+    tracker = ImportProgressTracker(pool)
     if await pool.fetchval(START_IMPORT_SQL, tracker.id, evaluation, account, file) is None:
         raise SameFileAlreadyBeingImported(file=file)
     await pool.execute(DELETE_OLD_IMPORTS_SQL, evaluation)

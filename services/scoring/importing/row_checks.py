@@ -9,7 +9,7 @@ from typing import NamedTuple
 from services.scoring.organisation.refusals import ScopeNotInEdition, WrongOrganisationKind
 from services.scoring.refusals import NotYourOrganisation
 from services.scoring.sheet.facts import OrganisationWithReportedData
-from services.scoring.sheet.scope import excludes_organisation
+from services.scoring.sheet.scope import does_fact_exclude_organisation
 from services.scoring.table import refusals
 from shared.tables.rows import TableRowReader
 
@@ -18,12 +18,12 @@ class AllowedOrganisations(NamedTuple):
     """The organisations that a file import may contain.
 
     They must be of this `kind`. If `bins` is not None, their business id (BIN) must be in it. Unless the evaluation
-    `has_scope`, no fact may take an organisation out of the count.
+    `can_rules_leave_organisations_out`, no fact may take an organisation out of the count.
     """
 
     kind: str
     bins: tuple[str, ...] | None = None
-    has_scope: bool = True
+    can_rules_leave_organisations_out: bool = True
 
     def check_row(self, organisation: OrganisationWithReportedData, row: TableRowReader) -> None:
         """Add an error to the row if its organisation is not allowed."""
@@ -31,7 +31,7 @@ class AllowedOrganisations(NamedTuple):
             row.add_error("bin", NotYourOrganisation(organisation=organisation.bin))
         if organisation.kind != self.kind:
             row.add_error("kind", WrongOrganisationKind(organisation=organisation.bin, kind=self.kind))
-        if not self.has_scope and any(map(excludes_organisation, organisation.facts)):
+        if not self.can_rules_leave_organisations_out and any(map(does_fact_exclude_organisation, organisation.facts)):
             row.add_error("bin", ScopeNotInEdition(organisation=organisation.bin))
 
 
@@ -65,7 +65,7 @@ class DuplicateRowChecker:
         row.
         """
         description_hash = hash((organisation.name, organisation.kind, organisation.region))
-        fact_bits = sum({1 << self._get_bit_index(fact.key) for fact in organisation.facts})
+        fact_bits = sum({1 << self._get_bit_index_for_fact_key(fact.key) for fact in organisation.facts})
         seen = self._seen.setdefault(
             organisation.bin, _SeenOrganisation(row.get_cell_address_with_sheet("bin"), description_hash, 0)
         )
@@ -75,5 +75,5 @@ class DuplicateRowChecker:
             row.add_error("bin", refusals.SameDataReportedInEarlierRow(earlier=seen.first_cell))
         self._seen[organisation.bin] = seen._replace(fact_bits=seen.fact_bits | fact_bits)
 
-    def _get_bit_index(self, key: str) -> int:
+    def _get_bit_index_for_fact_key(self, key: str) -> int:
         return self._bits.setdefault(key, len(self._bits))

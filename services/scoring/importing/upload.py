@@ -19,7 +19,7 @@ from services.scoring.access import get_reportable_organisations
 from services.scoring.aggregates import load_evaluation
 from services.scoring.evaluation.domain import Evaluation, ImportedFileSummary
 from services.scoring.importing.check import read_validated_rows, validate_import_file
-from services.scoring.importing.progress import ProgressTracker, track_import
+from services.scoring.importing.progress import ImportProgressTracker, track_import_progress
 from services.scoring.importing.row_checks import AllowedOrganisations
 from services.scoring.reporting import handlers
 from services.scoring.reporting.handlers import get_reporting_party, resolve_reporting_actor
@@ -75,11 +75,13 @@ class ReportedDataFileUpload:
                 return FileImportResponse(**earlier.model_dump(), again=True)
             evaluation.require_open_for_reporting()
             self.acting.require_current_version(evaluation)
-            async with track_import(self.node.store.pool, self.evaluation, self.acting.account, file_digest) as tracker:
+            async with track_import_progress(
+                self.node.store.pool, self.evaluation, self.acting.account, file_digest
+            ) as tracker:
                 return await self._validate_and_import(evaluation, file, file_digest, tracker)
 
     async def _validate_and_import(
-        self, evaluation: Evaluation, file: Path, file_digest: str, tracker: ProgressTracker
+        self, evaluation: Evaluation, file: Path, file_digest: str, tracker: ImportProgressTracker
     ) -> FileImportResponse:
         rows = file.with_name("rows")
         allowed = await self._load_allowed_organisations(evaluation)
@@ -93,11 +95,13 @@ class ReportedDataFileUpload:
 
     async def _load_allowed_organisations(self, evaluation: Evaluation) -> AllowedOrganisations:
         bins = get_reportable_organisations(self.acting.caller, evaluation.body)
-        has_scope = await handlers.has_scope(await self.node.begin_unit_of_work(self.actor), evaluation)
-        return AllowedOrganisations(evaluation.kind, bins, has_scope)
+        can_rules_leave_organisations_out = await handlers.can_rules_leave_organisations_out(
+            await self.node.begin_unit_of_work(self.actor), evaluation
+        )
+        return AllowedOrganisations(evaluation.kind, bins, can_rules_leave_organisations_out)
 
     async def _import_batches(
-        self, file: str, checked: TableValidationResult, rows: Path, tracker: ProgressTracker
+        self, file: str, checked: TableValidationResult, rows: Path, tracker: ImportProgressTracker
     ) -> set[str]:
         """Import the validated rows in batches, and return the BINs of the organisations with new data."""
         new: set[str] = set()

@@ -29,23 +29,23 @@ def format_reported_fact_columns(
     """Return the formatted value of each column of a fact, by column code."""
     values = [(column, getattr(fact, column.field)) for column in fact_columns.columns]
     present = [(column, value) for column, value in values if value is not None or not column.optional]
-    return {column.code: _format_value(column.field, value, language) for column, value in present}
+    return {column.code: _format_fact_value(column.field, value, language) for column, value in present}
 
 
 def format_reported_fact_source(fact: ReportedFact, language: Language) -> str:
     """Format the source of a reported fact. For a fact that was assumed instead of reported, format the reason."""
     if fact.source is None:
-        return _translate("assumed", language, reason=str(fact.assumed))
+        return _translate_fact_label("assumed", language, reason=str(fact.assumed))
     return f"{load_table_format().get_preferred_spellings(fact.source.kind)[language]}: {fact.source.reference}"
 
 
-def _format_value(field: str, value: Any, language: Language) -> str:
+def _format_fact_value(field: str, value: Any, language: Language) -> str:
     if value is None or value == ():
-        return _translate(f"no-{field}", language)
+        return _translate_fact_label(f"no-{field}", language)
     if isinstance(value, tuple):
         return "; ".join(_format_list_item(item, language) for item in value)
     if isinstance(value, bool):
-        return _translate("yes" if value else "no", language)
+        return _translate_fact_label("yes" if value else "no", language)
     return str(_format_scalar(value, language))
 
 
@@ -55,7 +55,7 @@ def _format_list_item(item: BaseModel, language: Language) -> str:
         code = "given" if item.given_on else "not-given"
     else:
         code = item.better if isinstance(item, KeyPerformanceIndicator) else type(item).__name__.lower()
-    return _translate(code, language, **{name: _format_scalar(value, language) for name, value in item})
+    return _translate_fact_label(code, language, **{name: _format_scalar(value, language) for name, value in item})
 
 
 def _format_scalar(value: Any, language: Language) -> str | date:
@@ -66,5 +66,5 @@ def _format_scalar(value: Any, language: Language) -> str | date:
     return value if isinstance(value, date) else str(value)
 
 
-def _translate(code: str, language: Language, **params: object) -> str:
+def _translate_fact_label(code: str, language: Language, **params: object) -> str:
     return load_display_names("reported")[code].render(language, params)

@@ -1,4 +1,4 @@
-"""Read model of each organisation's result (pass, fail, not applicable, data missing) in each evaluation sheet row.
+"""Read model of whether each organisation meets the criterion of each evaluation sheet row, or lacks the data to tell.
 
 Evaluation sheets are computed from it. Each record also stores the stream version that it was projected from and a
 digest of the organisation's facts.
@@ -21,7 +21,7 @@ from services.scoring.organisation.standings import (
     ENCODED_CHARS_PER_SHEET_ROW,
     CriterionResultFilter,
     OrganisationGroupByResult,
-    build_encoded_results_regex,
+    build_regex_to_filter_by_results,
     encode_criterion_results,
 )
 from services.scoring.refusals import ReadModelNotUpToDate, ReportedDataProcessingFailed
@@ -210,7 +210,7 @@ async def list_organisations(
         await find_rows_needing_last_year_data(pool, evaluation, part),
     )
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
-    standings = build_encoded_results_regex(numbers, filters.standing, filters.row, compared_rows)
+    standings = build_regex_to_filter_by_results(numbers, filters.standing, filters.row, compared_rows)
     rows = await pool.fetch(
         LIST_ORGANISATIONS_SQL,
         evaluation,
@@ -225,7 +225,7 @@ async def list_organisations(
     return Page(items=items, next=encode_cursor(items[-1].bin) if len(rows) > limit else None)
 
 
-async def check_for_missing_reported_data(
+async def find_whether_evaluations_lack_data(
     connection: DbPoolOrConnection, evaluations: Sequence[UUID]
 ) -> dict[UUID, bool]:
     """Return, for each evaluation that has organisations, whether any required fact is missing.
@@ -239,7 +239,7 @@ async def check_for_missing_reported_data(
 async def count_organisations_by_result(
     connection: DbPoolOrConnection, evaluation: UUID, rows: Sequence[ScoredRowDefinition], max_listed: int
 ) -> dict[str, list[OrganisationGroupByResult]]:
-    """Return, for each row of the evaluation sheet, how many organisations have each result (pass, fail and so on).
+    """Count, for each row of the evaluation sheet, the organisations that meet its criterion, miss it, or have another result.
 
     `max_listed` is how many organisations the caller will list per row.
     """
@@ -300,7 +300,7 @@ def _get_organisation_stream_name_range(evaluation: UUID) -> tuple[str, str]:
 
 
 async def hash_all_reported_data(connection: DbConnection, evaluation: UUID) -> str:
-    """Return one SHA-256 over the hashes of all organisations' facts.
+    """Return one SHA-256 digest that covers the reported facts of all organisations in an evaluation.
 
     The hashes are read page by page, ordered by business id (BIN).
     """
@@ -311,7 +311,7 @@ async def hash_all_reported_data(connection: DbConnection, evaluation: UUID) -> 
     return hasher.hexdigest()
 
 
-async def fetch_first_organisations_in_groups(
+async def fetch_first_organisations_with_results(
     connection: DbPoolOrConnection,
     evaluation: UUID,
     row_index: int,

@@ -4,21 +4,21 @@ from shared.refusal import Forbidden, Refused
 
 
 class WrongOrganisationKind(Refused, code="other-kind-of-organisation"):
-    """The organisation's kind (legal form) is not the one that this part of the evaluation sheet covers."""
+    """The organisation cannot be reported here, because this part of the evaluation sheet covers another kind (legal form)."""
 
     status = 422
     param_names = ("organisation", "kind")
 
 
 class ConflictingValuesInOneReport(Refused, code="said-twice"):
-    """One report gives two different values for the same fact from the same source."""
+    """The reported data is rejected, because it gives two different values for the same fact from the same source."""
 
     status = 422
     param_names = ("organisation", "fact")
 
 
 class ReportedDataDoesNotMatchYear(Refused, code="misplaced-fact"):
-    """The reported fact does not fit the evaluated year.
+    """The reported fact is rejected, because its year or dates do not fit the year that is being evaluated.
 
     Either it belongs to another year, or it says that the organisation did not exist in the evaluated year.
     """
@@ -61,6 +61,6 @@ class OrganisationFormHasInvalidValues(Refused, code="wrong-cells"):
 
 
 class ScopeNotInEdition(Refused):
-    """The evaluation was opened under an edition of the scale in which every reported organisation counts."""
+    """A fact that would leave an organisation out of the scores is rejected: this evaluation's rules count every organisation."""
 
     param_names = ("organisation",)

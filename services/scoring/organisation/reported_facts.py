@@ -16,7 +16,7 @@ ReportingParty = Literal["authority", "evaluated"]
 
 
 def parse_reported_fact(value: Any) -> ReportedFact:
-    """Validate decoded JSON as a fact.
+    """Validate decoded JSON as a fact reported about an organisation.
 
     It is re-encoded first, because strict models accept date strings only in JSON.
     """
@@ -40,6 +40,6 @@ def get_fact_report_storage_key(fact: ReportedFact, by: ReportingParty) -> tuple
 
 
 def is_same_report(first: ReportedFact, second: ReportedFact) -> bool:
-    """Return True if two reports are identical apart from their reporter and the Unicode form of their texts."""
+    """Return True if two reports of a fact differ at most in who reported them and in the Unicode form of their texts."""
     second = second.model_copy(update={"reporter": first.reporter})
     return first == second or normalize("NFC", first.model_dump_json()) == normalize("NFC", second.model_dump_json())

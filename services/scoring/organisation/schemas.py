@@ -142,18 +142,20 @@ def build_organisation_response(
         region=organisation.region,
         facts=list(scoring_input.facts),
         set_aside=set_aside,
-        rows=[_build_row_response(number, row_verdict) for number, row_verdict in verdicts.items()],
+        rows=[_build_sheet_row_result_response(number, row_verdict) for number, row_verdict in verdicts.items()],
         history=[_build_history_entry(row, organisation.period, language) for row in history],
         left_out=organisation.exclusion_reason,
         version=organisation.version,
-        reports=[_build_report_response(fact, counts, organisation.period, language) for fact, counts in reports],
+        reports=[
+            _build_reported_value_response(fact, counts, organisation.period, language) for fact, counts in reports
+        ],
         lacks=summarise_missing_reported_data(
             ((number, gap) for number, row_verdict in verdicts.items() for gap in row_verdict.lacks), compared_rows
         ),
     )
 
 
-def _build_row_response(number: str, row_verdict: OrganisationVerdict) -> RowShown:
+def _build_sheet_row_result_response(number: str, row_verdict: OrganisationVerdict) -> RowShown:
     gaps = {gap.fact: gap.why for gap in row_verdict.lacks}
     return RowShown(
         number=number,
@@ -164,7 +166,9 @@ def _build_row_response(number: str, row_verdict: OrganisationVerdict) -> RowSho
     )
 
 
-def _build_report_response(fact: ReportedFact, counts: bool, period: int, language: Language) -> ReportedValueResponse:
+def _build_reported_value_response(
+    fact: ReportedFact, counts: bool, period: int, language: Language
+) -> ReportedValueResponse:
     description = format_reported_fact(fact, get_columns_by_reported_fact_key(period)[fact.key], language)
     return ReportedValueResponse(
         fact=fact.key,

@@ -72,12 +72,12 @@ class OrganisationGroupByResult(NamedTuple):
         return CriterionResultCount(self.this_year_result, self.last_year_result, self.organisations, assumed)
 
 
-def sum_organisation_groups(groups: Iterable[OrganisationGroupByResult]) -> RowResultCounts:
+def sum_organisation_counts_by_result(groups: Iterable[OrganisationGroupByResult]) -> RowResultCounts:
     """Add up the groups of organisations in one evaluation sheet row into the total count for each result."""
     return RowResultCounts.from_counts(group.result_count for group in groups)
 
 
-def build_encoded_results_regex(
+def build_regex_to_filter_by_results(
     numbers: Sequence[str], standing: CriterionResultFilter | None, row: str | None, compared_rows: Container[str]
 ) -> str | None:
     """Return a regex that selects organisations by their encoded results in the evaluation sheet.

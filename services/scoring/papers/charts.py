@@ -18,7 +18,7 @@ _MAX_POINTS_BAR_COLOR = "#949494"
 _TEXT_COLOR = "#333333"
 _WIDTH_PX = 800
 _ROW_HEIGHT_PX = 28
-_FRAME_HEIGHT_PX = 130
+_CHART_HEIGHT_WITHOUT_BARS_PX = 130
 _COLUMN_CHART_HEIGHT_PX = 400
 _THEME = {
     "background_color": "#ffffff", "legend_color": _TEXT_COLOR, "label_color": _TEXT_COLOR,
@@ -50,7 +50,9 @@ def render_points_chart(form: PrintableSheet) -> str:
         chart.add_bars(list(zip(values, numbers, strict=True)), name=name, fill_color=color)
     chart.add_x_scale(0, maximum)
     chart.add_x_axis(ticks=list(range(maximum + 1)))
-    return _to_accessible_svg(chart, form.language, "by-criterion", _FRAME_HEIGHT_PX + _ROW_HEIGHT_PX * len(rows))
+    return _to_accessible_svg(
+        chart, form.language, "by-criterion", _CHART_HEIGHT_WITHOUT_BARS_PX + _ROW_HEIGHT_PX * len(rows)
+    )
 
 
 def render_yearly_scores_chart(periods: Sequence[YearlyTotalScore], language: Language) -> str:

@@ -26,19 +26,19 @@ from shared.web.available_commands.offer import CandidateCommand
 
 EXAMPLE_BUSINESS_ID = "010140000004"
 """A valid business identification number (BIN) that belongs to no real organisation."""
-STATE_CONTROL_COLUMN = "state-controlled"
-MONEY_FIELD = {"format": "money"}
-MULTILINE_FIELD = {"maxLength": 8000}
+STATE_CONTROL_COLUMN_CODE = "state-controlled"
+MONEY_FIELD_SCHEMA = {"format": "money"}
+MULTILINE_FIELD_SCHEMA = {"maxLength": 8000}
 FIELD_SCHEMA_BY_CELL_READER: Mapping[str, Mapping[str, Any]] = {
     "day": {"format": "date"},
     "count": {"format": "digits"},
-    "tenge": MONEY_FIELD,
-    "tenge_or_none": MONEY_FIELD,
-    "tenge_due": MONEY_FIELD,
-    "payments": MULTILINE_FIELD,
-    "audits": MULTILINE_FIELD,
-    "submissions": MULTILINE_FIELD,
-    "indicators": MULTILINE_FIELD,
+    "tenge": MONEY_FIELD_SCHEMA,
+    "tenge_or_none": MONEY_FIELD_SCHEMA,
+    "tenge_due": MONEY_FIELD_SCHEMA,
+    "payments": MULTILINE_FIELD_SCHEMA,
+    "audits": MULTILINE_FIELD_SCHEMA,
+    "submissions": MULTILINE_FIELD_SCHEMA,
+    "indicators": MULTILINE_FIELD_SCHEMA,
 }
 """Extra JSON Schema keywords for form fields such as dates and amounts.
 
@@ -139,7 +139,7 @@ def _build_reported_data_form_schema(
         )
         for column in required.columns.columns:
             cells[column.code] = _build_field_schema(column, previous.get(column.code), language)
-    must_answer = [STATE_CONTROL_COLUMN] if STATE_CONTROL_COLUMN in cells and not current_facts else []
+    must_answer = [STATE_CONTROL_COLUMN_CODE] if STATE_CONTROL_COLUMN_CODE in cells and not current_facts else []
     return {
         "date": {"type": "string", "format": "date", "default": today.isoformat()},
         "cells": {"type": "object", "properties": cells, **({"required": must_answer} if must_answer else {})},

@@ -15,7 +15,7 @@ from services.scoring.organisation.refusals import OrganisationExcludedFromEvalu
 from services.scoring.refusals import ReadModelNotUpToDate
 from services.scoring.reporting.commands import SimulateReportedDataChange
 from services.scoring.reporting.handlers import require_reported_fact_in_period
-from services.scoring.sheet.effect import RowScore, find_row_changes, replace_reported_fact
+from services.scoring.sheet.effect import RowScore, find_sheet_rows_with_changed_score, replace_reported_fact
 from shared.contracts.schema_names import published_as
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -58,9 +58,11 @@ async def simulate_reported_data_change(
         groups = await projections.count_organisations_by_result(
             connection, evaluation, edition.get_scored_rows(aggregate.part), max_listed=0
         )
-    tallies = {number: standings.sum_organisation_groups(row_groups) for number, row_groups in groups.items()}
+    tallies = {number: standings.sum_organisation_counts_by_result(row_groups) for number, row_groups in groups.items()}
     changed = replace_reported_fact(organisation.scoring_input, supposed.fact)
-    changes = find_row_changes(edition, aggregate.part, aggregate.period, tallies, organisation.scoring_input, changed)
+    changes = find_sheet_rows_with_changed_score(
+        edition, aggregate.part, aggregate.period, tallies, organisation.scoring_input, changed
+    )
     return [
         SimulatedRowChangeResponse(
             row=c.row, before=_build_score_response(c.before), after=_build_score_response(c.after)

@@ -26,7 +26,7 @@ from services.scoring.sheet import facts as sheet
 from services.scoring.sheet.compute import merge_organisations_by_business_id
 from services.scoring.sheet.fact_validation import find_reported_fact_period_error
 from services.scoring.sheet.facts import ReportedFact
-from services.scoring.sheet.scope import excludes_organisation
+from services.scoring.sheet.scope import does_fact_exclude_organisation
 from services.scoring.table.form_row import parse_organisation_form
 from shared.identity.number import Bin
 from shared.identity.roles import Role
@@ -117,7 +117,7 @@ async def import_batch(
     aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, *[o.bin for o in batch])
     if (get_reporting_party(work.actor), file) in aggregate.imported_files:
         return ""
-    aggregate.require_no_other_import(file)
+    aggregate.require_no_other_import_running(file)
     updated = [
         await _record_reported_organisation_data(work, acting, aggregate, reported)
         for reported in merge_organisations_by_business_id(batch)
@@ -208,7 +208,7 @@ def require_reported_fact_in_period(evaluation: Evaluation, bin: str, fact: Repo
 async def _require_fact_may_be_reported(
     work: UnitOfWork, by: ReportingParty, evaluation: Evaluation, bin: str, fact: ReportedFact
 ) -> None:
-    """Check that this fact may be reported.
+    """Check that this fact about an organisation may be reported in this evaluation, and by this side.
 
     Raises ReportedDataDoesNotMatchYear if it belongs to another year. Raises OnlyEvaluatorMayAssumeValues if it is an
     assumed value and does not come from the evaluating authority. Raises ScopeNotInEdition if it would exclude the
@@ -217,16 +217,17 @@ async def _require_fact_may_be_reported(
     require_reported_fact_in_period(evaluation, bin, fact)
     if fact.assumed and by != "authority":
         raise OnlyEvaluatorMayAssumeValues(organisation=bin, fact=fact.fact)
-    if excludes_organisation(fact) and not await has_scope(work, evaluation):
+    if does_fact_exclude_organisation(fact) and not await can_rules_leave_organisations_out(work, evaluation):
         raise ScopeNotInEdition(organisation=bin)
 
 
-async def has_scope(work: UnitOfWork, evaluation: Evaluation) -> bool:
-    """Return whether the evaluation's edition of the scale asks which organisations count."""
+async def can_rules_leave_organisations_out(work: UnitOfWork, evaluation: Evaluation) -> bool:
+    """Return whether the evaluation's scoring rules leave some organisations out, such as those that were closed or sold."""
     return (await load_scoring_rules_edition(work, evaluation.edition)).evaluation.scale.scope is not None
 
 
 def get_reporting_party(actor: EventActor) -> ReportingParty:
+    """Return which side reports a fact: the evaluating authority or the evaluated state body."""
     return "authority" if actor.role is Role.EVALUATOR else "evaluated"
 
 

@@ -19,7 +19,7 @@ from shared.procedure.checks import RegulationFault
 def validate_scoring_scale(
     scale: EvaluationScoringScale, parts: Iterable[EvaluationSheetPartDefinition]
 ) -> Iterator[RegulationFault]:
-    yield from _check_numbering("criteria", (*scale.headings, *scale.criteria), len(scale.headings))
+    yield from _check_row_numbering("criteria", (*scale.headings, *scale.criteria), len(scale.headings))
     yield from _check_legal_interpretation_choices(scale)
     yield from _check_legal_contradictions_are_resolved(
         scale, (*scale.criteria, *(line for part in parts for line in part.rows))
@@ -40,7 +40,7 @@ def validate_scoring_scale(
 def validate_sheet_part(
     part: EvaluationSheetPartDefinition, scale: EvaluationScoringScale
 ) -> Iterator[RegulationFault]:
-    yield from _check_numbering("rows", part.rows, 0)
+    yield from _check_row_numbering("rows", part.rows, 0)
     criteria = {criterion.number: criterion for criterion in scale.criteria}
     for i, line in enumerate(part.rows):
         if line.scored_by is not None and line.scored_by not in criteria:
@@ -50,7 +50,7 @@ def validate_sheet_part(
         yield RegulationFault(("max",), f"the rows' maximum points add up to {total}")
 
 
-def _check_numbering(
+def _check_row_numbering(
     name: str, entries: Iterable[NumberedScoringLine], heading_count: int
 ) -> Iterator[RegulationFault]:
     """Yield an error for each wrongly numbered row of the scoring scale or the evaluation sheet.

@@ -60,7 +60,7 @@ def score_sheet_part(edition: ScoringRulesEdition, part: str, facts: StateBodyRe
 
 
 def count_verdicts_by_row(verdicts_by_row: VerdictsByRowAndOrganisation) -> dict[str, RowResultCounts]:
-    """Count how many organisations have each result (pass, fail and so on), by evaluation sheet row number."""
+    """Count, by evaluation sheet row number, the organisations that meet the row's criterion, miss it, or have another result."""
     return {number: _count_row_verdicts(verdicts.values()) for number, verdicts in verdicts_by_row.items()}
 
 
@@ -117,7 +117,7 @@ def build_evaluation_sheet(
         if row_outcome is None:
             missing += _list_missing_reported_facts(row, tally, get_missing_facts, scale)
         rows.append(
-            _build_row(
+            _build_scored_sheet_row(
                 row, tally, row_outcome, tuple(get_deciding_bins(row, row_outcome)) if row_outcome else (), scale
             )
         )
@@ -133,7 +133,7 @@ def _count_row_verdicts(verdicts: Iterable[OrganisationVerdict]) -> RowResultCou
     )
 
 
-def _build_row(
+def _build_scored_sheet_row(
     row: ScoredRowDefinition,
     tally: RowResultCounts,
     row_outcome: SheetRowOutcome | None,

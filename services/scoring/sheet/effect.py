@@ -30,7 +30,7 @@ def replace_reported_fact(
     return organisation.model_copy(update={"facts": (*other_facts, fact)})
 
 
-def find_row_changes(
+def find_sheet_rows_with_changed_score(
     edition: ScoringRulesEdition,
     part: str,
     period: int,

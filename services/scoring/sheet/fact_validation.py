@@ -17,7 +17,7 @@ from services.scoring.sheet.facts import (
 from shared.procedure.checks import RegulationFault
 
 ReportedFactPeriodErrorReason = Literal["other-year", "without-result", "outside-period", "after-its-date"]
-MESSAGE_BY_REASON: dict[ReportedFactPeriodErrorReason, str] = {
+MESSAGE_BY_PERIOD_ERROR_REASON: dict[ReportedFactPeriodErrorReason, str] = {
     "other-year": "a net result must be for the reporting year or the year before; correct `year`, or remove the fact",
     "without-result": "give the amount, or remove the organisation if it didn't exist in the period",
     "outside-period": "audit dates and deadlines must be in the period; correct the date, or remove the entry",
@@ -65,7 +65,7 @@ def validate_reported_facts(facts: StateBodyReportedData) -> Iterator[Regulation
 def validate_reported_fact(fact: ReportedFact, period: int, *location: str | int) -> Iterator[RegulationFault]:
     misplacement = find_reported_fact_period_error(fact, period)
     if misplacement is not None:
-        yield RegulationFault((*location, misplacement.field), MESSAGE_BY_REASON[misplacement.reason])
+        yield RegulationFault((*location, misplacement.field), MESSAGE_BY_PERIOD_ERROR_REASON[misplacement.reason])
 
 
 def _list_dates_required_within_period(fact: ReportedFact) -> Iterable[tuple[str, list[date]]]:

@@ -25,7 +25,7 @@ from services.scoring.sheet.facts import (
     ResourceLimitAudits,
 )
 from services.scoring.sheet.scale import CriterionDataRequirement, ReportedFactKind
-from services.scoring.sheet.scope import assess_scope
+from services.scoring.sheet.scope import decide_years_organisation_counts_in
 from services.scoring.sheet.tally import CriterionResult, MissingOrConflictingReportedFact, OrganisationVerdict
 
 LegalInterpretationChoices = Mapping[str, str]
@@ -129,7 +129,10 @@ def assess_resolved_reported_data(
 
     This lets the caller resolve an organisation's facts once for all rows.
     """
-    scope, is_compared = assess_scope(row, effective_facts), row.criterion.rule == "compared-with-last-year"
+    scope, is_compared = (
+        decide_years_organisation_counts_in(row, effective_facts),
+        row.criterion.rule == "compared-with-last-year",
+    )
     if scope.counts_in == "neither-year":
         return OrganisationVerdict("outside", "outside" if is_compared else None, assumed=scope.assumed)
     if scope.lacks or scope.counts_in == "last-year":
@@ -168,7 +171,7 @@ def _assess_reported_data_of_one_year(
 
 
 def get_reported_fact_key(question: CriterionDataRequirement, year: int) -> str:
-    """Return the key of the reported fact that a criterion's question asks for, such as `net-result:2022`."""
+    """Return the key, such as `net-result:2022`, of the reported fact that a scoring criterion needs."""
     if question.asks == "net-result":
         return f"{question.asks}:{year}"
     return f"{question.asks}:{question.norm}" if question.norm else question.asks

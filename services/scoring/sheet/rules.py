@@ -1,4 +1,4 @@
-"""Scoring rules: pure functions that turn the counts of passing and failing organisations into a row's outcome.
+"""Scoring rules: pure functions that score an evaluation sheet row from how many organisations meet or miss its criterion.
 
 The scoring scale selects a rule by name. Rules use only the counts, so a state body with a million organisations takes
 no longer than one with ten.
@@ -17,7 +17,7 @@ NOT_APPLICABLE_RESULTS: frozenset[CriterionResult] = frozenset({"apart"})
 
 
 def score_by_share_of_failing_organisations(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
-    """Score an evaluation sheet row by the share of organisations that fail its criterion.
+    """Score an evaluation sheet row by the share of a state body's organisations that do not meet the row's criterion.
 
     Only organisations to which the criterion applies are counted. Each possible outcome has a maximum share, `at_most`.
     Return the best outcome whose maximum is not exceeded.
@@ -41,7 +41,7 @@ def score_all_or_nothing(row: ScoredRowDefinition, tally: RowResultCounts) -> Sh
 
 
 def _is_unscorable_because_nothing_was_due(row: ScoredRowDefinition, tally: RowResultCounts) -> bool:
-    """Return True if an evaluation sheet row cannot be scored because no organisation had anything due.
+    """Return True if an evaluation sheet row cannot be scored, because no organisation had anything to pay or submit.
 
     For example, no organisation had to make a payment or submit a plan. The scoring rules choose whether such a row
     counts as "none failed" or as "not enough data". Only the second choice makes the row unscorable.
@@ -51,7 +51,7 @@ def _is_unscorable_because_nothing_was_due(row: ScoredRowDefinition, tally: RowR
 
 
 def score_by_comparison_with_last_year(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
-    """Score a row by comparing the number of failing organisations with last year's.
+    """Score an evaluation sheet row by comparing how many organisations miss its criterion this year and last year.
 
     The outcome is "none" (no failures), "fewer" or "not-fewer". If there are failures and last year's facts are
     missing, return None.
@@ -98,5 +98,5 @@ def decide_row_outcome(row: ScoredRowDefinition, tally: RowResultCounts) -> Shee
 
 
 def needs_last_year_data(tally: RowResultCounts) -> bool:
-    """Return True if last year's facts are needed, which is only when an organisation fails this year."""
+    """Return True if scoring a row needs last year's facts. It does only if an organisation misses the criterion this year."""
     return tally.count_results_this_year("against") > 0

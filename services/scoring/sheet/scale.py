@@ -185,7 +185,7 @@ class EvaluationScoringScale(RegulationModel):
     scope: EvaluationScope | None = None
 
     def with_scope(self, scope: EvaluationScope) -> Self:
-        """Return the scale with this scope, whose readings replace those of the scale and of its criteria."""
+        """Return the scoring scale with these rules on which organisations count. Their legal interpretations replace its own."""
         revised = {contradiction.code: contradiction for contradiction in scope.contradictions}
         readings = {code: contradiction.in_use for code, contradiction in revised.items()}
         criteria = tuple(
@@ -196,7 +196,7 @@ class EvaluationScoringScale(RegulationModel):
         return self.model_copy(update={"scope": scope, "criteria": criteria, "contradictions": contradictions})
 
     def get_scope_questions(self, kind: OrganisationKind | None = None) -> dict[str, ScopeQuestion]:
-        """Return the questions of the scope by fact key: all of them, or those asked about this kind of organisation."""
+        """Return the questions that decide whether an organisation counts in the scores, for all kinds of organisation or for one."""
         questions = self.scope.questions.items() if self.scope else ()
         return {key: question for key, question in questions if kind is None or kind in question.kinds}
 

@@ -32,7 +32,7 @@ class MissingOrConflictingReportedFact(NamedTuple):
 
 
 class OrganisationVerdict(NamedTuple):
-    """An organisation's result (pass, fail and so on) in one row of the evaluation sheet.
+    """Whether an organisation meets the criterion of one evaluation sheet row, or why that cannot be decided.
 
     - `standing`: this year's result.
     - `before`: last year's result, if the row compares the two years.
@@ -60,7 +60,7 @@ class CriterionResultCount(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class RowResultCounts:
-    """How many organisations have each result (pass, fail and so on) in one row of the evaluation sheet."""
+    """How many organisations meet the criterion of one evaluation sheet row, miss it, or have another result."""
 
     counts: OrganisationCountsByResult
     assumed: int = 0
@@ -83,7 +83,7 @@ class RowResultCounts:
 
     @property
     def organisations(self) -> int:
-        """The number of organisations that count in this year."""
+        """The number of organisations that are included in this year's scores."""
         return sum(self.counts.values()) - self.count_results_this_year("outside")
 
     def count_results_this_year(self, standing: CriterionResult) -> int:
@@ -93,7 +93,7 @@ class RowResultCounts:
         return sum(n for (_, before), n in self.counts.items() if before == standing)
 
     def count_organisations_with_missing_data(self, last_year_too: bool) -> int:
-        """Return how many organisations lack this year's fact.
+        """Return how many organisations have not reported the fact that this evaluation sheet row needs for this year.
 
         With `last_year_too`, also count those that lack last year's.
         """
@@ -104,7 +104,7 @@ class RowResultCounts:
 
 @dataclass(frozen=True, slots=True)
 class SheetRowOutcome:
-    """The outcome of an evaluation sheet row, and which organisations caused it, such as those that failed.
+    """The outcome of an evaluation sheet row, and which organisations caused it, such as those that miss its criterion.
 
     - `code`: the outcome, such as "not-all".
     - `now`: an organisation caused the outcome if its result this year is in this set.

@@ -117,14 +117,14 @@ def is_none_keyword(cell: CellValue) -> bool:
     return isinstance(cell, str) and normalize_heading(cell) in get_accepted_spellings("none")
 
 
-def _with_cache(read: Callable[[CellValue], Any]) -> Callable[[CellValue], Any]:
+def _add_cache_to_cell_reader(read: Callable[[CellValue], Any]) -> Callable[[CellValue], Any]:
     """Cache a cell reader's results for short values, since most columns repeat a few of them."""
     cached = lru_cache(maxsize=PARSED_CELL_CACHE_SIZE, typed=True)(read)
     return lambda cell: (read if isinstance(cell, str) and len(cell) > MAX_CACHED_CELL_LENGTH else cached)(cell)
 
 
 CELL_READERS: dict[str, Callable[[CellValue], Any]] = {
-    read.__name__: _with_cache(read)
+    read.__name__: _add_cache_to_cell_reader(read)
     for read in (
         text, number, kind, yes_or_no, day, tenge, tenge_or_none, tenge_due, count, source,
         payments, audits, submissions, indicators,

@@ -68,7 +68,7 @@ class ImportTableFormat(RegulationModel):
         return common.model_copy(update={"code": code, "field": "source", "heading": TrilingualName(**headings)})
 
     def get_preferred_spellings(self, code: str) -> Mapping[Language, str]:
-        """Return the word that the template shows for a value, by language."""
+        """Return, by language, the word that the import template shows for a coded value, such as a kind of organisation."""
         return {language: words[0] for language, words in self.words[code].items()}
 
 
@@ -133,7 +133,7 @@ def get_columns_by_reported_fact_key(period: int) -> Mapping[str, ReportedFactCo
 
 @cache
 def get_accepted_spellings(code: str) -> frozenset[str]:
-    """Return every accepted spelling of a value, normalised for comparison."""
+    """Return every spelling of a coded value that the import table accepts, normalised for comparison."""
     return frozenset(
         normalize_heading(w)
         for w in (code, *(w for spellings in load_table_format().words[code].values() for w in spellings))
