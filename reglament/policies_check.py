@@ -19,7 +19,7 @@ SELECT_POLICY_EVENTS_SQL = "select data from events where subject = $1 order by 
 
 
 async def check_policies(cluster: PostgresCluster) -> list[ServerRequirement]:
-    """Return one line for each policy, and one for each suspicious published sum. Both are only warnings.
+    """Return a line for each provider policy, and for each benefit amount that looks too small. They are only warnings.
 
     Return nothing if intake's database or the calendar cannot be read. Other lines of the check then give the reason.
     """

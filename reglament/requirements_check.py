@@ -31,7 +31,7 @@ from shared.contracts.topics import SERVICES
 from shared.environment import ConfigurationError
 from shared.operator_files import InvalidRegulation
 
-CERTIFICATE_WARNING_PERIOD = timedelta(days=30)
+CERTIFICATE_EXPIRY_WARNING_PERIOD = timedelta(days=30)
 MIN_ADVISED_PASSWORD_LENGTH = 16
 
 
@@ -81,7 +81,7 @@ async def _check_kafka(settings: Settings, agencies_file: Path) -> list[ServerRe
 
 
 def _check_agency_listener(environment: Mapping[str, str], brokers: int | None) -> list[ServerRequirement]:
-    """Check the addresses, key and certificate of the agencies' listener, if one is configured."""
+    """Check the addresses, key and certificate of the Kafka listener for outside agencies, if one is configured."""
     build_requirement = partial(ServerRequirement, "Kafka", "listener for agencies")
     try:
         listener = load_agency_listener(brokers, environment)
@@ -93,7 +93,9 @@ def _check_agency_listener(environment: Mapping[str, str], brokers: int | None) 
         return [build_requirement(False, problem, to_start=False) for problem in problems]
     expires_at = listener.keystore.expires_at
     message = f"{','.join(map(str, listener.addresses))}; its certificate expires on {expires_at:%Y-%m-%d}"
-    return [build_requirement(True, message, warning=expires_at - datetime.now(UTC) < CERTIFICATE_WARNING_PERIOD)]
+    return [
+        build_requirement(True, message, warning=expires_at - datetime.now(UTC) < CERTIFICATE_EXPIRY_WARNING_PERIOD)
+    ]
 
 
 def _check_public_address() -> ServerRequirement:

@@ -7,7 +7,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 from fastapi import FastAPI
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from deploy.kafka.agencies import find_unencrypted_events
+from deploy.kafka.agencies import find_event_types_published_unencrypted
 from reglament.demo.register import when_question_is_asked_then_answer_as_demo_register
 from reglament.operator_files import validate_operator_files
 from services.commission import main as commission
@@ -63,7 +63,7 @@ def build_service_node(service: str, store: EventStore, vault: KeyVault, clock: 
     """Build a service's node for this installation, whose `secret` seals documents. Raises InvalidRegulation."""
     validate_operator_files()
     node = NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
-    node.unencrypted_events = find_unencrypted_events()
+    node.unencrypted_events = find_event_types_published_unencrypted()
     if loader := RESULT_LOADER_BY_SERVICE.get(service):
         copier = ResultCopier(loader, secret, specimens=node.is_demonstration)
         node.reactions = {**node.reactions, ResultCopyOrdered.name(): copier.when_copy_is_ordered_then_publish_files}

@@ -22,7 +22,7 @@ from tempfile import TemporaryDirectory, TemporaryFile
 from deploy.kafka.jars import KafkaUnavailable, fetch_jars
 from shared.progress import show_progress, track_progress
 
-CHECKOUT = Path(__file__).parents[2]
+REPOSITORY_ROOT = Path(__file__).parents[2]
 INSTALLER = Path(__file__).with_name("install.sh")
 PYTHON_VERSIONS = ("3.11", "3.12", "3.13", "3.14")
 GLIBC_TAG_PATTERN = re.compile(r"manylinux_2_(\d+)_")
@@ -36,12 +36,12 @@ class BundleBuildFailed(Exception):
 
 def build_bundle(folder: Path, python_version: str) -> Path:
     """Write a bundle for this kind of machine into `folder`, and return it. Raises BundleBuildFailed or KafkaUnavailable."""
-    version = tomllib.loads((CHECKOUT / "pyproject.toml").read_text())["project"]["version"]
+    version = tomllib.loads((REPOSITORY_ROOT / "pyproject.toml").read_text())["project"]["version"]
     folder.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(prefix="reglament-bundle-") as temporary:
         content = Path(temporary)
         shutil.copytree(fetch_jars(), content / "kafka", ignore=_list_non_jar_files)
-        shutil.copytree(CHECKOUT / "docs", content / "docs")
+        shutil.copytree(REPOSITORY_ROOT / "docs", content / "docs")
         _collect_wheels(content, version, python_version)
         return pack_bundle(content, folder, f"{version}-{datetime.now(UTC):%Y%m%d.%H%M%S}", python_version)
 
@@ -51,7 +51,7 @@ def pack_bundle(content: Path, folder: Path, release: str, python_version: str) 
     values = {
         "RELEASE": release,
         "SYSTEM": f"{platform.system()}-{platform.machine()}",
-        "GLIBC": find_needed_glibc(wheel.name for wheel in (content / "wheels").iterdir()),
+        "GLIBC": find_minimum_glibc_version(wheel.name for wheel in (content / "wheels").iterdir()),
         "PYTHON": python_version,
         "ARCHIVE_LINE": str(INSTALLER.read_text().count("\n") + 1),
     }
@@ -71,7 +71,7 @@ def pack_bundle(content: Path, folder: Path, release: str, python_version: str) 
     return bundle
 
 
-def find_needed_glibc(wheel_names: Iterable[str]) -> str:
+def find_minimum_glibc_version(wheel_names: Iterable[str]) -> str:
     """Return the oldest glibc version on which all of these wheels run, judging by the platform tags in their names."""
     minors = [min(map(int, GLIBC_TAG_PATTERN.findall(name)), default=0) for name in wheel_names]
     return f"2.{max([OLDEST_GLIBC_MINOR_VERSION, *minors])}"
@@ -79,7 +79,7 @@ def find_needed_glibc(wheel_names: Iterable[str]) -> str:
 
 def _collect_wheels(content: Path, version: str, python_version: str) -> None:
     """Download the locked wheels, build Reglament's own, and write a lock file that lists them all."""
-    wheels, lock = content / "wheels", CHECKOUT / "requirements.lock"
+    wheels, lock = content / "wheels", REPOSITORY_ROOT / "requirements.lock"
     download = ["pip", "download", "--quiet", "--disable-pip-version-check", "--no-deps", "--only-binary=:all:"]
     download += ["--python-version", python_version, "--require-hashes", "-r", str(lock), "--dest", str(wheels)]
     with track_progress(f"Downloading the wheels for Python {python_version}"):
@@ -92,7 +92,7 @@ def _collect_wheels(content: Path, version: str, python_version: str) -> None:
 
 
 def _run_python_module(arguments: list[str], failure: str) -> None:
-    run = subprocess.run([sys.executable, "-m", *arguments], cwd=CHECKOUT, capture_output=True, text=True)
+    run = subprocess.run([sys.executable, "-m", *arguments], cwd=REPOSITORY_ROOT, capture_output=True, text=True)
     if run.returncode:
         raise BundleBuildFailed(f"{run.stderr[-2000:]}{failure}")
 
@@ -116,7 +116,7 @@ def _compute_sha256(path: Path) -> str:
 def main() -> None:
     parser = argparse.ArgumentParser(prog="make bundle", description="Build the file that installs Reglament offline.")
     parser.add_argument("--python-version", choices=PYTHON_VERSIONS, default=sysconfig.get_python_version())
-    parser.add_argument("--folder", type=Path, default=CHECKOUT / "build")
+    parser.add_argument("--folder", type=Path, default=REPOSITORY_ROOT / "build")
     arguments = parser.parse_args()
     try:
         with show_progress(), track_progress("Building the bundle", is_logged=True):

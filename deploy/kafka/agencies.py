@@ -1,4 +1,4 @@
-"""Load agencies.yaml: the external agencies that log in to Kafka, to read their feed or the services' own topics."""
+"""Load agencies.yaml: the outside agencies that log in to Kafka to read their own feed of events, or the services' topics."""
 
 import os
 import re
@@ -87,7 +87,7 @@ def load_agencies(path: Path | None = None) -> dict[str, tuple[str, ...]]:
 
 
 def list_agencies_without_password_file() -> list[str]:
-    """Return the agencies whose password is a generated secret. Raises InvalidRegulation."""
+    """Return the agencies that name no password file, and so get a generated Kafka password. Raises InvalidRegulation."""
     return [agency.name for agency in load_agency_entries() if agency.password is None]
 
 
@@ -137,7 +137,7 @@ def find_agencies_by_sensitive_topic(path: Path | None = None) -> dict[str, list
     return agencies_by_topic
 
 
-def find_unencrypted_events() -> set[type[PublicFact]]:
+def find_event_types_published_unencrypted() -> set[type[PublicFact]]:
     """Return the event classes whose sensitive fields stay unencrypted, because an agency reads their topic and may need them."""
     return {BY_NAME[topic].fact for topic in find_agencies_by_sensitive_topic()}
 

@@ -52,7 +52,7 @@ class AgencyListener:
 
         They do not prevent startup, because cases can be processed without this listener.
         """
-        problems = self.keystore.list_problems({address.host for address in self.addresses})
+        problems = self.keystore.list_certificate_problems_for_hosts({address.host for address in self.addresses})
         return [f"KAFKA_AGENCIES_PEM: {problem}" for problem in problems]
 
     def require_free_ports(self) -> None:

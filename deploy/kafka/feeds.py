@@ -1,4 +1,4 @@
-"""Create the Kafka topics that carry the agencies' feeds."""
+"""Create the Kafka topics through which outside agencies receive their events. Each agency has one, called its feed."""
 
 from collections.abc import Iterable
 from datetime import timedelta

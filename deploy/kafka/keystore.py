@@ -28,7 +28,7 @@ class Keystore:
         key = self.key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
         return key + b"".join(certificate.public_bytes(Encoding.PEM) for certificate in self.chain)
 
-    def list_problems(self, hosts: Iterable[str]) -> list[str]:
+    def list_certificate_problems_for_hosts(self, hosts: Iterable[str]) -> list[str]:
         """Return the reasons for which a client that connects to these hosts would reject the certificate."""
         problems = [
             f"the certificate is not issued for {host}; add it as a subject alternative name"

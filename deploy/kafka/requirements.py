@@ -57,12 +57,12 @@ async def check_kafka_requirements(
 
 
 async def check_connection(admin: KafkaCluster, timeout_seconds: float = 0.0) -> ServerRequirement:
-    """Check that the administrator can log in.
+    """Check that Kafka's administrator can log in to the cluster.
 
     Wait up to `timeout_seconds` for a starting broker to accept connections.
     """
     deadline = time.monotonic() + timeout_seconds
-    while time.monotonic() < deadline and not await _is_listening(admin):  # noqa: ASYNC110 - there is no event to wait for
+    while time.monotonic() < deadline and not await _is_any_broker_listening(admin):  # noqa: ASYNC110 - there is no event to wait for
         await asyncio.sleep(0.1)
     target = f"{admin.user} at {admin.bootstrap} over {admin.security_protocol}"
     try:
@@ -91,7 +91,7 @@ async def check_feed(agency: str, reader: KafkaCluster, writer: KafkaCluster) ->
     return _build_requirement(f"topic {topic}", True, f"{writer.user} may write it and {reader.user} may read it")
 
 
-async def _is_listening(cluster: KafkaCluster) -> bool:
+async def _is_any_broker_listening(cluster: KafkaCluster) -> bool:
     for host, port, _ in collect_hosts(cluster.bootstrap):
         with suppress(OSError):
             _, writer = await asyncio.open_connection(host, port)

@@ -16,7 +16,7 @@ MIN_CONNECTIONS = 200
 CONNECTION_ERRORS = (OSError, asyncpg.PostgresError, asyncpg.InterfaceError)
 LONG_TRANSACTION_AGE = timedelta(seconds=10)
 MAX_CLOCK_SKEW = timedelta(seconds=5)
-SESSION_SETTING_TEST_VALUE = "61s"
+POOLER_PROBE_TIMEOUT_VALUE = "61s"
 """An unusual value that no server has by default. Reading it back shows whether session settings reach the server."""
 SELECT_SERVER_INFO_SQL = """select current_setting('server_version_num')::int / 10000 as version, version() as called,
     current_setting('idle_in_transaction_session_timeout') as timeout, pg_backend_pid() as pid, clock_timestamp() as now,
@@ -41,17 +41,17 @@ async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[
     try:
         admin = await asyncpg.connect(
             cluster.build_database_dsn("postgres"),
-            server_settings={"idle_in_transaction_session_timeout": SESSION_SETTING_TEST_VALUE},
+            server_settings={"idle_in_transaction_session_timeout": POOLER_PROBE_TIMEOUT_VALUE},
         )
     except CONNECTION_ERRORS as error:
-        return [_report_unreachable(error)]
+        return [_describe_connection_failure(error)]
     try:
         started_at = datetime.now(UTC)
         our_databases = [cluster.database_name_prefix + get_database_name(name) for name in names]
         server_info = await admin.fetchrow(SELECT_SERVER_INFO_SQL, our_databases)
         assert server_info is not None
         clock_skew = max(started_at - server_info["now"], server_info["now"] - datetime.now(UTC))
-        is_direct = (server_info["pid"], server_info["timeout"]) == (admin.get_server_pid(), SESSION_SETTING_TEST_VALUE)
+        is_direct = (server_info["pid"], server_info["timeout"]) == (admin.get_server_pid(), POOLER_PROBE_TIMEOUT_VALUE)
         blocking_transaction = await admin.fetchrow(
             SELECT_BLOCKING_TRANSACTION_SQL, LONG_TRANSACTION_AGE, our_databases
         )
@@ -61,7 +61,7 @@ async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[
     existing = [name for name, database in zip(names, our_databases, strict=True) if database in encodings]
     return [
         _check_no_connection_pooler(is_direct),
-        *_check_server(server_info),
+        *_check_server_settings(server_info),
         _check_encoding(encodings),
         await _check_collation(cluster, existing if server_info["version"] >= MIN_POSTGRES_VERSION else ()),
         _check_clock_skew(clock_skew),
@@ -74,14 +74,14 @@ async def require_connection(cluster: PostgresCluster) -> None:
     try:
         await (await asyncpg.connect(cluster.build_database_dsn("postgres"))).close()
     except CONNECTION_ERRORS as error:
-        raise RequirementsNotMet(f"PostgreSQL, connection: {_report_unreachable(error).says}") from None
+        raise RequirementsNotMet(f"PostgreSQL, connection: {_describe_connection_failure(error).says}") from None
 
 
 def _build_requirement(name: str, met: bool, message: str, to_start: bool = True) -> ServerRequirement:
     return ServerRequirement("PostgreSQL", name, met, message, to_start)
 
 
-def _report_unreachable(error: Exception) -> ServerRequirement:
+def _describe_connection_failure(error: Exception) -> ServerRequirement:
     if "startup parameter" in str(error):
         return _check_no_connection_pooler(False)
     reason = str(error) or type(error).__name__
@@ -109,7 +109,7 @@ def _check_no_connection_pooler(is_direct: bool) -> ServerRequirement:
     return _build_requirement("pooler", is_direct, message)
 
 
-def _check_server(server_info: Any) -> list[ServerRequirement]:
+def _check_server_settings(server_info: Any) -> list[ServerRequirement]:
     can_create, connections = server_info["may"], server_info["connections"]
     rights = (
         "may create databases and roles"

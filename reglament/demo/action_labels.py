@@ -49,7 +49,7 @@ def get_action_title(kind: str, language: Language) -> str:
 def describe_action(
     act: ScriptedCaseAction, example_case: ExampleCase, procedure: Procedure, language: Language
 ) -> str:
-    """Return the caption of a scripted action.
+    """Return the caption that the demo page shows for an action in an example case's script.
 
     A caption for the action's outcome or for the type of case is preferred to the general caption for its kind.
     """

@@ -13,7 +13,7 @@ from pydantic import BaseModel, Field
 from reglament.demo import legal_clock
 from reglament.demo.demonstration import DemoSession
 from reglament.demo.example_case_loading import UnknownExampleCase, load_example_case
-from reglament.demo.filling.example_office import choose_example_office_stories, load_example_office
+from reglament.demo.filling.example_office import choose_example_office_cases_and_calls, load_example_office
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schemas import DemoOfficeResponse, FillingResponse, FillOffice
 from reglament.demo.filling.staff import find_office_by_username
@@ -67,7 +67,7 @@ def build_demo_router(prefix: str, demonstration: DemoSession) -> APIRouter:
     _add_clock_routes(router, demonstration)
     _add_case_playback_routes(router, demonstration)
     _add_playback_control_routes(router, demonstration)
-    _add_filling_routes(router, demonstration)
+    _add_sample_case_creation_routes(router, demonstration)
     return router
 
 
@@ -164,7 +164,7 @@ def _add_playback_control_routes(router: APIRouter, demonstration: DemoSession) 
         return ExampleCasePlaybackResponse.from_playback(playback, language)
 
 
-def _add_filling_routes(router: APIRouter, demonstration: DemoSession) -> None:
+def _add_sample_case_creation_routes(router: APIRouter, demonstration: DemoSession) -> None:
     @router.get("/office", summary="Describe the office that can be filled, and its filling", tags=["fillings"])
     async def get_demo_office(address: ServerUrl, language: RequestLanguage) -> DemoOfficeResponse:
         demonstration.start_seeding_demo_data(address, language)
@@ -176,10 +176,10 @@ def _add_filling_routes(router: APIRouter, demonstration: DemoSession) -> None:
 
         If the filling has ended, nothing is added, and the legal clock returns to the office's time.
         """
-        demonstration.plays.require_nothing_playing()
+        demonstration.plays.require_no_example_case_playing()
         offices = [
             load_demo_office(),
-            *([load_example_office().office] if choose_example_office_stories(command.cases) else ()),
+            *([load_example_office().office] if choose_example_office_cases_and_calls(command.cases) else ()),
         ]
         operator = demonstration.operator_client_with_office_accounts(address, language, offices)
         filling = await demonstration.filler.start_filling(command.cases, operator, command.example_office)

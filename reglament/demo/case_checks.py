@@ -39,7 +39,7 @@ def find_example_case_errors(
         _check_form_can_be_filled,
         _check_step_prerequisites,
         _check_call_for_applications_is_open,
-        _check_competition,
+        _check_competition_points,
         _check_expected_outcome,
         _check_expected_actions,
     )
@@ -173,7 +173,7 @@ def _list_accepted_actions(acts: Sequence[ScriptedCaseAction]) -> list[ScriptedC
 
 
 def _find_skipped_steps(acts: Sequence[ScriptedCaseAction], procedure: Procedure) -> set[str]:
-    """Return the codes of the conditional steps that do not run in this script.
+    """Return the codes of the procedure's conditional steps that an example case's script does not reach.
 
     A conditional step requires a certain outcome of an earlier step. It is skipped if the earlier step had another
     outcome or was itself skipped.
@@ -204,7 +204,7 @@ def _check_vote_counts(example_case: ExampleCase) -> Iterator[RegulationFault]:
 
 
 def _list_member_points(example_case: ExampleCase, index: int) -> list[tuple[tuple[str | int, ...], tuple[int, ...]]]:
-    """Return the members' points for the `score` action at this index: first for the case itself, then for each rival.
+    """Return the points that commission members give in one `score` action: to the example case, then to each competing one.
 
     Each list of points is paired with its path in the YAML file, for error messages.
     """
@@ -212,7 +212,7 @@ def _list_member_points(example_case: ExampleCase, index: int) -> list[tuple[tup
     return [own, *((("rivals", i, "points"), rival.points) for i, rival in enumerate(example_case.rivals))]
 
 
-def _check_competition(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_competition_points(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     scores = procedure.body and procedure.body.scores
     message = "this procedure is not decided by points: its body has no scores"
     if example_case.rivals and not scores:
@@ -227,11 +227,11 @@ def _check_competition(example_case: ExampleCase, procedure: Procedure) -> Itera
                 path for path, points in _list_member_points(example_case, i) if max(points, default=0) > scores.most
             )
             yield from (RegulationFault(path, f"a member gives at most {scores.most} points") for path in too_high)
-    yield from _check_rivals(example_case)
+    yield from _check_competing_applications(example_case)
 
 
-def _check_rivals(example_case: ExampleCase) -> Iterator[RegulationFault]:
-    """Check that the competing applications have distinct names and are filed before the script's first other step."""
+def _check_competing_applications(example_case: ExampleCase) -> Iterator[RegulationFault]:
+    """Check that an example's competing applications have distinct names, and are filed before any later step is performed."""
     names = [rival.name for rival in example_case.rivals]
     shared = next((act for act in example_case.acts if act.do != "register"), None)
     for i, rival in enumerate(example_case.rivals):
@@ -300,7 +300,7 @@ def _is_action_started(action: PrescribedAction, example_case: ExampleCase) -> b
 
 
 def _is_action_completed(action: PrescribedAction, example_case: ExampleCase, procedure: Procedure) -> bool:
-    """Return True if the procedure action has a time limit and the script certainly performs all of its steps.
+    """Return True if a procedure's action has a time limit, and the example case's script performs all of its steps.
 
     Steps that cannot happen, because of the outcome of an earlier step, are ignored.
     """

@@ -61,9 +61,14 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
         "channel": state["channel"],
         "outcome": result.get("outcome"),
         "given": state["given"] and state["given"]["gives"],
-        **_describe_actions(state),
+        **_describe_actions_and_escalations(state),
         "predecessors": [
-            {"id": c["id"], "number": c["number"], "outcome": c["result"]["outcome"], **_describe_actions(c)}
+            {
+                "id": c["id"],
+                "number": c["number"],
+                "outcome": c["result"]["outcome"],
+                **_describe_actions_and_escalations(c),
+            }
             for c in chain[:-1]
         ],
         "hearing": next((case["hearing"] for case in reversed(chain) if case["hearing"]), None),
@@ -78,7 +83,7 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
     }
 
 
-def _describe_actions(state: dict[str, Any]) -> dict[str, Any]:
+def _describe_actions_and_escalations(state: dict[str, Any]) -> dict[str, Any]:
     return {
         "actions": [{key: action[key] for key in ACTION_FIELDS_IN_CASE_REPORT} for action in state["actions"]],
         "escalations": [
@@ -109,14 +114,14 @@ def compare_case_with_expected_result(
     last_ended = next((case["outcome"] for case in reversed(chain) if case["outcome"]), None)
     differences = [] if expect.outcome in (outcome, last_ended) else [f"outcome {outcome}, expected {expect.outcome}"]
     escalations = [(e.event, e.action, parse_local_time(e.due_at, zone).isoformat()) for e in expect.escalations]
-    actual = [escalation for case in chain for escalation in _list_escalations(case, published, escalations)]
+    actual = [escalation for case in chain for escalation in _list_escalations_to_compare(case, published, escalations)]
     if escalations and escalations != actual:
         differences.append(f"escalations {actual}, expected {escalations}")
     return [*differences, *_compare_actions(chain, expect, zone), *_compare_optional_expectations(result, expect, zone)]
 
 
 def _compare_actions(chain: list[dict[str, Any]], expect: ExpectedCaseResult, zone: str) -> Iterator[str]:
-    """Yield the differences between the completed actions and the expected ones.
+    """Yield the differences between the actions that an example case has completed and those that it expects.
 
     `chain` holds the case and the cancelled cases that it replaced. An expected action may belong to any of them.
     """
@@ -166,7 +171,7 @@ def _format_minute(local_time: str, zone: str) -> str:
     return parse_local_time(local_time, zone).isoformat()[:16]
 
 
-def _list_escalations(
+def _list_escalations_to_compare(
     case: dict[str, Any], published: PublishedEdition, expected: Sequence[tuple[str, str, str]]
 ) -> list[tuple[str, str, str]]:
     """Return the escalations of the case that are to be compared with the expected ones.

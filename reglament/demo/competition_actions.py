@@ -1,4 +1,4 @@
-"""The scripted actions of a competition by points: the members' points and the ranking."""
+"""The actions of an example case's script in a competition: entering the commission members' points and closing the ranking."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -20,24 +20,24 @@ def split_score_among_criteria(total: int, criteria: Sequence[ScoringCriterion])
 
 @dataclass
 class CompetitionActions:
-    """Performs the scripted actions of a competition. `ranking` holds the result once the ranking is closed."""
+    """Performs an example case's actions in a competition. `ranking` holds the result once the ranking is closed."""
 
     case: ScriptedCase
     ranking: dict[str, Any] | None = None
     _scored_sitting: str = ""
 
     async def score(self, act: ScriptedCaseAction) -> str:
-        """Enter the members' points, and close the ranking unless a later scripted action will close it or score again."""
-        after, acts = await self._give_all_points(act.points), self.case.example_case.acts
+        """Enter the commission members' points, and close the ranking unless a later action of the example case changes it."""
+        after, acts = await self._score_all_applications(act.points), self.case.example_case.acts
         later = [other.do for other in acts[acts.index(act) + 1 :]] if act in acts else []
         following = next((do for do in later if do in (SCORE_ACTION, "decide", "draw-protocol")), None)
         return after if following in (SCORE_ACTION, "decide") else await self.close_ranking(act)
 
     async def close_ranking(self, act: ScriptedCaseAction) -> str:
-        """Close the ranking. If the script has entered no points at this sitting, the case first gets the maximum score."""
+        """Close the competition's ranking. If the example case has no points at this sitting, first give it the maximum."""
         case, path = self.case, f"/api/commission/v1/sittings/{self.case.sitting}/ranking"
         if self._scored_sitting != case.sitting:
-            await self._give_all_points(None)
+            await self._score_all_applications(None)
         after = await case.send_command("secretary", path, {})
         ranking = await (await case.stage.get_client("secretary")).get(path)
         names = {application: rival.name for rival, application in case.rivals.items()}
@@ -47,7 +47,7 @@ class CompetitionActions:
         await case.wait_until_received_by("commission", after)
         return after
 
-    async def _give_all_points(self, own_points: Sequence[int] | None) -> str:
+    async def _score_all_applications(self, own_points: Sequence[int] | None) -> str:
         """Score every application on the sitting's agenda, except one that keeps the points of a cancelled case."""
         case, after = self.case, ""
         assert case.procedure.scores
@@ -56,11 +56,11 @@ class CompetitionActions:
         chair = await case.stage.get_client("chair")
         for item in (await chair.get(f"/api/commission/v1/sittings/{case.sitting}/points"))["items"]:
             if item["is_scored_here"] and item["application"] in totals:
-                after = await self._give_points(item["application"], totals[item["application"]])
+                after = await self._score_application(item["application"], totals[item["application"]])
         self._scored_sitting = case.sitting
         return after
 
-    async def _give_points(self, application: str, totals: Sequence[int]) -> str:
+    async def _score_application(self, application: str, totals: Sequence[int]) -> str:
         case, after = self.case, ""
         assert case.procedure.scores
         path = f"/api/commission/v1/sittings/{case.sitting}/items/{application}"

@@ -1,4 +1,4 @@
-"""The scripted actions of a complaint: filing it, and deciding it."""
+"""The actions with which an example case's script files a complaint and decides it."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -7,7 +7,7 @@ from reglament.demo.example_case import ScriptedCaseAction
 from reglament.demo.scripted_case import ScriptedCase
 
 COMPLAINT_TEXT = "Шешіммен келіспеймін: менің жағдайым толық ескерілмеген. Қайта қарауды сұраймын."
-REASONS_BY_OUTCOME = {
+REASONS_BY_COMPLAINT_OUTCOME = {
     "cancelled": "Өтініш берушінің құжаттары толық ескерілмеген.",
     "dismissed": "Шешім қағидаларға сай қабылданған.",
     "unconsidered": "Осы мәселе бойынша шағым бұрын қаралған.",
@@ -16,7 +16,7 @@ REASONS_BY_OUTCOME = {
 
 @dataclass
 class ComplaintActions:
-    """Performs the scripted actions of a complaint. `latest` is the script's last complaint, as the API returns it."""
+    """Files and decides complaints for an example case's script. `latest` is the last complaint, as the API returns it."""
 
     case: ScriptedCase
     latest: dict[str, Any] | None = None
@@ -30,7 +30,7 @@ class ComplaintActions:
         return after
 
     async def decide_complaint(self, act: ScriptedCaseAction) -> str:
-        """Decide the latest complaint with the scripted outcome.
+        """Decide the example case's latest complaint, with the outcome that its script states.
 
         For the outcome `cancelled`, the head of the office upholds the complaint. If the complaint was about the case's
         decision, the script continues with the new case that replaces the cancelled one. For any other outcome, the
@@ -38,7 +38,7 @@ class ComplaintActions:
         """
         assert self.latest, "the script has no complaint"
         case, outcome = self.case, act.outcome or "cancelled"
-        path, payload = f"{self._path}/{self.latest['id']}", {"reasons": REASONS_BY_OUTCOME[outcome]}
+        path, payload = f"{self._path}/{self.latest['id']}", {"reasons": REASONS_BY_COMPLAINT_OUTCOME[outcome]}
         if outcome == "cancelled":
             after = await case.send_command("head", f"{path}/satisfaction", payload)
         else:
@@ -50,12 +50,12 @@ class ComplaintActions:
             )
         await self._fetch_latest_complaint(after)
         if outcome == "cancelled" and self.latest["about"] == "decision":
-            await self._continue_with_successor(after)
+            await self._continue_with_replacing_case(after)
             return ""
         return after
 
-    async def _continue_with_successor(self, after: str) -> None:
-        """Switch the script from the case whose decision was just cancelled to the new case that replaces it.
+    async def _continue_with_replacing_case(self, after: str) -> None:
+        """Continue the example in the new case that replaces the one whose decision was just cancelled.
 
         If the old case had a contract waiting for signatures, the new case appears only a moment later, so this waits
         for it.

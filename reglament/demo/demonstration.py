@@ -40,8 +40,7 @@ def _get_ssl_context() -> SSLContext:
 
 @dataclass
 class DemoSession:
-    """State of the demo API: the example cases being played, the job that generates sample cases, and the one-time
-    creation of demo data.
+    """State of the demo API: the example cases being played, the job that creates sample cases, and whether demo data exists.
 
     `token` returns the operator's access token.
     """

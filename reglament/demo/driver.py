@@ -35,7 +35,7 @@ CaseStateCallback = Callable[[dict[str, Any]], None]
 
 
 class ScriptedRefusalMissing(Exception):
-    """An action that the script expects to be refused was accepted."""
+    """The API accepted an action that an example case's script expects it to reject."""
 
 
 @dataclass
@@ -76,7 +76,7 @@ class ExampleCaseDriver(ScriptedCase):
         return state
 
     async def _fetch_reserved_budget(self) -> Decimal | None:
-        """Return the amount reserved in the budget of the script's first year, or None if the example does not check it.
+        """Return the amount reserved in the budget of the example case's first year, or None if the example does not check it.
 
         Other cases use the same budget, so the caller compares the amounts before and after the script.
         """
@@ -92,11 +92,11 @@ class ExampleCaseDriver(ScriptedCase):
 
         Raise Answered on an unexpected refusal, and ScriptedRefusalMissing if an expected refusal does not happen.
         """
-        await self._file_rivals_before(act)
+        await self._file_competing_applications_before(act)
         await self.move_clock(act.at)
         try:
             await self.perform_action_now(act)
-            await self._repeat_for_rivals(act)
+            await self._repeat_for_competing_applications(act)
         except Answered as error:
             if act.refused_with is None or act.refused_with not in _list_error_codes(error):
                 error.add_note(f"The script stopped at {act.do}, {act.at}.")
@@ -124,7 +124,7 @@ class ExampleCaseDriver(ScriptedCase):
         return ""
 
     def get_action_method(self, kind: str) -> ActionMethod:
-        """Return the method that performs scripted actions of this kind. It has the same name as the kind."""
+        """Return the method that performs this kind of action in an example case's script. It is named after the kind."""
         groups = (
             self.intake,
             self.expertise,
@@ -138,7 +138,7 @@ class ExampleCaseDriver(ScriptedCase):
         method: ActionMethod = getattr(next((g for g in groups if hasattr(g, name)), self), name)
         return method
 
-    async def _file_rivals_before(self, act: ScriptedCaseAction) -> None:
+    async def _file_competing_applications_before(self, act: ScriptedCaseAction) -> None:
         """Register the competing applications that are due before this action.
 
         If one is due at the same time as the example's own application, the example's own is registered first.
@@ -165,7 +165,7 @@ class ExampleCaseDriver(ScriptedCase):
         other.applicant = replace(other.applicant, name=applicant_name, project=project)
         return other
 
-    async def _repeat_for_rivals(self, act: ScriptedCaseAction) -> None:
+    async def _repeat_for_competing_applications(self, act: ScriptedCaseAction) -> None:
         if self.running_rivals and act.do in STEP_KINDS_SHARED_WITH_RIVALS and act.outcome not in ("refused", "missed"):
             for rival in self._rival_drivers:
                 await rival.perform_action_now(act)

@@ -32,7 +32,7 @@ from shared.procedure.editions import PublishedEdition
 from shared.procedure.format import Procedure
 
 BENEFICIARY_NAMES = ("Әбдіқадыр Сейітов", "Мария Ивановна Ким", "Зейнеп Оразбаева")
-LOGIN_REUSE_SECONDS = 600.0
+MAX_CACHED_LOGIN_AGE_SECONDS = 600.0
 """How long a login is reused. Access tokens last a little longer."""
 
 
@@ -72,7 +72,7 @@ class DemoEnvironment:
         return self
 
     async def prepare_for_case(self, example_case: ExampleCase) -> "DemoEnvironment":
-        """Prepare the demo data for the first day of the script. A competition also gets an unused call for applications."""
+        """Prepare the demo data for the first day of an example case. A competition also gets an unused call for applications."""
         first = example_case.acts[0]
         day = parse_local_time(first.receipt or first.at, self.time_zone)
         await self.prepare_demo_data(day)
@@ -94,7 +94,7 @@ class DemoEnvironment:
         caller, until = self._clients.get(handle, (None, 0.0))
         if caller is None or monotonic() > until:
             caller = await log_in_demo_user(self.operator, self._numbers[handle])
-            self._clients[handle] = caller, monotonic() + LOGIN_REUSE_SECONDS
+            self._clients[handle] = caller, monotonic() + MAX_CACHED_LOGIN_AGE_SECONDS
         return caller
 
     async def add_user(self, handle: str, number: str, account: str) -> None:

@@ -105,7 +105,7 @@ class ScriptedCaseAction(RegulationModel):
 
 
 class Rival(RegulationModel):
-    """A competing application in the same competition. It is filed at `at`, by default right after the example's own."""
+    """An application that competes with the example case for a grant. By default it is filed right after the example case."""
 
     name: str = Field(min_length=1, max_length=100)
     amount: Tenge | None = None
@@ -132,14 +132,14 @@ class ExpectedEscalation(RegulationModel):
 
 
 class ExpectedHearing(RegulationModel):
-    """The expected deadlines of the hearing that follows the last announced refusal. Omitted fields are not compared."""
+    """The deadlines that an example case expects for the hearing before its refusal. Omitted fields are not compared."""
 
     object_until: LocalTime | None = None
     refuse_from: LocalTime | None = None
 
 
 class ExpectedComplaint(RegulationModel):
-    """The expected deadlines of the script's last complaint. Omitted fields are not compared."""
+    """The deadlines that an example case expects for its last complaint. Omitted fields are not compared."""
 
     complain_by: date | None = None
     late: bool | None = None

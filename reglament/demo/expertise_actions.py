@@ -1,4 +1,4 @@
-"""The scripted actions that the expertise service handles: opinions, reports, inquiries and incomes."""
+"""The actions of an example case's script that the expertise service handles: opinions, reports, inquiries and incomes."""
 
 from dataclasses import dataclass
 

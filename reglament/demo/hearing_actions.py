@@ -1,4 +1,4 @@
-"""The scripted actions of a hearing: announcing a refusal, objecting to it and waiving the hearing."""
+"""The actions of an example case's script for the hearing before a refusal: announce it, object, or waive the hearing."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -17,7 +17,7 @@ class HearingActions:
 
     async def intend_refusal(self, act: ScriptedCaseAction) -> str:
         """Announce the intention to refuse, at the step that the case has reached: the document check or the decision."""
-        case, ground = self.case, act.ground or self._choose_ground(act)
+        case, ground = self.case, act.ground or self._choose_refusal_ground(act)
         kinds = {step.kind for _, step in case.procedure.steps.values()}
         if "check" in kinds and not any(entry["kind"] == "check" for entry in case.state["timeline"]):
             kind, path = "check", f"/api/intake/v1/applications/{case.application}/hearing/announcements"
@@ -44,14 +44,14 @@ class HearingActions:
         payload = {"ground": ground, "reasons": ANNOUNCEMENT_REASONS, "reason": "Бас тарту негізі нақтыланды."}
         return await case.send_command("secretary", path, payload)
 
-    def _choose_ground(self, act: ScriptedCaseAction) -> str:
-        """Return the ground that the script's next refusal names, or else a ground that applies to any case."""
+    def _choose_refusal_ground(self, act: ScriptedCaseAction) -> str:
+        """Return the legal ground that the example case's script gives for its next refusal, or else one that fits any case."""
         acts = self.case.example_case.acts
         later = acts[acts.index(act) :] if act in acts else ()
         scripted = (other.ground for other in later if other.outcome == "refused" and other.ground)
-        return next(scripted, None) or self.choose_default_ground()
+        return next(scripted, None) or self.choose_default_refusal_ground()
 
-    def choose_default_ground(self, shown_by: str | None = None) -> str:
+    def choose_default_refusal_ground(self, shown_by: str | None = None) -> str:
         """Return a ground for refusal that a step of the kind `shown_by` establishes, or else one that applies to any case."""
         procedure = self.case.procedure
         kinds = {g.code: g.shown_by and procedure.steps[g.shown_by.step][1].kind for g in procedure.refusal_grounds}

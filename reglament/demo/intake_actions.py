@@ -1,4 +1,4 @@
-"""The scripted actions that the intake service handles: filing, checking, correcting and withdrawing an application."""
+"""The actions of an example case's script that the intake service handles: filing, checking, correcting and withdrawing."""
 
 from dataclasses import dataclass, replace
 from typing import Any
@@ -71,7 +71,7 @@ class IntakeActions:
         return str(result["after"])
 
     async def check(self, act: ScriptedCaseAction) -> str:
-        """Record the result of the document check: admit the application, or refuse it for the reason in the script."""
+        """Record the result of the document check: admit the application, or refuse it for the example case's reason."""
         path = f"/api/intake/v1/applications/{self.case.application}"
         if act.outcome == "admitted":
             answers = {question.code: True for question in list_checklist_questions(self.case.stage.published.edition)}

@@ -109,12 +109,12 @@ class ExampleCasePlayback:
     async def _play_example_case(self, operator: OperatorClientContextManager) -> None:
         try:
             async with operator as client:
-                await self._play_under_policies(client)
+                await self._play_with_required_policies_on(client)
         except Exception as error:
             log_failure("play-failed", error)
             self.state, self.problem = "failed", describe_api_error(error) or get_action_title("failed", self.language)
 
-    async def _play_under_policies(self, operator: Client) -> None:
+    async def _play_with_required_policies_on(self, operator: Client) -> None:
         await disable_provider_policies(operator, self.policies_on)
         stage = await DemoEnvironment(operator.http, operator, self.published).prepare_for_case(self.example_case)
         self.policies_on = await enable_provider_policies(operator, stage.provider_code, self.example_case.policies)
@@ -172,7 +172,7 @@ class ExampleCasePlaybackRegistry:
 
         Raises AnotherExampleCaseAlreadyPlaying if another run is in progress.
         """
-        self.require_nothing_playing()
+        self.require_no_example_case_playing()
         for earlier in self.recent[:1]:
             play.policies_on, earlier.policies_on = earlier.policies_on, []
         self.recent = [play, *self.recent][:MAX_DEMO_PLAYBACKS_KEPT]
@@ -183,7 +183,7 @@ class ExampleCasePlaybackRegistry:
         """Return the IIN of the applicant in a recent demo run whose login name is `handle`, or None."""
         return next((play.applicant for play in self.recent if play.applicant_handle == handle), None)
 
-    def require_nothing_playing(self) -> None:
+    def require_no_example_case_playing(self) -> None:
         if any(p.state == "playing" for p in self.recent):
             raise AnotherExampleCaseAlreadyPlaying
 

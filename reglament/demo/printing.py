@@ -28,7 +28,7 @@ class ExampleCasePrinter:
         if "id" in state:
             self._timeline(state)
         self._state = state
-        for line in _describe_script(state.get("hearing"), script):
+        for line in _describe_hearing_complaint_and_ranking(state.get("hearing"), script):
             if line not in self._printed:
                 self._printed.add(line)
                 self._console.print(f"{ASIDE}{line}", style="yellow", markup=False, highlight=False, soft_wrap=True)
@@ -37,7 +37,7 @@ class ExampleCasePrinter:
         self._timeline.end(self._state)
 
 
-def _describe_script(hearing: dict[str, Any] | None, script: dict[str, Any]) -> Iterator[str]:
+def _describe_hearing_complaint_and_ranking(hearing: dict[str, Any] | None, script: dict[str, Any]) -> Iterator[str]:
     for refusal in script.get("refusals", ()):
         yield f"{refusal['do']} at {_format_time(refusal['at'])} is refused, as expected: {refusal['says']}"
     if hearing:

@@ -20,7 +20,7 @@ from shared.kernel.store.restore_guard import RestoredBehind
 
 REGISTER_NAME = "register"
 REGISTER_TITLE = "Demo register"
-REGISTER_GROUND = "Demonstration: its answers are made up"
+DEMO_REGISTER_LEGAL_GROUND = "Demonstration: its answers are made up"
 ANSWER_BY_QUESTION: dict[str, AnswerCode] = {
     "alive": "yes",
     "resident": "yes",
@@ -42,7 +42,7 @@ async def _add_register(work: UnitOfWork) -> str:
         procedures = sorted({edition.code for edition in editions if not edition.procedure.people})
         settings = AgencySettings(
             title=REGISTER_TITLE,
-            ground=REGISTER_GROUND,
+            ground=DEMO_REGISTER_LEGAL_GROUND,
             procedures=procedures[:MAX_PROCEDURES],
             rights=[AgencyRight.ANSWERS],
             questions=list(ANSWER_BY_QUESTION),
@@ -75,6 +75,6 @@ async def when_question_is_asked_then_answer_as_demo_register(work: UnitOfWork, 
 
 
 def _is_unmodified_demo_register(agency: Agency) -> bool:
-    return (agency.name, agency.settings.ground) == (REGISTER_NAME, REGISTER_GROUND) and not (
+    return (agency.name, agency.settings.ground) == (REGISTER_NAME, DEMO_REGISTER_LEGAL_GROUND) and not (
         agency.renewed_at or agency.is_ended
     )

@@ -1,4 +1,4 @@
-"""The scripted actions that end a case: an official's decision, the contract, the payment, the result and its notice."""
+"""The actions of an example case's script that end the case: the decision, contract, payment, result and notice."""
 
 from dataclasses import dataclass
 
@@ -50,7 +50,7 @@ class ResultActions:
         )
 
     async def sign_contract(self, act: ScriptedCaseAction) -> str:
-        """Sign the contract as the scripted party. An applicant who filed at the counter signs on paper."""
+        """Sign the contract as the party that the example case names. An applicant who filed at the counter signs on paper."""
         contract = await (await self.case.stage.get_client("head")).get(f"{self.contract_path}")
         payload = {"party": act.party, "digest": contract["digest"]}
         if act.party != "applicant":

@@ -1,4 +1,4 @@
-"""The case on which an example script is played: its current state, and helpers that send API requests about it."""
+"""The case that is created when an example case is played: its current state, and helpers that send API requests about it."""
 
 import asyncio
 from collections.abc import Callable
@@ -28,7 +28,7 @@ from shared.procedure.format import Procedure, ProcedureStep
 
 @dataclass
 class ScriptedCase:
-    """The state that the scripted actions share, and the requests that all of them use.
+    """The state and the API requests that all actions of an example case's script share while it is played.
 
     - `by_certificate`: if true, officials sign with digital certificates. If the application is filed online, everyone
       signs with certificates regardless of this flag.
@@ -59,7 +59,7 @@ class ScriptedCase:
 
     @property
     def running_rivals(self) -> dict[Rival, str]:
-        """The competing applications that still go through the script's steps. There are none after the case is replaced."""
+        """The competing applications that go through the example case's steps. None do after its decision is cancelled."""
         return {} if self.predecessors else self.rivals
 
     @property
@@ -132,9 +132,7 @@ class ScriptedCase:
         return parse_local_time(text, self.stage.time_zone)
 
     def build_backdated_time_field(self, act: ScriptedCaseAction) -> dict[str, str]:
-        """Return `{"at": time}` if the scripted action is recorded later than it really happened, or else an empty
-        dict.
-        """
+        """Return `{"at": time}` if an example case's action is recorded later than it really happened, or else an empty dict."""
         return {"at": self.parse_local_time(act.stated).isoformat()} if act.stated else {}
 
     async def send_command(self, handle: str, path: str, body: Any = None, **options: Any) -> str:
@@ -175,12 +173,12 @@ class ScriptedCase:
         return str((await (await self.stage.get_client(handle)).command(path, files=file))["id"])
 
     def find_step_for_action(self, act: ScriptedCaseAction) -> ProcedureStep:
-        """Return the procedure step that a scripted action performs."""
+        """Return the procedure step that an action in an example case's script performs."""
         steps = self.procedure.steps.values()
         return next(s for _, s in steps if s.kind == act.do and act.step in (None, s.code))
 
     def build_benefit_fields(self, act: ScriptedCaseAction) -> dict[str, Any]:
-        """Return the request fields for the benefit that a scripted action proposes or grants.
+        """Return the request fields for the benefit that an action in an example case's script proposes or grants.
 
         If the script names no benefit, use the full amount of the procedure's first benefit.
         """

@@ -1,4 +1,4 @@
-"""The scripted actions of a commission's or council's sitting, from convening it to approving its protocol."""
+"""The actions of an example case's script at a commission's or council's sitting, from convening it to approving its protocol."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -54,7 +54,7 @@ class SittingActions:
         return result
 
     async def decide(self, act: ScriptedCaseAction) -> str:
-        """Cast the members' scripted votes and record the commission's decision, or close its ranking."""
+        """Cast the votes that the example case states and record the commission's decision, or close a competition's ranking."""
         if self.case.procedure.scores:
             return await self.competition.close_ranking(act)
         voters = [member for member in VOTING_ORDER if member in self.case.present]
@@ -65,7 +65,7 @@ class SittingActions:
         if self.case.is_commission_decision_final and (
             act.ground or find_complaint_rule(self.case.parse_local_time(act.at).date())
         ):
-            ground = act.ground or self.case.announced_ground or self.hearing.choose_default_ground("decide")
+            ground = act.ground or self.case.announced_ground or self.hearing.choose_default_refusal_ground("decide")
             payload["ground"] = self.case.announced_ground = ground
         return await self.case.send_command("secretary", f"{self.item_path}/decision", payload)
 

@@ -208,7 +208,7 @@ async def _open_clock(settings: Settings) -> AsyncIterator[Clock]:
     if not settings.demo:
         yield SystemClock()
         return
-    clock = await stores.open_official_clock(settings)
+    clock = await stores.open_demo_clock(settings)
     try:
         yield clock
     finally:

@@ -53,7 +53,7 @@ async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, 
             await restore_databases(postgres, backup, dumps, home / "keys")
             lost_events = await stores.prepare_databases(postgres, is_demo)
             for service in SERVICES:
-                events[service], problems = await _check_service(postgres, service, secret)
+                events[service], problems = await _check_restored_service(postgres, service, secret)
                 if lost := lost_events[service]:
                     problems.append(ConsistencyProblem("copy", service, f"{lost} events are only in other services"))
                 differences += [{"service": service, **asdict(problem)} for problem in problems]
@@ -72,7 +72,7 @@ def _open_temporary_postgres(home: Path, prefix: str) -> Iterator[PostgresCluste
 
 
 def _restore_installation_secret(backup: BackupFolder, folder: Path) -> bytes:
-    """Return the installation's secret. Raises BackupOrRestoreError if it or the signing key is unusable."""
+    """Return the installation's secret from a backup. Raises BackupOrRestoreError if it or the signing key is unusable."""
     restore_secrets(backup, folder)
     try:
         return InstallationHome.open(folder).secret
@@ -80,7 +80,7 @@ def _restore_installation_secret(backup: BackupFolder, folder: Path) -> bytes:
         raise BackupOrRestoreError(f"the secret or the signing key in {backup.path / 'vault'} is damaged") from None
 
 
-async def _check_service(
+async def _check_restored_service(
     postgres: PostgresCluster, service: str, secret: bytes
 ) -> tuple[int, list[ConsistencyProblem]]:
     """Return the number of a service's events, and the problems in its data."""
@@ -92,12 +92,12 @@ async def _check_service(
         node = build_service_node(service, store, vault, SystemClock(), secret)
         with track_progress(f"Checking {service}", len(SERVICES), "services") as progress:
             progress.done = SERVICES.index(service)
-            problems = [problem async for problem in _find_problems(node)]
+            problems = [problem async for problem in _find_restored_data_problems(node)]
         async with store.pool.acquire() as connection:
             return await connection.fetchval(COUNT_EVENTS_SQL, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS), problems
 
 
-async def _find_problems(node: ServiceNode) -> AsyncIterator[ConsistencyProblem]:
+async def _find_restored_data_problems(node: ServiceNode) -> AsyncIterator[ConsistencyProblem]:
     """Yield the problems in one service's restored data: broken hash chains, missing document files and failing read models."""
     link: HashChainLink | None = HashChainLink()
     while link is not None:

@@ -78,7 +78,7 @@ class EmbeddedSystem:
     async def _open_clock(self) -> Clock:
         if not self.home.demonstration:
             return SystemClock()
-        clock = await stores.open_official_clock(self.postgres)
+        clock = await stores.open_demo_clock(self.postgres)
         self._close_callbacks.append(clock.pool.close)
         return clock
 

@@ -48,7 +48,7 @@ class ServiceProxies:
 
     async def find_unready_services(self) -> dict[str, str]:
         """Return a reason for each service that has no ready process, plus any full disk that such a service reports."""
-        reports = await asyncio.gather(*(proxy.find_failing_checks() for proxy in self._proxies.values()))
+        reports = await asyncio.gather(*(proxy.find_failing_readiness_checks() for proxy in self._proxies.values()))
         problems: dict[str, str] = {}
         for service, failing in zip(self._proxies, reports, strict=True):
             if failing is not None:

@@ -88,7 +88,7 @@ class ServiceProxy:
         """Return the response to send when no upstream is reachable."""
         return build_problem_response(scope, DatabaseUnavailable())
 
-    async def find_failing_checks(self) -> dict[str, str] | None:
+    async def find_failing_readiness_checks(self) -> dict[str, str] | None:
         """Return None if a process of the service is ready, or else the failing checks that its processes report."""
         failing: dict[str, str] = {}
         for url in self.upstreams.iter_urls_round_robin():

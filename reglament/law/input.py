@@ -78,7 +78,10 @@ def read_json(path: Path, model: type[ModelT]) -> ModelT:
     except ValidationError as error:
         faults = [
             RegulationFileFault(
-                path, _find_line(text, e["loc"]), ".".join(map(str, e["loc"])), _describe_validation_error(e)
+                path,
+                _find_line_of_json_key(text, e["loc"]),
+                ".".join(map(str, e["loc"])),
+                _describe_validation_error(e),
             )
             for e in error.errors()
         ]
@@ -111,8 +114,8 @@ def _require_unique_keys(path: Path, text: str, pairs: list[tuple[str, object]])
         raise InvalidRegulation([RegulationFileFault(path, line, key, "this key appears twice; keep one")])
 
 
-def _find_line(text: str, loc: strict_yaml.YamlKeyPath) -> int | None:
-    """Return the line of a key path, using the YAML parser, which reads nearly all JSON. Long files get no line."""
+def _find_line_of_json_key(text: str, loc: strict_yaml.YamlKeyPath) -> int | None:
+    """Return the line number of a key in a JSON file, or None if the file is long. The YAML parser finds the line."""
     with suppress(yaml.YAMLError):
         return (
             strict_yaml.find_line_of_key_path(text, loc)

@@ -15,7 +15,7 @@ from shared.procedure.validation_messages import describe_regulation_error
 from shared.texts.strict_yaml import YamlKeyPath
 from shared.validation_messages import describe_validation_errors
 
-EXAMPLE_COPY_WARNING = (
+COPIED_EXAMPLE_ACT_WARNING = (
     "{act} is invented, and your copy is no longer marked as an example. "
     "Compare every amount, time limit, ground and paragraph number with your own act."
 )
@@ -40,7 +40,7 @@ def _copy_legal_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
     except ValidationError as error:
         raise InvalidArgument(
             "\n".join(
-                f"{_describe_field(loc)}: {message}"
+                f"{_describe_invalid_field(loc)}: {message}"
                 for loc, message in describe_validation_errors(error, describe_regulation_error)
             )
         ) from None
@@ -53,8 +53,8 @@ def _copy_legal_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
     except OSError as error:
         raise InvalidArgument(f"{folder} can't be written: {error.strerror}") from None
     if find_procedure_edition(source).act.example:
-        sys.stderr.write(f"{EXAMPLE_COPY_WARNING.format(act=act)}\n")
+        sys.stderr.write(f"{COPIED_EXAMPLE_ACT_WARNING.format(act=act)}\n")
 
 
-def _describe_field(loc: YamlKeyPath) -> str:
+def _describe_invalid_field(loc: YamlKeyPath) -> str:
     return "the folder's name, which is the act's code" if tuple(loc) == ("code",) else ".".join(map(str, loc))

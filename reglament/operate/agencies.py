@@ -14,7 +14,7 @@ from reglament.operate.rest import call_api
 from reglament.output import JsonOutputOption, print_result
 
 AGENCIES_PATH = "/api/intake/v1/agencies"
-LINE_COLUMNS = 120
+OUTPUT_WIDTH_COLUMNS = 120
 MAX_KEYS_FILE_BYTES = 200_000
 REMEDY_BY_KAFKA_FAILURE = {
     "no-kafka": "this installation runs without Kafka; start it with `reglament stack` or in Docker, or use --no-kafka",
@@ -28,20 +28,20 @@ app = typer.Typer(
 )
 
 
-def _require_name_for_path(name: str) -> str:
+def _require_valid_agency_name(name: str) -> str:
     if not re.fullmatch(r"[\w-]+", name):
         raise typer.BadParameter(f"{name!r} is not an agency's name; `reglament agency list` shows the names")
     return name
 
 
-def _require_decoded_text(text: str | None) -> str | None:
+def _require_utf8_argument(text: str | None) -> str | None:
     """Reject an argument that is not valid UTF-8. Python turns such bytes into surrogates, which a JSON request cannot hold."""
     if text and re.search("[\ud800-\udfff]", text):
         raise typer.BadParameter("the text isn't in UTF-8; switch the terminal or the script to UTF-8")
     return text
 
 
-def _require_known_codes(option: typer.CallbackParam, codes: list[str] | None) -> list[str] | None:
+def _require_known_right_or_question_codes(option: typer.CallbackParam, codes: list[str] | None) -> list[str] | None:
     """Reject an unknown access right or question code and name it, because the API's error would not say which one is wrong."""
     from shared.identity.agencies import AgencyRight, RegisterQuestion
 
@@ -52,15 +52,17 @@ def _require_known_codes(option: typer.CallbackParam, codes: list[str] | None) -
     return codes
 
 
-NameArgument = Annotated[str, typer.Argument(callback=_require_name_for_path, help="Name, as shown by `agency list`.")]
-TitleOption = Annotated[
-    str | None, typer.Option(callback=_require_decoded_text, help="The agency's full name, which applicants see.")
+NameArgument = Annotated[
+    str, typer.Argument(callback=_require_valid_agency_name, help="Name, as shown by `agency list`.")
 ]
-GROUND_OPTION = typer.Option(
-    callback=_require_decoded_text, help="The law or agreement under which it receives data. Applicants see it."
+TitleOption = Annotated[
+    str | None, typer.Option(callback=_require_utf8_argument, help="The agency's full name, which applicants see.")
+]
+LEGAL_GROUND_OPTION = typer.Option(
+    callback=_require_utf8_argument, help="The law or agreement under which it receives data. Applicants see it."
 )
-RIGHT_OPTION = typer.Option(
-    callback=_require_known_codes,
+ACCESS_RIGHT_OPTION = typer.Option(
+    callback=_require_known_right_or_question_codes,
     help="cases, terms, money, people, lookup, pay, answers, evaluations, portal, applications or benefits. Repeatable.",
 )
 ProceduresOption = Annotated[
@@ -69,7 +71,7 @@ ProceduresOption = Annotated[
 QuestionsOption = Annotated[
     list[str] | None,
     typer.Option(
-        callback=_require_known_codes,
+        callback=_require_known_right_or_question_codes,
         help="With the right answers: alive, resident, small-business, tax-arrears or fee-paid. Repeatable.",
     ),
 ]
@@ -90,8 +92,8 @@ KeysOption = Annotated[
 @app.command("add")
 def add_agency(
     name: Annotated[str, typer.Argument(help="Its client id: lowercase Latin letters, digits and hyphens.")],
-    ground: Annotated[str, GROUND_OPTION],
-    right: Annotated[list[str], RIGHT_OPTION],
+    ground: Annotated[str, LEGAL_GROUND_OPTION],
+    right: Annotated[list[str], ACCESS_RIGHT_OPTION],
     title: TitleOption = None,
     procedure: ProceduresOption = None,
     question: QuestionsOption = None,
@@ -103,9 +105,9 @@ def add_agency(
     as_json: JsonOutputOption = False,
 ) -> None:
     """Add an agency and print its secrets, which are shown only this once. Without --title, its name is its title."""
-    body = _omit_unset(name=name, title=name if title is None else title, ground=ground, rights=right)
-    body |= _omit_unset(procedures=procedure, questions=question, hook=hook, kafka=kafka)
-    body |= _omit_unset(issuer=issuer, audience=audience, keys=_read_key_set(keys))
+    body = _omit_unset_options(name=name, title=name if title is None else title, ground=ground, rights=right)
+    body |= _omit_unset_options(procedures=procedure, questions=question, hook=hook, kafka=kafka)
+    body |= _omit_unset_options(issuer=issuer, audience=audience, keys=_read_json_web_key_set(keys))
     secrets = call_api(lambda client: client.command(AGENCIES_PATH, body))
     print_result(secrets, as_json, lambda _: _format_secrets(f"Added {name}.", secrets))
     if kafka:
@@ -132,8 +134,8 @@ def list_agencies(
 def change_agency(
     name: NameArgument,
     title: TitleOption = None,
-    ground: Annotated[str | None, GROUND_OPTION] = None,
-    right: Annotated[list[str] | None, RIGHT_OPTION] = None,
+    ground: Annotated[str | None, LEGAL_GROUND_OPTION] = None,
+    right: Annotated[list[str] | None, ACCESS_RIGHT_OPTION] = None,
     procedure: ProceduresOption = None,
     question: QuestionsOption = None,
     hook: HookOption = None,
@@ -147,8 +149,10 @@ def change_agency(
     """Change what the options name, and keep the rest. --right, --procedure and --question replace the whole list."""
     if hook is not None and no_hook:
         raise typer.BadParameter("give either --hook or --no-hook")
-    body = _omit_unset(title=title, ground=ground, rights=right, procedures=procedure, questions=question, hook=hook)
-    body |= _omit_unset(kafka=kafka, issuer=issuer, audience=audience, keys=_read_key_set(keys))
+    body = _omit_unset_options(
+        title=title, ground=ground, rights=right, procedures=procedure, questions=question, hook=hook
+    )
+    body |= _omit_unset_options(kafka=kafka, issuer=issuer, audience=audience, keys=_read_json_web_key_set(keys))
     body |= {"hook": None} if no_hook else {}
     if not body:
         raise typer.BadParameter("name at least one thing to change, such as --right or --hook")
@@ -190,11 +194,11 @@ def _fetch_agency(name: str) -> dict[str, Any]:
     return dict(call_api(lambda client: client.get(f"{AGENCIES_PATH}/{name}")))
 
 
-def _omit_unset(**options: object) -> dict[str, object]:
+def _omit_unset_options(**options: object) -> dict[str, object]:
     return {name: value for name, value in options.items() if value is not None}
 
 
-def _read_key_set(path: Path | None) -> dict[str, Any] | None:
+def _read_json_web_key_set(path: Path | None) -> dict[str, Any] | None:
     if path is None:
         return None
     if path.parts[:1] in (("https:",), ("http:",)):
@@ -260,14 +264,14 @@ def _format_agency_ended_message(agency: dict[str, Any]) -> str:
 
 
 def _format_agency(agency: dict[str, Any]) -> str:
-    lines = (_format_detail(label, text) for label, text in _list_agency_details(agency) if text)
+    lines = (_format_agency_detail_line(label, text) for label, text in _list_agency_details(agency) if text)
     return "\n".join([f"{agency['name']}: {agency['title']}", *lines])
 
 
-def _format_detail(label: str, text: str) -> str:
+def _format_agency_detail_line(label: str, text: str) -> str:
     """Format one labelled line of an agency's description, wrapping the text without splitting codes or URLs."""
     head = f"  {label:12}"
-    lines = textwrap.wrap(text, LINE_COLUMNS - len(head), break_long_words=False, break_on_hyphens=False)
+    lines = textwrap.wrap(text, OUTPUT_WIDTH_COLUMNS - len(head), break_long_words=False, break_on_hyphens=False)
     return head + f"\n{' ' * len(head)}".join(lines)
 
 

@@ -68,13 +68,13 @@ def check(as_json: JsonOutputOption = False) -> None:
     from reglament.requirements_check import check_requirements
 
     requirements = run_async_or_exit_on_error(check_requirements(find_data_folder()), "Checking the servers")
-    lines = [f"{_get_requirement_symbol(need)} {need.server}, {need.name}: {need.says}" for need in requirements]
+    lines = [f"{_get_requirement_status_symbol(need)} {need.server}, {need.name}: {need.says}" for need in requirements]
     print_result([asdict(need) for need in requirements], as_json, lambda _: "\n".join(lines))
     if not all(need.met for need in requirements):
         raise typer.Exit(EXIT_CHECK_FAILED)
 
 
-def _get_requirement_symbol(requirement: "ServerRequirement") -> str:
+def _get_requirement_status_symbol(requirement: "ServerRequirement") -> str:
     if not requirement.met:
         return "✗"
     return "!" if requirement.warning else "✓"

@@ -15,10 +15,12 @@ if TYPE_CHECKING:
     from reglament.client.client import Client
 
 ResultT = TypeVar("ResultT")
-DEFAULT_PROGRESS_TITLE = "Waiting for the installation"
+DEFAULT_WAITING_FOR_API_MESSAGE = "Waiting for the installation"
 
 
-def run_async_or_exit_on_error(work: Awaitable[ResultT], title: str | None = DEFAULT_PROGRESS_TITLE) -> ResultT:
+def run_async_or_exit_on_error(
+    work: Awaitable[ResultT], title: str | None = DEFAULT_WAITING_FOR_API_MESSAGE
+) -> ResultT:
     """Run an awaitable. On an expected error, print its message and exit with code 2.
 
     `title` names the work in the line of progress. Pass None if the work prompts the user or has no end.
@@ -46,7 +48,7 @@ def _format_error(error: Exception) -> str:
 
 def call_api(
     request: "Callable[[Client], Awaitable[ResultT]]",
-    title: str | None = DEFAULT_PROGRESS_TITLE,
+    title: str | None = DEFAULT_WAITING_FOR_API_MESSAGE,
     timeout_seconds: float | None = None,
 ) -> ResultT:
     """Run `request` with a client of the current installation. `timeout_seconds` overrides the read timeout."""

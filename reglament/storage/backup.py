@@ -76,7 +76,7 @@ async def create_backup(
             for unencrypted in list_backup_files(folder) if keys else ():
                 unencrypted.unlink(missing_ok=True)
         if is_full:
-            await record_backup(cluster, taken_at, is_encrypted=bool(keys))
+            await record_backup_completed(cluster, taken_at, is_encrypted=bool(keys))
     return [folder / file.relative_to(staging) for file in files]
 
 
@@ -115,7 +115,7 @@ def require_installation(home: Path) -> None:
         raise BackupOrRestoreError(f"{home} holds no installation")
 
 
-async def record_backup(cluster: PostgresCluster, taken_at: datetime, *, is_encrypted: bool) -> None:
+async def record_backup_completed(cluster: PostgresCluster, taken_at: datetime, *, is_encrypted: bool) -> None:
     """Note a complete backup in intake's database, where the System page and the alerts read it."""
     async with open_session(cluster.build_database_dsn(get_database_name("intake"))) as connection:
         with contextlib.suppress(UndefinedTableError):  # The database of an earlier release is not migrated yet.
@@ -173,7 +173,7 @@ def _flush_to_disk(path: Path) -> None:
 
 
 @contextlib.asynccontextmanager
-async def _block_writes(cluster: PostgresCluster, services: tuple[str, ...]) -> AsyncIterator[None]:
+async def _block_event_writes(cluster: PostgresCluster, services: tuple[str, ...]) -> AsyncIterator[None]:
     """Lock the services' event tables against writes; reads continue. Closing the connections releases the locks."""
     async with contextlib.AsyncExitStack() as connections:
         for service in sorted(set(services)):
@@ -195,9 +195,11 @@ async def _dump_databases(
     is_full = set(services) == set(SERVICES)
     names = [*services, *(_list_demo_clock_databases(home) if is_full else ())]
     async with contextlib.AsyncExitStack() as readers:
-        async with _block_writes(cluster, services):
+        async with _block_event_writes(cluster, services):
             taken_at = datetime.now(UTC)
-            snapshots = {name: await readers.enter_async_context(_hold_snapshot(cluster, name)) for name in names}
+            snapshots = {
+                name: await readers.enter_async_context(_hold_database_snapshot(cluster, name)) for name in names
+            }
             vault = [_dump_database(cluster, "vault", staging / "vault", public_keys)] if is_full else []
         files = []
         with track_progress("Backing up", len(snapshots), "databases") as progress:
@@ -210,7 +212,7 @@ async def _dump_databases(
 
 
 @contextlib.asynccontextmanager
-async def _hold_snapshot(cluster: PostgresCluster, name: str) -> AsyncIterator[str]:
+async def _hold_database_snapshot(cluster: PostgresCluster, name: str) -> AsyncIterator[str]:
     """Yield the id of a snapshot from which pg_dump can read the database as it is now. Holding it blocks no other work."""
     async with open_session(cluster.build_database_dsn(get_database_name(name))) as connection:
         await connection.execute(BEGIN_SNAPSHOT_SQL)

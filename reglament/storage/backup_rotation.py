@@ -26,11 +26,11 @@ from reglament.storage.home_folder import write_owner_only_file
 
 FOLDER_NAME_FORMAT = "reglament-%Y%m%dT%H%M%SZ"
 FOLDER_NAME_PATTERN = re.compile(r"reglament-\d{8}T\d{6}Z")
-OWNER_FILE = "rotated-by"
+BACKUP_OWNER_ID_FILE = "rotated-by"
 """The file in a backup that identifies the installation allowed to delete it. A backup without this file is never deleted."""
 SERIES_KEY_FILE = "backup-series"
 MACHINE_ID_FILE = Path("/etc/machine-id")
-OTHER_SERIES_WARNING = """\
+FOREIGN_BACKUPS_WARNING = """\
 warning: {folder} also holds backups of another installation, or of this one before it was restored or moved.
 They are not rotated; delete them when nobody needs them. The newest is {newest}.
 """
@@ -47,15 +47,19 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
         new = folder / datetime.now(UTC).strftime(FOLDER_NAME_FORMAT)
         new.mkdir(mode=0o700)
         try:
-            (new / OWNER_FILE).write_text(owner)
+            (new / BACKUP_OWNER_ID_FILE).write_text(owner)
             files = await create_backup(home, new, encrypt_to=encrypt_to)
         except BaseException:
             if not _is_complete(new):
                 _delete_backup(new)
             raise
         delete_old_backups(new, keep)
-        if others := [backup for backup in _list_backups(folder) if _read_owner(backup) not in (None, owner.encode())]:
-            sys.stderr.write(OTHER_SERIES_WARNING.format(folder=folder, newest=others[0].name))
+        if others := [
+            backup
+            for backup in _list_backups(folder)
+            if _read_owning_installation_id(backup) not in (None, owner.encode())
+        ]:
+            sys.stderr.write(FOREIGN_BACKUPS_WARNING.format(folder=folder, newest=others[0].name))
     return files
 
 
@@ -78,8 +82,12 @@ def delete_old_backups(new: Path, keep: int) -> None:
     since lost files does not count as complete. It is still kept while it is among the newest `keep`, because the
     operator may have moved its key vault elsewhere.
     """
-    owner = _read_owner(new)
-    earlier = [backup for backup in _list_backups(new.parent) if backup != new and _read_owner(backup) == owner]
+    owner = _read_owning_installation_id(new)
+    earlier = [
+        backup
+        for backup in _list_backups(new.parent)
+        if backup != new and _read_owning_installation_id(backup) == owner
+    ]
     complete = [backup for backup in earlier if _is_complete(backup)]
     finished = [backup for backup in earlier if _was_finished(backup)]
     kept = {*complete[: keep - 1], *finished[: keep - 1]}
@@ -94,7 +102,7 @@ def find_newest_backup(folder: Path) -> Path | None:
     Raises BackupOrRestoreError if several installations keep their series here.
     """
     backups = [backup for backup in _list_backups(folder) if _is_complete(backup)] if folder.is_dir() else []
-    if len({_read_owner(backup) for backup in backups} - {None}) > 1:
+    if len({_read_owning_installation_id(backup) for backup in backups} - {None}) > 1:
         raise BackupOrRestoreError(f"{folder} holds backups of several installations; name one, such as {backups[0]}")
     return backups[0] if backups else None
 
@@ -105,9 +113,9 @@ def _list_backups(folder: Path) -> list[Path]:
     return sorted((path for path in named if path.is_dir() and not path.is_symlink()), reverse=True)
 
 
-def _read_owner(backup: Path) -> bytes | None:
+def _read_owning_installation_id(backup: Path) -> bytes | None:
     try:
-        return (backup / OWNER_FILE).read_bytes()
+        return (backup / BACKUP_OWNER_ID_FILE).read_bytes()
     except OSError:
         return None
 
@@ -115,7 +123,7 @@ def _read_owner(backup: Path) -> bytes | None:
 def _is_complete(backup: Path) -> bool:
     """Return True if no file of a full backup is missing or empty. Only a demo has a dump of its clock."""
     required = [file for file in list_backup_files(backup) if file.stem != "demonstration"]
-    return all(_has_content(file) or _has_content(add_encrypted_suffix(file)) for file in required)
+    return all(_is_non_empty_file(file) or _is_non_empty_file(add_encrypted_suffix(file)) for file in required)
 
 
 def _was_finished(backup: Path) -> bool:
@@ -123,7 +131,7 @@ def _was_finished(backup: Path) -> bool:
     return os.access(backup / "services", os.F_OK) and not os.access(backup / STAGING_FOLDER, os.F_OK)
 
 
-def _has_content(file: Path) -> bool:
+def _is_non_empty_file(file: Path) -> bool:
     return os.access(file, os.F_OK) and file.stat().st_size > 0
 
 
@@ -136,7 +144,7 @@ def _delete_backup(backup: Path) -> None:
                 add_encrypted_suffix(file).unlink(missing_ok=True)
                 with suppress(OSError):
                     file.parent.rmdir()
-    (backup / OWNER_FILE).unlink(missing_ok=True)
+    (backup / BACKUP_OWNER_ID_FILE).unlink(missing_ok=True)
     for folder in (backup / STAGING_FOLDER, backup):
         with suppress(OSError):
             folder.rmdir()

@@ -47,7 +47,7 @@ def find_external_postgres(home: Path) -> Settings | None:
     Raises InstallationHomeUnusable or ConfigurationError.
     """
     if not os.environ.get("POSTGRES_HOST"):
-        require_no_recorded_server(home)
+        require_bundled_postgres_in_use(home)
         return None
     if EmbeddedPostgres(home).data.exists():
         sys.stderr.write(BUNDLED_DATABASES_WARNING.format(home=home))
@@ -70,7 +70,7 @@ async def should_ignore_postgres_host(home: Path) -> bool:
     try:
         if not await _try_service_login(server):
             return False
-        if bundled.owner_pid is None and await _may_have_databases_of_home(home, server):
+        if bundled.owner_pid is None and await _may_hold_this_installations_databases(home, server):
             return False
     except CONNECTION_ERRORS as error:
         if bundled.owner_pid is None:
@@ -87,19 +87,19 @@ def read_postgres_settings(home: Path) -> Settings:
     return Settings.from_environment({**os.environ, "SECRETS": os.environ.get("SECRETS") or str(home / SECRETS_FOLDER)})
 
 
-def require_no_recorded_server(home: Path) -> None:
+def require_bundled_postgres_in_use(home: Path) -> None:
     """Raise InstallationHomeUnusable if this installation's databases are on a server other than the bundled one."""
-    if recorded := _read_recorded_server(home):
+    if recorded := _read_saved_server_address(home):
         raise InstallationHomeUnusable(f"{home} has its databases on your own PostgreSQL; set {recorded}")
 
 
-def record_server(home: Path, server: Settings) -> None:
+def save_server_address_in_home(home: Path, server: Settings) -> None:
     write_owner_only_file(home / SERVER_RECORD_FILE, _describe_server(server))
 
 
-async def claim_databases(home: Path, server: Settings) -> None:
+async def claim_databases_for_installation(home: Path, server: Settings) -> None:
     """Link the databases on this server to this installation, with a file in its home folder and a database comment."""
-    record_server(home, server)
+    save_server_address_in_home(home, server)
     async with open_session(server.build_database_dsn("postgres")) as admin:
         await admin.execute(
             f"comment on database {_get_vault_database_name(server)} is '{_build_installation_comment(home)}'"
@@ -114,9 +114,9 @@ async def prepare_external_postgres(home: Path, server: Settings) -> None:
     await require_usable_server(server)
     passwords = write_postgres_passwords(home)
     await require_own_databases(home, server)
-    await _require_expected_owners(server)
+    await _require_expected_database_owners(server)
     await stores.create_databases(server, passwords)
-    await claim_databases(home, server)
+    await claim_databases_for_installation(home, server)
     if error := await _try_service_login(server):
         raise RequirementsNotMet(
             f"PostgreSQL, logins: the services cannot log in ({error}); in pg_hba.conf, allow every user to connect from"
@@ -134,7 +134,11 @@ async def require_usable_server(server: Settings) -> None:
 
 async def require_own_databases(home: Path, server: Settings) -> None:
     """Raise InstallationHomeUnusable if the server lacks this installation's databases, or has those of another installation."""
-    recorded, current, name = _read_recorded_server(home), _describe_server(server), _get_vault_database_name(server)
+    recorded, current, name = (
+        _read_saved_server_address(home),
+        _describe_server(server),
+        _get_vault_database_name(server),
+    )
     async with open_session(server.build_database_dsn("postgres")) as admin:
         has_databases = await admin.fetchval(SELECT_DATABASE_OWNER_SQL, name) is not None
     if recorded and not has_databases:
@@ -142,7 +146,7 @@ async def require_own_databases(home: Path, server: Settings) -> None:
             f"the server at {current} has no database {name}; {home} last ran with {recorded}."
             " Correct the variables, or restore a backup into a new home folder"
         )
-    await _require_no_other_claim(home, server)
+    await _require_not_claimed_by_another(home, server)
     if has_databases and recorded != current:
         await _require_stored_password_works(home, server)
 
@@ -152,26 +156,26 @@ async def require_no_foreign_databases(home: Path, server: Settings) -> None:
 
     A backup with the keys of one installation and the databases of another would look complete, but be useless.
     """
-    if _read_recorded_server(home):
+    if _read_saved_server_address(home):
         await require_own_databases(home, server.model_copy(update={"secrets": home / SECRETS_FOLDER}))
     else:
-        await _require_no_other_claim(home, server)
+        await _require_not_claimed_by_another(home, server)
 
 
-async def _may_have_databases_of_home(home: Path, server: Settings) -> bool:
+async def _may_hold_this_installations_databases(home: Path, server: Settings) -> bool:
     async with open_session(server.build_database_dsn("postgres")) as admin:
         has_databases = await admin.fetchval(SELECT_DATABASE_OWNER_SQL, _get_vault_database_name(server)) is not None
-    return has_databases and not await _is_claimed_by_another_home(home, server)
+    return has_databases and not await _is_claimed_by_another_installation(home, server)
 
 
-async def _is_claimed_by_another_home(home: Path, server: Settings) -> bool:
+async def _is_claimed_by_another_installation(home: Path, server: Settings) -> bool:
     async with open_session(server.build_database_dsn("postgres")) as admin:
         comment: str = await admin.fetchval(SELECT_DATABASE_COMMENT_SQL, _get_vault_database_name(server)) or ""
     return comment.startswith(INSTALLATION_COMMENT_PREFIX) and comment != _build_installation_comment(home)
 
 
-async def _require_no_other_claim(home: Path, server: Settings) -> None:
-    if await _is_claimed_by_another_home(home, server):
+async def _require_not_claimed_by_another(home: Path, server: Settings) -> None:
+    if await _is_claimed_by_another_installation(home, server):
         raise InstallationHomeUnusable(
             f"the server already has an installation, which is not the one in {home}; {OTHER_INSTALLATION_REMEDY}"
         )
@@ -192,7 +196,7 @@ async def _require_stored_password_works(home: Path, server: Settings) -> None:
             )
 
 
-async def _require_expected_owners(server: Settings) -> None:
+async def _require_expected_database_owners(server: Settings) -> None:
     """Raise RequirementsNotMet if a database has an unexpected owner, as when created by hand. Migrations could not use it."""
     async with open_session(server.build_database_dsn("postgres")) as admin:
         for name in stores.DATABASES:
@@ -228,6 +232,6 @@ def _describe_server(server: Settings) -> str:
     return f"POSTGRES_HOST={server.postgres_host} POSTGRES_PORT={server.postgres_port}{prefix}"
 
 
-def _read_recorded_server(home: Path) -> str | None:
+def _read_saved_server_address(home: Path) -> str | None:
     record = home / SERVER_RECORD_FILE
     return record.read_text() if record.exists() else None

@@ -64,7 +64,7 @@ class InstallationHome:
 
     @property
     def has_played_sample_case(self) -> bool:
-        """True if this demo has already played its sample case."""
+        """True if this demo installation has already played the example case that it shows on its first start."""
         return (self.path / SAMPLE_CASE_PLAYED_MARKER_FILE).exists()
 
     def mark_sample_case_played(self) -> None:

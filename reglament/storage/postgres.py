@@ -8,7 +8,7 @@ from pathlib import Path
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import PostgresCluster
 from reglament.settings import Settings
-from reglament.storage.external_postgres import read_postgres_settings, require_no_recorded_server
+from reglament.storage.external_postgres import read_postgres_settings, require_bundled_postgres_in_use
 from reglament.storage.home_folder import InstallationHomeUnusable
 
 
@@ -27,7 +27,7 @@ def open_postgres(home: Path, new: bool = False, *, ignore_host: bool = False) -
         raise InstallationHomeUnusable(
             f"{home} holds no installation, and POSTGRES_HOST is not set; `reglament run` makes one"
         )
-    require_no_recorded_server(home)
+    require_bundled_postgres_in_use(home)
     embedded = EmbeddedPostgres(home)
     if not new and not embedded.data.exists():
         raise InstallationHomeUnusable(f"{home} holds no databases; if they are on another server, set POSTGRES_HOST")

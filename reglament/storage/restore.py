@@ -20,11 +20,11 @@ from deploy.postgres.provision import (
 from deploy.postgres.session import open_session
 from reglament.settings import Settings
 from reglament.storage import stores
-from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, record_backup
+from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, record_backup_completed
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.external_postgres import (
-    claim_databases,
+    claim_databases_for_installation,
     require_own_databases,
     require_usable_server,
     should_ignore_postgres_host,
@@ -163,7 +163,7 @@ def restore_secrets(backup: BackupFolder, home: Path) -> None:
 
 async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str], home: Path) -> None:
     """Create the databases of `home` from the dumps. Raises BackupOrRestoreError, and then leaves no database."""
-    _require_same_prefix(backup, cluster)
+    _require_same_database_prefix(backup, cluster)
     async with _drop_databases_on_failure(cluster):
         await stores.create_databases(cluster)
         with track_progress("Restoring", len(files), "databases") as progress:
@@ -177,12 +177,14 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
                 cluster.database_name_prefix + service,
             )
         await reapply_personal_data_erasures(cluster)
-        await record_backup(cluster, backup.read_description().taken_at, is_encrypted=bool(backup.secret_keys))
+        await record_backup_completed(
+            cluster, backup.read_description().taken_at, is_encrypted=bool(backup.secret_keys)
+        )
         if isinstance(cluster, Settings):
-            await claim_databases(home, cluster)
+            await claim_databases_for_installation(home, cluster)
 
 
-def _require_same_prefix(backup: BackupFolder, cluster: PostgresCluster) -> None:
+def _require_same_database_prefix(backup: BackupFolder, cluster: PostgresCluster) -> None:
     """Raise BackupOrRestoreError if the backup was taken with another POSTGRES_PREFIX: its dumps would name the wrong roles."""
     prefix = backup.read_description().postgres_prefix
     if prefix != cluster.database_name_prefix:

@@ -95,7 +95,7 @@ async def open_encryption_key_vault(cluster: PostgresCluster, service: str) -> K
     return KeyVault(pool) if service in KEY_VAULT_PRIVILEGES_BY_SERVICE else DisabledKeyVault(pool)
 
 
-async def open_official_clock(cluster: PostgresCluster) -> DemonstrationClock:
+async def open_demo_clock(cluster: PostgresCluster) -> DemonstrationClock:
     return DemonstrationClock(
         await _open_small_connection_pool(
             cluster.build_database_dsn(get_database_name("demonstration"), "demonstration")

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.bundle.build import build_bundle, find_needed_glibc, pack_bundle
+from deploy.bundle.build import build_bundle, find_minimum_glibc_version, pack_bundle
 
 PYTHON_VERSION = sysconfig.get_python_version()
 IN_EMPTY_NETWORK = ["unshare", "--net", *(["--map-current-user", "--keep-caps"] if os.geteuid() else [])]
@@ -95,7 +95,7 @@ class TestInstaller:
 
 def test_needed_glibc_is_that_of_the_most_demanding_wheel() -> None:
     tags = ["any", "manylinux2014_x86_64", "manylinux_2_24_x86_64.manylinux_2_34_x86_64", "manylinux_2_28_x86_64"]
-    assert find_needed_glibc(f"part-1-py3-none-{tag}.whl" for tag in tags) == "2.28"
+    assert find_minimum_glibc_version(f"part-1-py3-none-{tag}.whl" for tag in tags) == "2.28"
 
 
 class ClosedMachine:

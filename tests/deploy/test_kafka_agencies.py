@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.kafka.agencies import find_unencrypted_events, load_agencies, read_agency_passwords
+from deploy.kafka.agencies import find_event_types_published_unencrypted, load_agencies, read_agency_passwords
 from reglament.requirements_check import check_requirements
 from shared.operator_files import InvalidRegulation
 
@@ -69,9 +69,9 @@ def test_moving_an_agency_to_its_feed_encrypts_its_former_topic(path: Path, monk
     monkeypatch.setenv("REGLAMENT_AGENCIES", str(path))
     path.write_text("- {name: taxes, feed: true, topics: [ApplicationDetermined]}")
     assert load_agencies() == {"taxes": ("ApplicationDetermined", "agency.taxes")}
-    assert [event.__name__ for event in find_unencrypted_events()] == ["ApplicationDetermined"]
+    assert [event.__name__ for event in find_event_types_published_unencrypted()] == ["ApplicationDetermined"]
     path.write_text("- {name: taxes, feed: true}")
-    assert (load_agencies(), find_unencrypted_events()) == ({"taxes": ("agency.taxes",)}, set())
+    assert (load_agencies(), find_event_types_published_unencrypted()) == ({"taxes": ("agency.taxes",)}, set())
 
 
 class TestPasswordFile:

@@ -31,7 +31,7 @@ import yaml
 
 from reglament.client.client import Answered, Client
 from reglament.demo.driver import ActionMethod
-from reglament.demo.environment import LOGIN_REUSE_SECONDS, make_fictional_iban
+from reglament.demo.environment import MAX_CACHED_LOGIN_AGE_SECONDS, make_fictional_iban
 from reglament.demo.example_case import ScriptedCaseAction
 from reglament.demo.login import log_in_demo_user
 from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
@@ -115,7 +115,7 @@ class PlanDriver(RealTimeDriver):
 
     async def get_applicant_client(self) -> Client:
         """Return the applicant's client. Log in again in time, because outages can make a case outlast a token."""
-        if self._cabinet and time.monotonic() > self._logged_in_at + LOGIN_REUSE_SECONDS:
+        if self._cabinet and time.monotonic() > self._logged_in_at + MAX_CACHED_LOGIN_AGE_SECONDS:
             self._cabinet = await log_in_demo_user(self.stage.operator, self.applicant.number)
             self._logged_in_at = time.monotonic()
         return await super().get_applicant_client()

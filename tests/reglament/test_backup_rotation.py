@@ -9,7 +9,12 @@ from reglament.storage import backup_rotation
 from reglament.storage.backup import SECRET_FILES, list_backup_files
 from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
 from reglament.storage.backup_folder import BackupFolder
-from reglament.storage.backup_rotation import OWNER_FILE, create_rotated_backup, delete_old_backups, find_newest_backup
+from reglament.storage.backup_rotation import (
+    BACKUP_OWNER_ID_FILE,
+    create_rotated_backup,
+    delete_old_backups,
+    find_newest_backup,
+)
 from reglament.storage.home import InstallationHome
 from reglament.storage.restore import restore_secrets
 
@@ -20,7 +25,7 @@ def write_backup(folder: Path, day: int, owner: str | None = "ours") -> Path:
         file.parent.mkdir(parents=True, exist_ok=True)
         add_encrypted_suffix(file).write_text("content")
     if owner:
-        (backup / OWNER_FILE).write_text(owner)
+        (backup / BACKUP_OWNER_ID_FILE).write_text(owner)
     return backup
 
 
@@ -72,7 +77,7 @@ async def test_failed_backup_deletes_nothing_and_leaves_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def write_files(home: Path, folder: Path, encrypt_to: object) -> list[Path]:
-        owner = (folder / OWNER_FILE).read_text()
+        owner = (folder / BACKUP_OWNER_ID_FILE).read_text()
         earlier.extend(write_backup(folder.parent, day, owner) for day in (1, 2))
         with pytest.raises(BackupOrRestoreError, match=r"another backup into .* is running"):
             await create_rotated_backup(home, folder.parent, keep=1)

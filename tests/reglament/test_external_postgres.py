@@ -20,7 +20,7 @@ from reglament.storage.external_postgres import (
     SERVER_RECORD_FILE,
     find_external_postgres,
     prepare_external_postgres,
-    record_server,
+    save_server_address_in_home,
     should_ignore_postgres_host,
 )
 from reglament.storage.home import InstallationHome
@@ -78,7 +78,7 @@ async def test_service_is_not_restored_from_another_installations_backup(tmp_pat
 
 
 def test_forgotten_variable_does_not_start_an_empty_installation(tmp_path: Path) -> None:
-    record_server(tmp_path, Settings(postgres_host="127.0.0.1", postgres_prefix="grants_"))
+    save_server_address_in_home(tmp_path, Settings(postgres_host="127.0.0.1", postgres_prefix="grants_"))
     with pytest.raises(InstallationHomeUnusable, match=r"set POSTGRES_HOST=127.0.0.1 .* POSTGRES_PREFIX=grants_"):
         find_external_postgres(tmp_path)
 
@@ -135,7 +135,7 @@ class TestOnServer:
     ) -> None:
         variables.setenv("POSTGRES_PREFIX", "lax_")
         server = await prepare(tmp_path / "first")
-        record_server(InstallationHome.open(tmp_path / "former").path, server)
+        save_server_address_in_home(InstallationHome.open(tmp_path / "former").path, server)
         for home in ("new", "former"):
             with pytest.raises(InstallationHomeUnusable, match="which is not the one in"):
                 await prepare(tmp_path / home)
@@ -174,7 +174,7 @@ class TestOnServer:
         await prepare(tmp_path / "theirs")
         with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
             await create_backup(InstallationHome.open(tmp_path / "never started").path, tmp_path / "backup")
-        record_server(InstallationHome.open(tmp_path / "ours").path, Settings(postgres_prefix="ours_"))
+        save_server_address_in_home(InstallationHome.open(tmp_path / "ours").path, Settings(postgres_prefix="ours_"))
         with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
             await create_backup(tmp_path / "ours", tmp_path / "backup")
 

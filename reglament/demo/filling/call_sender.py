@@ -60,11 +60,12 @@ class CompetitionSender:
         return [self._ids_by_day[project.day] for project in self.plan.calls[action.step].projects]
 
     async def announce(self, action: Action) -> None:
+        """Announce a call for applications."""
         body = {"code": action.step, **(self.plan.calls[action.step].announced or {})}
         await self._send(action, self.logins.operator, f"{INTAKE_PATH}/procedures/{self._edition.code}/calls", body)
 
     async def enter(self, action: Action) -> None:
-        """Register the application that is planned for the action's day, and admit it to the competition."""
+        """Register the competing application that is planned for this day, and admit it to the competition."""
         project = next(p for p in self.plan.calls[action.step].projects if p.day == action.at.date())
         clerk, entrant, documents = await self._get_client(Role.CHANCELLERY), self.plan.entrants[project], []
         person = {"number": entrant.person.number, "name": entrant.person.name}
@@ -123,7 +124,7 @@ class CompetitionSender:
         await sign_protocol(self.office, self.logins, f"{path}/protocol", {})
 
     async def approve(self, action: Action) -> None:
-        """Approve the protocol, and notify every applicant of the result. By now the losers' time to object has passed."""
+        """Approve the sitting's protocol and notify every applicant of the result. The time for objections has passed."""
         chair, path = await self._get_client(Role.CHAIR), f"{self._get_sitting_path(action)}/protocol"
         await self._send(action, chair, f"{path}/approval", {"digest": (await chair.get(path))["digest"]})
         for application in self._list_applications(action):

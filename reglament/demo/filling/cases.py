@@ -12,7 +12,7 @@ from random import Random
 from reglament.demo.filling.office import CaseScenario, DemoOffice, HouseholdKind, Need
 from reglament.demo.filling.residents import Person, Resident, ResidentGenerator
 
-REFERENCE_CASE_COUNT = 300
+CASE_COUNT_ASSUMED_BY_SCENARIOS = 300
 """The total to which the `cases` counts in `office.yaml` refer. The counts are scaled for any other total."""
 SMALL_OFFICE_CASE_COUNT = 40
 """With fewer cases than this, the office holds fewer sittings and no applicant applies twice."""
@@ -53,7 +53,7 @@ class PlannedCase:
         """The time at which the application was received. It is unique, so it identifies the case after an interruption."""
         return self.timeline.registered_at - timedelta(minutes=4, seconds=17)
 
-    def make_random(self, purpose: str) -> Random:
+    def make_seeded_random(self, purpose: str) -> Random:
         """Return a random generator seeded by this case and purpose, so that a repeated run makes the same choices."""
         return Random(f"{self.index} {purpose}")  # noqa: S311 - generates demo data, not secrets
 
@@ -69,12 +69,15 @@ def plan_cases(office: DemoOffice, count: int) -> list[PlannedCase]:
 
 
 def _choose_scenarios(office: DemoOffice, count: int) -> list[CaseScenario]:
-    """Return a scenario for each of `count` cases.
+    """Return a scenario, which is a path through the procedure, for each of `count` sample cases.
 
     Each essential scenario is used at least once. The others follow in the proportions of `office.yaml`, and the
     remaining cases get the default scenario.
     """
-    totals = [round(total * count / REFERENCE_CASE_COUNT) for total in accumulate(c.cases for c in office.scenarios)]
+    totals = [
+        round(total * count / CASE_COUNT_ASSUMED_BY_SCENARIOS)
+        for total in accumulate(c.cases for c in office.scenarios)
+    ]
     chosen = [scenario for scenario in office.scenarios if scenario.essential]
     for scenario, total, previous_total in zip(office.scenarios, totals, [0, *totals], strict=False):
         if not (scenario.applicant or (scenario.earlier_help and count < SMALL_OFFICE_CASE_COUNT)):
@@ -83,7 +86,7 @@ def _choose_scenarios(office: DemoOffice, count: int) -> list[CaseScenario]:
 
 
 def _list_past_sitting_days(office: DemoOffice, count: int) -> list[int]:
-    """Return the indexes of the working days before the last one on which the commission sits, latest first.
+    """Return the days on which the commission has sat, latest first, as indexes into the demo office's working days.
 
     If there are only a few cases, two of every three sittings are left out.
     """
@@ -101,12 +104,12 @@ class _TimelineGenerator:
     def generate_timeline(self, scenario: CaseScenario) -> Timeline:
         """Choose random days for a case's steps, and retry until they fit the period, the sittings and the time limits."""
         for _ in range(MAX_ATTEMPTS_PER_TIMELINE):
-            if timeline := self._try_timeline(scenario):
+            if timeline := self._try_generating_timeline(scenario):
                 self._taken_times.add(timeline.registered_at)
                 return timeline
         raise ValueError(f"no days fit the scenario {scenario!r}")
 
-    def _try_timeline(self, scenario: CaseScenario) -> Timeline | None:
+    def _try_generating_timeline(self, scenario: CaseScenario) -> Timeline | None:
         office, last_day = self.office, len(self.office.working_days) - 1
         waits = {
             code: self.rng.choice(scenario.days.get(code, office.steps[code].days))
@@ -168,13 +171,17 @@ def _choose_applicants(office: DemoOffice, rng: Random, timelines: list[Timeline
         unit = _choose_settlement(office, rng, scenario, unused_units)
         resident = generator.generate_resident(unit, household, Person(named.iin, named.name) if named else None)
         needs = [need for need in office.needs if need.household == household]
-        chosen[position] = resident, (need := _choose_need(rng, needs))
-        grants = [p for p, t in enumerate(timelines) if p not in chosen and _is_earlier_grant(t, timelines[position])]
+        chosen[position] = resident, (need := _choose_reason_for_applying(rng, needs))
+        grants = [
+            p
+            for p, t in enumerate(timelines)
+            if p not in chosen and _can_serve_as_earlier_grant(t, timelines[position])
+        ]
         if scenario.earlier_help and grants:
             others = [other for other in needs if other != need]
             chosen[rng.choice(grants)] = (
                 resident,
-                need if scenario.earlier_help == "same" else _choose_need(rng, others),
+                need if scenario.earlier_help == "same" else _choose_reason_for_applying(rng, others),
             )
     return chosen
 
@@ -191,11 +198,11 @@ def _choose_settlement(office: DemoOffice, rng: Random, scenario: CaseScenario, 
     return unit
 
 
-def _choose_need(rng: Random, needs: list[Need]) -> Need:
+def _choose_reason_for_applying(rng: Random, needs: list[Need]) -> Need:
     return rng.choices(needs, [need.weight for need in needs])[0]
 
 
-def _is_earlier_grant(earlier: Timeline, later: Timeline) -> bool:
+def _can_serve_as_earlier_grant(earlier: Timeline, later: Timeline) -> bool:
     """Return whether the case `earlier` can serve as the previous grant of the applicant in the case `later`.
 
     It must be an ordinary granted case, tied to no settlement, that ends several days before `later` begins.

@@ -42,7 +42,7 @@ class DisputeSender(ActionSender):
         if action.step not in self.plan.calls:
             await super().send_action(action)
         elif (index := self.plan.call_indexes[action.step]) not in self.abandoned:
-            async with self._abandon_if_refused(index):
+            async with self._abandon_cases_if_command_rejected(index):
                 await getattr(self._calls, action.kind)(action)
 
     async def _read_after_last_command(self, case: PlannedCase, service: str, route: str = "") -> Any:
@@ -70,6 +70,7 @@ class DisputeSender(ActionSender):
     # -- hearing
 
     async def announce(self, action: Action) -> None:
+        """Announce to the applicant that the office intends to refuse the application."""
         case = action.cases[0]
         body = {"ground": self.plan.disputes[case.index].ground, "reasons": self._get_dispute_text(action, "reasons")}
         path = f"/api/commission/v1/determinations/{self._get_application_id(case)}/announcements"

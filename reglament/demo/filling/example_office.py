@@ -31,6 +31,8 @@ CALL_ACTION_TIME = time(10, 0)
 
 
 class Dispute(OfficeFileModel):
+    """The texts and outcomes of one sample case's refusal, objection and complaint."""
+
     ground: str | None = None
     outcomes: dict[str, str] = Field(default_factory=dict)
     reasons: BilingualText = Field(default_factory=dict)
@@ -48,7 +50,7 @@ class CaseActionDates(OfficeFileModel):
 
 
 class CaseStory(CaseActionDates):
-    """One planned application for assistance.
+    """The plan of one sample application for social assistance.
 
     `is_granted` is set if the head of the office grants the application although its `dispute` names a ground for
     refusal.
@@ -71,7 +73,7 @@ class Project(OfficeFileModel):
 
 
 class CallStory(OfficeFileModel):
-    """One planned call for applications.
+    """The plan of one sample call for applications.
 
     `announced` is the body of the request that announces the call. It is None if the act itself defines the call.
     """
@@ -120,7 +122,7 @@ class ExamplePlan:
     schedule: list[list[Action]] = field(default_factory=list)
 
 
-def choose_example_office_stories(main_cases: int) -> list[CaseStory | CallStory]:
+def choose_example_office_cases_and_calls(main_cases: int) -> list[CaseStory | CallStory]:
     """Return the cases and calls of `example_office.yaml` to create when the main office gets this many cases."""
     stories = load_example_office().stories if main_cases >= MIN_MAIN_CASES_FOR_EXAMPLE_OFFICE else ()
     totals = accumulate(len(story.projects) if isinstance(story, CallStory) else 1 for story in stories)
@@ -129,10 +131,10 @@ def choose_example_office_stories(main_cases: int) -> list[CaseStory | CallStory
 
 def plan_example_office(main_cases: int) -> ExamplePlan:
     """Plan the example office's work for a main office with this many cases. The same number gives the same plan."""
-    example, stories = load_example_office(), choose_example_office_stories(main_cases)
+    example, stories = load_example_office(), choose_example_office_cases_and_calls(main_cases)
     if not stories:
         return ExamplePlan()
-    planner = _Planner(example, ResidentGenerator(example.office, Random(0)))  # noqa: S311 - demo data, not secrets
+    planner = _ExampleOfficePlanner(example, ResidentGenerator(example.office, Random(0)))  # noqa: S311 - demo data, not secrets
     actions = [Action(planner.to_instant(day, PAY_LIST_TIME), "pay", "pay", ()) for day in example.pay_lists]
     for index, story in enumerate(stories, FIRST_CASE_INDEX):
         actions += planner.plan_call(index, story) if isinstance(story, CallStory) else planner.plan_case(index, story)
@@ -141,7 +143,7 @@ def plan_example_office(main_cases: int) -> ExamplePlan:
 
 
 @dataclass
-class _Planner:
+class _ExampleOfficePlanner:
     example: ExampleOffice
     generator: ResidentGenerator
     plan: ExamplePlan = field(default_factory=ExamplePlan)
@@ -151,7 +153,7 @@ class _Planner:
         return self.example.office.to_instant(self.example.office.working_days.index(day), at)
 
     def plan_call(self, index: int, story: CallStory) -> Iterator[Action]:
-        """Add a call for applications to the plan, and yield its actions. Each has no cases, and the call's code as `step`."""
+        """Add a call for applications to the plan, and yield the actions that carry it out. Their `step` is the call's code."""
         self.plan.calls[story.call], self.plan.call_indexes[story.call] = story, index
         for project in story.projects:
             self.plan.entrants[project] = self.generator.generate_resident(self._settlement_code, "family")

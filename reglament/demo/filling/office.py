@@ -44,6 +44,8 @@ class Settlement(OfficeFileModel):
 
 
 class StepTiming(OfficeFileModel):
+    """The time of day at which the demo office does a step, and the possible numbers of working days that it waits first."""
+
     at: time
     days: tuple[int, ...]
 
@@ -94,6 +96,8 @@ class Need(OfficeFileModel):
 
 
 class Question(OfficeFileModel):
+    """A question that a sample applicant sends to the office, with the office's answer."""
+
     question: BilingualText
     answer: BilingualText
 
@@ -153,7 +157,7 @@ class DemoOffice(OfficeFileModel):
         """Return whether users can work in this office at `now`: its sample period is over, and its act is still in force."""
         return now >= self.end_time and not self.edition.act.has_expired(now)
 
-    def get_name(self, handle: str) -> str:
+    def get_person_name(self, handle: str) -> str:
         return (self.people.get(handle) or DEMO_USERS[handle]).name
 
     def to_instant(self, working_day: int, at: time) -> datetime:

@@ -20,7 +20,7 @@ def build_registration(office: DemoOffice, case: PlannedCase, scans: dict[str, s
 
     `scans` maps the codes of the uploaded documents to their digests. All other documents are registered as paper only.
     """
-    resident, rng, gives = case.resident, case.make_random("register"), office.edition.procedure.gives
+    resident, rng, gives = case.resident, case.make_seeded_random("register"), office.edition.procedure.gives
     project = {"title": rng.choice(case.need.subjects)[resident.language]}
     if gives and gives.get_benefit(case.need.what).within:
         project[EVENT_DATE_FIELD] = f"{case.received_at - timedelta(days=rng.randint(2, 20)):%d.%m.%Y}"
@@ -43,17 +43,17 @@ def build_registration(office: DemoOffice, case: PlannedCase, scans: dict[str, s
     }
 
 
-def choose_findings(office: DemoOffice, case: PlannedCase, step: str, outcome: str) -> str:
-    return case.make_random(step).choice(office.findings[f"{step}.{outcome}"])[case.resident.language]
+def choose_report_findings(office: DemoOffice, case: PlannedCase, step: str, outcome: str) -> str:
+    return case.make_seeded_random(step).choice(office.findings[f"{step}.{outcome}"])[case.resident.language]
 
 
-def choose_question(office: DemoOffice, case: PlannedCase) -> Question:
-    return case.make_random("question").choice(office.questions)
+def choose_applicant_question(office: DemoOffice, case: PlannedCase) -> Question:
+    return case.make_seeded_random("question").choice(office.questions)
 
 
 def build_report(office: DemoOffice, case: PlannedCase, step: str) -> dict[str, Any]:
     outcome = case.scenario.outcomes.get(step, "positive")
-    return {"step": step, "outcome": outcome, "findings": choose_findings(office, case, step, outcome)}
+    return {"step": step, "outcome": outcome, "findings": choose_report_findings(office, case, step, outcome)}
 
 
 def build_income_report(office: DemoOffice, case: PlannedCase, step: str) -> dict[str, Any]:
@@ -61,18 +61,18 @@ def build_income_report(office: DemoOffice, case: PlannedCase, step: str) -> dic
     outcome, means = case.scenario.outcomes.get(step, "positive"), office.edition.procedure.means
     assert means
     members = 1 + len(case.resident.relatives)
-    earned = case.make_random("income").randrange(*office.income_per_head[outcome], 100) * members * means.months
+    earned = case.make_seeded_random("income").randrange(*office.income_per_head[outcome], 100) * members * means.months
     incomes = {str(member): "0" for member in range(members)} | {"0": str(earned)}
-    return {"incomes": incomes, "findings": choose_findings(office, case, step, outcome)}
+    return {"incomes": incomes, "findings": choose_report_findings(office, case, step, outcome)}
 
 
 def build_vote_result(office: DemoOffice, case: PlannedCase, step: str, present: list[str]) -> dict[str, Any]:
     """Return the commission's votes and proposal for the case. `present` lists the attending members' accounts, chair first."""
     if case.scenario.outcomes.get(step) == "refused":
         return {"votes": "against", "reasons": case.scenario.reasons[case.resident.language]}
-    rng = case.make_random("vote")
+    rng = case.make_seeded_random("vote")
     proposal = {"what": case.need.what, "count": str(rng.choice(case.need.counts)) if case.need.counts else None}
     if rng.random() >= SHARE_OF_GRANTS_WITH_A_VOTE_AGAINST:
         return {**proposal, "votes": "for"}
     votes = dict.fromkeys(present, "for") | {rng.choice(present[1:]): "against"}
-    return {**proposal, "votes": votes, "reasons": choose_findings(office, case, step, "granted")}
+    return {**proposal, "votes": votes, "reasons": choose_report_findings(office, case, step, "granted")}

@@ -1,4 +1,4 @@
-"""Run the filling: the background job that creates the sample cases of the demo offices.
+"""Run the background job that fills the demo offices with sample cases. The code calls this job the filling.
 
 The job moves the simulated legal clock through past weeks, so nothing else may move that clock while it runs.
 """
@@ -13,7 +13,7 @@ from reglament.client.client import Client
 from reglament.demo.filling.cases import plan_cases
 from reglament.demo.filling.dispute_sender import DisputeSender
 from reglament.demo.filling.example_office import (
-    choose_example_office_stories,
+    choose_example_office_cases_and_calls,
     load_example_office,
     plan_example_office,
 )
@@ -37,17 +37,19 @@ This lets an example case that is being played from the command line, as on a fi
 
 
 class FillingUnderWay(Refused):
-    """Sample cases are being created, and nothing else may move the legal clock until that has finished."""
+    """The demo's clock cannot be moved, and no example case can be played, while sample cases are being created."""
 
 
 class OfficeAlreadyFilled(Refused):
-    """The demo office already has another number of sample cases. Filling it again would have to rewrite its history."""
+    """The demo office cannot be filled with this number of sample cases, because it was already filled with another number."""
 
     param_names = ("cases",)
 
 
 @dataclass(frozen=True, slots=True)
 class Filling:
+    """The status of the job that fills the demo offices with sample cases."""
+
     checkpoint: FillingCheckpoint
     state: FillingState
     problem: str | None
@@ -58,7 +60,7 @@ class Filling:
         checkpoint = self.checkpoint
         return bool(
             checkpoint.example_office_time
-            or (choose_example_office_stories(checkpoint.cases) and not _has_main_office_started(checkpoint))
+            or (choose_example_office_cases_and_calls(checkpoint.cases) and not _has_main_office_started(checkpoint))
         )
 
 
@@ -114,8 +116,8 @@ class OfficeFiller:
                 raise OfficeAlreadyFilled(cases=checkpoint.cases)
             self._wants_example_office = wants_example_office
             if checkpoint.office_time:
-                await self._remember_office_time(checkpoint)
-                await self._move_clock_to_wanted_office(checkpoint)
+                await self._save_time_reached_by_office(checkpoint)
+                await self._move_clock_to_chosen_office_period(checkpoint)
                 return Filling(checkpoint, "ended", None)
             if not (filling and filling.state == "filling"):
                 await save_filling_checkpoint(self.clock.pool, checkpoint)
@@ -123,7 +125,7 @@ class OfficeFiller:
             return Filling(checkpoint, "filling", None)
 
     async def prepare_for_clock_change(self) -> None:
-        """Save the time that a filled demo office has reached, before the caller moves the demo clock.
+        """Save the time that the office with the sample cases has reached, before the caller moves the demo's clock.
 
         Work in that office can later continue only from the saved time. Raises FillingUnderWay if sample cases are
         being created.
@@ -132,9 +134,9 @@ class OfficeFiller:
             raise FillingUnderWay
         self._clock_set_at = monotonic()
         if checkpoint := await load_filling_checkpoint(self.clock.pool):
-            await self._remember_office_time(checkpoint)
+            await self._save_time_reached_by_office(checkpoint)
 
-    async def _remember_office_time(self, checkpoint: FillingCheckpoint) -> None:
+    async def _save_time_reached_by_office(self, checkpoint: FillingCheckpoint) -> None:
         now = await self.clock.now()
         if checkpoint.office_time and load_demo_office().is_usable_at(now):
             checkpoint.office_time = max(checkpoint.office_time, now)
@@ -144,7 +146,7 @@ class OfficeFiller:
             return
         await save_filling_checkpoint(self.clock.pool, checkpoint)
 
-    async def _move_clock_to_wanted_office(self, checkpoint: FillingCheckpoint) -> None:
+    async def _move_clock_to_chosen_office_period(self, checkpoint: FillingCheckpoint) -> None:
         office, at = load_demo_office(), checkpoint.office_time
         if self._wants_example_office and checkpoint.example_office_time:
             office, at = load_example_office().office, checkpoint.example_office_time
@@ -176,7 +178,7 @@ class OfficeFiller:
         schedule = build_schedule(office, await asyncio.to_thread(plan_cases, office, checkpoint.cases))
         await self._send_office_schedule(checkpoint, ActionSender(office, logins, checkpoint.abandoned), schedule)
         checkpoint.office_time = office.end_time
-        await self._move_clock_to_wanted_office(checkpoint)
+        await self._move_clock_to_chosen_office_period(checkpoint)
         await save_filling_checkpoint(self.clock.pool, checkpoint)
 
     async def _fill_example_office(self, checkpoint: FillingCheckpoint, logins: Logins) -> None:

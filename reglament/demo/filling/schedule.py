@@ -11,9 +11,9 @@ from reglament.demo.filling.office import DemoOffice
 
 SITTING_STEP_KINDS = ("convene", "sit", "decide", "draw-protocol", "sign-protocol")
 """The kinds of step that are done once for all cases of a sitting."""
-ASSIGNMENT_TIME = time(17, 0)
-QUESTION_TIME = time(18, 5)
-ANSWER_TIME = time(9, 20)
+EXECUTOR_ASSIGNMENT_TIME = time(17, 0)
+APPLICANT_QUESTION_TIME = time(18, 5)
+OFFICE_ANSWER_TIME = time(9, 20)
 PAY_LIST_TIME = time(17, 40)
 DAYS_BETWEEN_PAY_LISTS = 10
 
@@ -70,13 +70,13 @@ def _iter_payment_actions(office: DemoOffice) -> Iterator[Action]:
 def _iter_non_step_actions(office: DemoOffice, case: PlannedCase) -> Iterator[tuple[str, datetime]]:
     scenario, timeline, last_day = case.scenario, case.timeline, len(office.working_days) - 1
     yield "register", timeline.registered_at
-    yield "assign", office.to_instant(timeline.first_day, ASSIGNMENT_TIME)
+    yield "assign", office.to_instant(timeline.first_day, EXECUTOR_ASSIGNMENT_TIME)
     if scenario.stops_at and timeline.withdrawal_day is not None:
         yield "withdraw", office.to_instant(timeline.withdrawal_day, office.steps[scenario.stops_at].at)
     if scenario.question == "answered":
-        yield "ask", office.to_instant(timeline.first_day, QUESTION_TIME)
-        yield "answer", office.to_instant(timeline.first_day + 1, ANSWER_TIME)
+        yield "ask", office.to_instant(timeline.first_day, APPLICANT_QUESTION_TIME)
+        yield "answer", office.to_instant(timeline.first_day + 1, OFFICE_ANSWER_TIME)
     if scenario.question == "unanswered":
-        yield "ask", office.to_instant(max(timeline.first_day, last_day - 1 - case.index % 3), QUESTION_TIME)
+        yield "ask", office.to_instant(max(timeline.first_day, last_day - 1 - case.index % 3), APPLICANT_QUESTION_TIME)
     if scenario.note:
-        yield "note", office.to_instant(last_day - 1, ASSIGNMENT_TIME)
+        yield "note", office.to_instant(last_day - 1, EXECUTOR_ASSIGNMENT_TIME)

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from reglament.demo.filling.example_office import choose_example_office_stories, load_example_office
+from reglament.demo.filling.example_office import choose_example_office_cases_and_calls, load_example_office
 from reglament.demo.filling.office import DemoOffice, load_demo_office
 from reglament.demo.filling.runner import Filling, FillingState
 from shared.procedure.display_names import get_display_names
@@ -88,7 +88,9 @@ class DemoOfficeResponse(BaseModel):
     @classmethod
     def from_filling(cls, filling: Filling | None, language: Language) -> "DemoOfficeResponse":
         cases = filling.checkpoint.cases if filling else DEFAULT_FILLING_CASES
-        has_example_office = filling.has_example_office if filling else bool(choose_example_office_stories(cases))
+        has_example_office = (
+            filling.has_example_office if filling else bool(choose_example_office_cases_and_calls(cases))
+        )
         example_office = ExampleOfficeResponse(**_describe_office(load_example_office().office, language))
         return cls(
             **_describe_office(load_demo_office(), language),
@@ -103,6 +105,7 @@ def _describe_office(office: DemoOffice, language: Language) -> dict[str, Any]:
         "provider": office.provider,
         "title": getattr(get_display_names(office.edition).provider, language),
         "roles": [
-            OfficeRoleResponse(role=role, handle=h, name=office.get_name(h)) for role, h in office.main_roles.items()
+            OfficeRoleResponse(role=role, handle=h, name=office.get_person_name(h))
+            for role, h in office.main_roles.items()
         ],
     }

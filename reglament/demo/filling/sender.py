@@ -33,7 +33,7 @@ CASE_CHANGED_HTTP_STATUSES = (403, 409, 422)
 async def ensure_commission_exists(office: DemoOffice, logins: Logins, procedure: Procedure) -> str:
     """Return the id of the procedure's commission whose members are the office's people. Create it if it is missing."""
     accounts = {seat: await logins.get_account_id(handle) for seat, handle in office.commission.items()}
-    names = {seat: office.get_name(handle) for seat, handle in office.commission.items()}
+    names = {seat: office.get_person_name(handle) for seat, handle in office.commission.items()}
     members, day = [seat for seat in accounts if seat != "secretary"], office.to_instant(0, office.ends_at)
     return await ensure_commission_or_council_exists(logins.operator, accounts, procedure, day, members, names)
 
@@ -91,11 +91,11 @@ class ActionSender:
         if action.kind == "register":
             await self.register(action)
         elif (cases := tuple(c for c in action.cases if c.index not in self.abandoned)) or not action.cases:
-            async with self._abandon_if_refused(*(case.index for case in cases)):
+            async with self._abandon_cases_if_command_rejected(*(case.index for case in cases)):
                 await getattr(self, action.kind.replace("-", "_"))(replace(action, cases=cases))
 
     @asynccontextmanager
-    async def _abandon_if_refused(self, *indexes: int) -> AsyncIterator[None]:
+    async def _abandon_cases_if_command_rejected(self, *indexes: int) -> AsyncIterator[None]:
         try:
             yield
         except Answered as refusal:
@@ -171,12 +171,12 @@ class ActionSender:
     async def ask(self, action: Action) -> None:
         case = action.cases[0]
         applicant = await self.logins.get_client(case.resident.person.number)
-        text = payloads.choose_question(self.office, case).question[case.resident.language]
+        text = payloads.choose_applicant_question(self.office, case).question[case.resident.language]
         await applicant.command(f"{self._get_case_path(action)}/messages", {"text": text}, key="filling-question")
 
     async def answer(self, action: Action) -> None:
         case = action.cases[0]
-        text = payloads.choose_question(self.office, case).answer[case.resident.language]
+        text = payloads.choose_applicant_question(self.office, case).answer[case.resident.language]
         await self._send(action, self._find_executor(case), f"{self._get_case_path(action)}/messages", {"text": text})
 
     async def note(self, action: Action) -> None:
@@ -196,7 +196,7 @@ class ActionSender:
     async def inquire(self, action: Action) -> None:
         case = action.cases[0]
         outcome = case.scenario.outcomes.get(action.step)
-        body = {"asked": payloads.choose_findings(self.office, case, action.step, outcome)} if outcome else {}
+        body = {"asked": payloads.choose_report_findings(self.office, case, action.step, outcome)} if outcome else {}
         await self._send_step(action, "expertise", "applications/{}/inquiries", body)
 
     async def compute_income(self, action: Action) -> None:
@@ -206,13 +206,13 @@ class ActionSender:
     # -- commission
 
     async def convene(self, action: Action) -> None:
-        """Convene the sitting with its first case. Each other case is added by its own executor, as the rules demand."""
+        """Convene a commission sitting for the first planned case. Each further case is added by its own executor."""
         code = next(code for code, (_, step) in self.office.edition.procedure.steps.items() if step.kind == "sit")
         starts_at = self.office.to_instant(action.cases[0].timeline.step_days[code], self.office.steps[code].at)
         sitting = {"body": self._body, "starts_at": starts_at.isoformat(), "place": self.office.sitting_place}
         for case in action.cases:
             executor, application = self._find_executor(case), self._get_application_id(case)
-            async with self._abandon_if_refused(case.index):
+            async with self._abandon_cases_if_command_rejected(case.index):
                 if convened := self._sittings_by_day.get(starts_at.date()):
                     path = f"{COMMISSION_PATH}/sittings/{convened}/items"
                     await self._send(replace(action, cases=(case,)), executor, path, {"application": application})

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from time import monotonic
 
 from reglament.client.client import Client
-from reglament.demo.environment import LOGIN_REUSE_SECONDS
+from reglament.demo.environment import MAX_CACHED_LOGIN_AGE_SECONDS
 from reglament.demo.filling.example_office import load_example_office
 from reglament.demo.filling.office import DemoOffice, load_demo_office
 from reglament.demo.people import DEMO_USERS
@@ -55,7 +55,7 @@ class Logins:
             if client is None or monotonic() > until:
                 client = await log_in_with_certificate(self.operator.http, iin)
                 client.language = self.operator.language
-                self._clients[iin] = client, monotonic() + LOGIN_REUSE_SECONDS
+                self._clients[iin] = client, monotonic() + MAX_CACHED_LOGIN_AGE_SECONDS
             return client
 
     async def get_account_id(self, handle: str) -> str:

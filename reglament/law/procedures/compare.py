@@ -69,15 +69,15 @@ def _diff_field(owner: str, model: type[BaseModel], name: str, old_value: Any, n
     phrase = DIFF_PHRASES_BY_MODEL_AND_FIELD[model][name]
     if old_value == new_value:
         return
-    if _is_record(old_value) and _is_record(new_value):
+    if _is_compared_field_by_field(old_value) and _is_compared_field_by_field(new_value):
         yield from diff_models(f"{phrase} of {owner}", old_value, new_value)
-    elif _are_records(
+    elif _are_all_compared_field_by_field(
         (*old_value, *new_value) if isinstance(old_value, tuple) and isinstance(new_value, tuple) else ()
     ):
         yield from (description for _, description in _diff_list(owner, phrase, old_value, new_value))
     elif isinstance(old_value, dict) and isinstance(new_value, dict):
         yield from _diff_dict(f"{phrase} of {owner}", old_value, new_value)
-    elif _is_record(old_value) or _is_record(new_value):
+    elif _is_compared_field_by_field(old_value) or _is_compared_field_by_field(new_value):
         yield f"{owner} {'has' if new_value else 'no longer has'} {phrase}: {format_value(new_value or old_value)}"
     else:
         yield f"{owner} {phrase} {format_value(new_value)}, not {format_value(old_value)}"
@@ -131,9 +131,9 @@ def _format_item_label(item: BaseModel) -> str:
     )
 
 
-def _is_record(value: Any) -> bool:
+def _is_compared_field_by_field(value: Any) -> bool:
     return isinstance(value, BaseModel) and not isinstance(value, MODELS_COMPARED_AS_ONE_VALUE)
 
 
-def _are_records(values: Sequence[Any]) -> bool:
-    return bool(values) and all(map(_is_record, values))
+def _are_all_compared_field_by_field(values: Sequence[Any]) -> bool:
+    return bool(values) and all(map(_is_compared_field_by_field, values))

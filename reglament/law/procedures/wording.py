@@ -305,7 +305,7 @@ def get_list_item_name(item: BaseModel) -> str:
 
 
 def format_value(value: Any) -> str:
-    """Format a field value as English text."""
+    """Format the value of a regulation's field as English text."""
     if value is None or value == ():
         return "nothing"
     if isinstance(value, bool):

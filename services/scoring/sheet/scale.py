@@ -196,7 +196,7 @@ class EvaluationScoringScale(RegulationModel):
         return self.model_copy(update={"scope": scope, "criteria": criteria, "contradictions": contradictions})
 
     def get_scope_questions(self, kind: OrganisationKind | None = None) -> dict[str, ScopeQuestion]:
-        """Return the questions that decide whether an organisation counts in the scores, for all kinds of organisation or for one."""
+        """Return the questions that decide whether an organisation counts in the scores: all, or those for one legal form."""
         questions = self.scope.questions.items() if self.scope else ()
         return {key: question for key, question in questions if kind is None or kind in question.kinds}
 
