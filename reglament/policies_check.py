@@ -10,7 +10,7 @@ from deploy.postgres.session import open_session
 from deploy.requirements import ServerRequirement
 from reglament.editions_check import check_published_benefit_amounts
 from shared.calendar.rules import InvalidCalendar
-from shared.case.policies import POLICIES_SUBJECT, Policy, PolicySettings
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS, Policy, PolicySettings
 from shared.contracts.intake import EditionPublished, PolicySet
 from shared.procedure.editions import parse_edition
 
@@ -26,7 +26,7 @@ async def check_policies(cluster: PostgresCluster) -> list[ServerRequirement]:
     try:
         async with open_session(cluster.build_database_dsn(get_database_name("intake"))) as connection:
             edition_rows = await connection.fetch(SELECT_EDITION_EVENTS_SQL)
-            policy_rows = await connection.fetch(SELECT_POLICY_EVENTS_SQL, POLICIES_SUBJECT)
+            policy_rows = await connection.fetch(SELECT_POLICY_EVENTS_SQL, SUBJECT_ID_OF_POLICY_EVENTS)
     except (OSError, asyncpg.PostgresError, asyncpg.InterfaceError):
         return []
     try:

@@ -4,7 +4,7 @@ from typing import Annotated
 
 from fastapi import Depends
 
-from shared.case.read_access import READERS, CasePart
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -19,7 +19,7 @@ SITTING_CONVENER_ROLES = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
 
 For a particular case, the step in its procedure names the one role that does so.
 """
-SITTING_VIEWER_ROLES = (*READERS[CasePart.SITTINGS], *SITTING_PARTICIPANT_ROLES)
+SITTING_VIEWER_ROLES = (*READER_ROLES_BY_CASE_PART[CasePart.SITTINGS], *SITTING_PARTICIPANT_ROLES)
 
 OperatorOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR))]
 OperatorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.OPERATOR)]

@@ -22,7 +22,7 @@ from services.commission.sitting.own_part_api import list_protocol_parts_about_c
 from services.commission.sitting.protocol_api import build_printable_protocol_or_annex
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.read_access import CasePart, CaseScope, require_reader
+from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined, ProtocolDrawn
 from shared.contracts.people import ListPaid
@@ -111,7 +111,7 @@ async def _list_contract_documents(
     if contract and is_contract_visible(case, contract, to_applicant=is_applicant):
         with suppress(Refused):
             if not is_applicant:
-                require_reader(caller, CasePart.CONTRACT, CaseScope(case.registered.provider))
+                require_may_read_case_part(caller, CasePart.CONTRACT, CaseScope(case.registered.provider))
             url, signature = (
                 f"{COMMISSION_API_PREFIX}/contracts/{case.subject}",
                 contract.signatures.get(APPLICANT_PARTY_CODE),
@@ -131,11 +131,11 @@ def _iter_official_decision_documents(case: Case, caller: Caller, is_applicant: 
         return
     with suppress(Refused):
         if not is_applicant:
-            require_reader(caller, CasePart.DECISION, CaseScope.from_case(case))
+            require_may_read_case_part(caller, CasePart.DECISION, CaseScope.from_case(case))
         kind = "refusal" if determination.step and determination.step.outcome == "refused" else "decision"
         yield kind, f"{COMMISSION_API_PREFIX}/determinations/{case.application}/paper"
         if case.get_latest_event(ListPaid) and not is_applicant:
-            require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
+            require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
             yield "pay-list", f"{COMMISSION_API_PREFIX}/lists/{case.application}/pay-list.xlsx"
 
 

@@ -11,7 +11,7 @@ from services.commission.body.access import load_deciding_body
 from shared.case.assignment import get_assigned_experts
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.officials import load_official_numbers
+from shared.case.officials import load_iins_of_officials
 from shared.case.policies import Policy, load_policies
 from shared.case.refusals import CheckerMayNotDecide, DeciderMayNotPay
 from shared.contracts.commission import ApplicationDecided, ApplicationScheduled, ProtocolApproved, ProtocolSigned
@@ -60,7 +60,7 @@ async def find_accounts_barred_from_deciding(
     }
     checkers = {account for account in accounts if account in authors or account in get_assigned_experts(case)}
     if numbers:
-        known = await load_official_numbers(work, {*filter(None, authors), *get_assigned_experts(case)})
+        known = await load_iins_of_officials(work, {*filter(None, authors), *get_assigned_experts(case)})
         checkers |= {member for member, number in numbers.items() if number in known.values()}
     return checkers if checkers and await are_duties_separated(work, case.registered.provider) else set()
 
@@ -118,7 +118,7 @@ async def _find_seats_without_account(work: UnitOfWork, case: Case, account: UUI
     if not (scheduled and any(isinstance(body, ProtocolSigned | ProtocolApproved) and body.scans for body in bodies)):
         return set()
     numbers = (await load_deciding_body(work, scheduled.body)).get_iins_of_members_without_account()
-    own_number = (await load_official_numbers(work, [account])).get(account) if numbers else None
+    own_number = (await load_iins_of_officials(work, [account])).get(account) if numbers else None
     return {member for member, number in numbers.items() if number == own_number}
 
 

@@ -13,7 +13,7 @@ from services.commission.body.refusals import UnknownPerson
 from services.commission.duties import are_duties_separated
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.paper_protocol import require_paper_signatures_accepted
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name, load_official_numbers
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_iins_of_officials, load_official_name
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
@@ -70,7 +70,7 @@ async def _require_no_self_appointment(
 ) -> None:
     """Raise SelfGrantForbidden if the caller appoints themselves while the policy `separate-duties` is on."""
     if await are_duties_separated(work, body.provider):
-        numbers = (await load_official_numbers(work, [account])).values()
+        numbers = (await load_iins_of_officials(work, [account])).values()
         if account == acting.account or any(map(acting.identity.has_number, numbers)):
             raise SelfGrantForbidden().attach_to_field("/account")
 

@@ -15,9 +15,9 @@ from services.commission.body.rules import SittingRules, get_sitting_rules
 from services.commission.sitting.hearing_facts import build_case_facts_for_members
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_assigned_executor
-from shared.case.benefit_texts import describe_benefit_option, get_benefit_unit
+from shared.case.benefit_texts import describe_benefit_option, get_benefit_amount_unit
 from shared.case.case import Case
-from shared.case.checklist import collect_checklist
+from shared.case.checklist import collect_checklist_answers
 from shared.case.loading import build_case
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
@@ -116,7 +116,7 @@ def build_case_summary(case: Case) -> dict[str, Any]:
         "gives": {
             w.code: {
                 "title": w.title.text_by_language,
-                "unit": get_benefit_unit(w),
+                "unit": get_benefit_amount_unit(w),
                 "every": w.every,
                 "most": str(w.max_amount),
                 "choice": describe_benefit_option(w),
@@ -128,7 +128,7 @@ def build_case_summary(case: Case) -> dict[str, Any]:
         "body": case.procedure.deciding_body.title.text_by_language,
         "act": case.edition.act.code,
         **build_case_facts_for_members(case),
-        **({"checklist": checklist} if (checklist := collect_checklist(case)) else {}),
+        **({"checklist": checklist} if (checklist := collect_checklist_answers(case)) else {}),
     }
 
 

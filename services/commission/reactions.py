@@ -11,11 +11,11 @@ from services.commission.people.granting import (
 )
 from services.commission.people.unbanked import when_list_is_paid_then_hold_next_batch
 from services.commission.sitting.withdrawal import take_case_off_agenda
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
 from shared.case.loading import load_case
-from shared.case.withdrawal import answer_withdrawal_requests, get_withdrawal_trigger_event_names
+from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.intake import ApplicantErased
@@ -48,12 +48,14 @@ async def _undo_work_on_withdrawn_case(work: UnitOfWork, case: Case) -> None:
     """Take a withdrawn case off its sitting's agenda. If the case was annulled after a grant, revoke that benefit too."""
     await take_case_off_agenda(work, case)
     determined = case.get_latest_event(ApplicationDetermined)
-    if determined and determined.gives and case.procedure.gives and is_disowned(case):
+    if determined and determined.gives and case.procedure.gives and is_annulment_pending_or_done(case):
         await revoke_benefit(work, case, case.procedure.gives, determined.happened_at)
 
 
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
-    **dict.fromkeys(get_withdrawal_trigger_event_names("commission"), when_case_changes_then_answer_withdrawal_request),
+    **dict.fromkeys(
+        get_events_that_trigger_withdrawal_check("commission"), when_case_changes_then_answer_withdrawal_request
+    ),
     ApplicationDetermined.name(): when_recipient_list_is_approved_then_grant_first_batch,
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
     **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),

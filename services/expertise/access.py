@@ -6,7 +6,13 @@ from fastapi import Depends
 
 from services.expertise.refusals import NotAnAssignedExpert
 from shared.case.case import Case
-from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.case.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CasePart,
+    CaseScope,
+    can_read_case_part,
+    require_may_read_case_part,
+)
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -16,7 +22,7 @@ API_PREFIX = "/api/expertise/v1"
 
 InstituteHeadCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.INSTITUTE_HEAD)]
 ExpertCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.INSTITUTE_EXPERT)]
-CallerWithReadAccess = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.EXAMINATION]))]
+CallerWithReadAccess = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.EXAMINATION]))]
 
 
 def require_expert_examination_access(caller: Caller, case: Case) -> None:
@@ -25,6 +31,6 @@ def require_expert_examination_access(caller: Caller, case: Case) -> None:
     Raises NotAnAssignedExpert or CallerLacksRoleInGovernmentOffice.
     """
     scope = CaseScope.from_case(case)
-    if caller.has_role(Role.INSTITUTE_EXPERT) and not can_read(caller, CasePart.EXAMINATION, scope):
+    if caller.has_role(Role.INSTITUTE_EXPERT) and not can_read_case_part(caller, CasePart.EXAMINATION, scope):
         raise NotAnAssignedExpert
-    require_reader(caller, CasePart.EXAMINATION, scope)
+    require_may_read_case_part(caller, CasePart.EXAMINATION, scope)

@@ -19,7 +19,7 @@ from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.read_access import READERS, CasePart, require_read_access
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, require_read_access
 from shared.case.reports import ReportHistory, collect_reports
 from shared.case.representation import can_act_for_applicant
 from shared.documents.issuing import build_document_location, require_latest_document_version
@@ -40,7 +40,9 @@ from shared.web.documents import (
 from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
 from shared.web.language import RequestLanguage
 
-CallerWithReadAccess = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *READERS[CasePart.FILE]))]
+CallerWithReadAccess = Annotated[
+    Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.FILE]))
+]
 
 router = APIRouter(prefix=API_PREFIX + "/applications/{application}", tags=["papers"])
 

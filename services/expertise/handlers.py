@@ -24,7 +24,7 @@ from services.expertise.refusals import (
 )
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.parties import filter_parties
+from shared.case.parties import select_officials_who_are_parties
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
@@ -166,7 +166,7 @@ async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequ
     Each account must exist (it has an encryption key). It must not belong to a party to the case or to a
     person who will vote on the case. Raises NoSuchExpert, ExpertIsApplicantOrRepresentative or ExpertIsMemberOfDecidingBody.
     """
-    if await filter_parties(work, case, accounts):
+    if await select_officials_who_are_parties(work, case, accounts):
         raise ExpertIsApplicantOrRepresentative
     if deciding := await select_members_of_deciding_body(work.store.pool, case.registered, accounts):
         raise ExpertIsMemberOfDecidingBody(experts=deciding)

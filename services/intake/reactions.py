@@ -10,7 +10,7 @@ from services.intake.mistake.annulment import remove_case_from_account_if_annull
 from services.intake.mistake.removal import when_scan_is_removed_then_delete_unused_file
 from services.intake.successor.handlers import finish_awaited_cancellation
 from shared.case.loading import load_case
-from shared.case.withdrawal import answer_withdrawal_requests, get_withdrawal_trigger_event_names
+from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
 from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.conversation import DocumentRemoved
 from shared.contracts.disclosures import NamesDisclosed, PaymentOrderRead
@@ -39,7 +39,7 @@ async def when_a_complaint_is_decided_then_finish_cancellation(work: UnitOfWork,
 
 
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
-    **dict.fromkeys(get_withdrawal_trigger_event_names("intake"), when_a_case_comes_back_then_answer_withdrawal),
+    **dict.fromkeys(get_events_that_trigger_withdrawal_check("intake"), when_a_case_comes_back_then_answer_withdrawal),
     ComplaintDecided.name(): when_a_complaint_is_decided_then_finish_cancellation,
     ApplicantErased.name(): when_a_person_is_erased_then_tell_agencies,
     NamesDisclosed.name(): when_names_are_disclosed_then_tell_of_earlier_erasures,

@@ -42,15 +42,15 @@ def build_calendar_year(year: int, rules: CalendarRules) -> CalendarYear:
     }
     days_off = {
         day: _build_weekend_reason(day)
-        for day in days_of_year(year)
+        for day in iter_days_of_year(year)
         if rules.working_time.is_weekend(day) and day not in extra_working_days
     }
     days_off |= {day: _build_holiday_reason(day, library.get_list(day), rules) for day in library}
     _apply_calendar_corrections(days_off, extra_working_days, rules)
-    return CalendarYear(_filter_by_year(year, days_off), _filter_by_year(year, extra_working_days))
+    return CalendarYear(_filter_days_by_year(year, days_off), _filter_days_by_year(year, extra_working_days))
 
 
-def days_of_year(year: int) -> Iterator[date]:
+def iter_days_of_year(year: int) -> Iterator[date]:
     first = date(year, 1, 1)
     return (first + timedelta(days=n) for n in range((date(year + 1, 1, 1) - first).days))
 
@@ -64,7 +64,7 @@ def _load_holidays(year: int) -> Kazakhstan:
     return Kazakhstan(years=(year, year + 1), expand=False, islamic_show_estimated=False, language="kk")
 
 
-def _filter_by_year(year: int, days: dict[date, DeadlineReason]) -> dict[date, DeadlineReason]:
+def _filter_days_by_year(year: int, days: dict[date, DeadlineReason]) -> dict[date, DeadlineReason]:
     return {day: reason for day, reason in days.items() if day.year == year}
 
 

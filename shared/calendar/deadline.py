@@ -97,7 +97,7 @@ def _compute_office_deadline(
     start = _find_next_working_instant(moment, calendar)
     first = calendar.to_local_date(moment)
     if pauses or term.minutes or term.hours:
-        at, because, provisional = _compute_time_limit_end(
+        at, because, provisional = _compute_explained_time_limit_end(
             first, start, term, calendar, sorted(pauses, key=lambda pause: pause.start)
         )
     else:
@@ -119,7 +119,7 @@ def compute_applicant_deadline(
     if term.minutes or term.hours:
         return compute_deadline(moment, term, calendar, pauses)
     start = moment.astimezone(UTC)
-    at, because, provisional = _compute_time_limit_end(
+    at, because, provisional = _compute_explained_time_limit_end(
         calendar.to_local_date(start), start, term, calendar, sorted(pauses, key=lambda pause: pause.start)
     )
     return CalculatedDeadline(
@@ -135,10 +135,10 @@ def _compute_deadline_for_start_day(
 
     It is the same for all cases that start on one day, so it is cached.
     """
-    return _compute_time_limit_end(first, _end_of_working_day(start, calendar), term, calendar, ())
+    return _compute_explained_time_limit_end(first, _get_end_of_working_day(start, calendar), term, calendar, ())
 
 
-def _compute_time_limit_end(
+def _compute_explained_time_limit_end(
     first: date, start: datetime, term: Term, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> _DeadlineWithExplanation:
     counted = _find_end_of_time_limit(start, term, calendar, pauses)
@@ -161,7 +161,7 @@ def compute_deadline_for_fixed_day(day: date, calendar: Calendar) -> CalculatedD
     The deadline is the end of work on that day. If that is a day off, it is the end of the last working day before it.
     """
     last = next(d for d in (day - n * ONE_DAY for n in range(366)) if calendar.is_working_day(d))
-    at, provisional = _end_of_working_day(last, calendar), not calendar.is_period_officially_confirmed(last, day)
+    at, provisional = _get_end_of_working_day(last, calendar), not calendar.is_period_officially_confirmed(last, day)
     because = (
         DeadlineReason(code="until-day", params={"days": f"{day}"}),
         *explain_days_off(days_between(last, day), calendar),
@@ -179,10 +179,10 @@ def measure_working_time(
 
 
 def _find_next_working_instant(moment: datetime, calendar: Calendar) -> datetime:
-    return next(max(moment, span.begin) for span in _working_intervals_after(moment, calendar))
+    return next(max(moment, span.begin) for span in _iter_working_intervals_after(moment, calendar))
 
 
-def _working_intervals_after(moment: datetime, calendar: Calendar) -> Iterator[WorkingTimeInterval]:
+def _iter_working_intervals_after(moment: datetime, calendar: Calendar) -> Iterator[WorkingTimeInterval]:
     """Yield the working intervals that end after `moment`."""
     for day in _iter_days_from(calendar.to_local_date(moment)):
         yield from (span for span in calendar.get_working_intervals(day) if moment < span.end)
@@ -228,7 +228,7 @@ def _find_deadline_in_working_time(
 def _iter_unpaused_working_intervals(
     start: datetime, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> Iterator[WorkingTimeInterval]:
-    for span in _working_intervals_after(start, calendar):
+    for span in _iter_working_intervals_after(start, calendar):
         begin = max(start, span.begin)
         for pause in pauses:
             if begin < pause.start < span.end:
@@ -255,7 +255,7 @@ def _find_deadline_in_working_days(
         if not count:
             break
     rule = (DeadlineReason(code="first-day-not-counted", params={"days": f"{first}"}),)
-    return _TimeLimitCountResult(_end_of_working_day(day, calendar), days_between(first, day), rule)
+    return _TimeLimitCountResult(_get_end_of_working_day(day, calendar), days_between(first, day), rule)
 
 
 def _find_deadline_in_calendar_days(
@@ -267,10 +267,10 @@ def _find_deadline_in_calendar_days(
     day.
     """
     first = calendar.to_local_date(start)
-    last = _extend_by_paused_days(first, first + days * ONE_DAY, calendar, pauses)
+    last = _extend_deadline_by_paused_days(first, first + days * ONE_DAY, calendar, pauses)
     day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
     rule = (DeadlineReason(code="first-day-not-counted", params={"days": f"{first}"}),)
-    return _TimeLimitCountResult(_end_of_working_day(day, calendar), days_between(last, day), rule)
+    return _TimeLimitCountResult(_get_end_of_working_day(day, calendar), days_between(last, day), rule)
 
 
 def _find_deadline_in_months(
@@ -283,10 +283,10 @@ def _find_deadline_in_months(
     """
     first = calendar.to_local_date(start)
     same = add_months(first, months)
-    last = _extend_by_paused_days(first, same, calendar, pauses)
+    last = _extend_deadline_by_paused_days(first, same, calendar, pauses)
     day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
     short = (DeadlineReason(code="month-too-short", params={"days": f"{same}"}),) if same.day != first.day else ()
-    return _TimeLimitCountResult(_end_of_working_day(day, calendar), days_between(last, day), short)
+    return _TimeLimitCountResult(_get_end_of_working_day(day, calendar), days_between(last, day), short)
 
 
 def add_months(day: date, months: int) -> date:
@@ -296,19 +296,21 @@ def add_months(day: date, months: int) -> date:
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
-def _extend_by_paused_days(first: date, last: date, calendar: Calendar, pauses: Sequence[TimeLimitPause]) -> date:
+def _extend_deadline_by_paused_days(
+    first: date, last: date, calendar: Calendar, pauses: Sequence[TimeLimitPause]
+) -> date:
     if not pauses:
         return last
     left = (last - first).days
     running = (
         day
         for day in _iter_days_from(first + ONE_DAY)
-        if not _overlaps_any_pause([_whole_day_interval(day, calendar)], pauses)
+        if not _overlaps_any_pause([_build_whole_day_interval(day, calendar)], pauses)
     )
     return next(day for n, day in enumerate(running, 1) if n == left)
 
 
-def _whole_day_interval(day: date, calendar: Calendar) -> WorkingTimeInterval:
+def _build_whole_day_interval(day: date, calendar: Calendar) -> WorkingTimeInterval:
     return WorkingTimeInterval(*(datetime.combine(on, time(), calendar.zone) for on in (day, day + ONE_DAY)))
 
 
@@ -316,7 +318,7 @@ def _overlaps_any_pause(spans: Sequence[WorkingTimeInterval], pauses: Sequence[T
     return any(pause.overlaps_period(span.begin, span.end) for pause in pauses for span in spans)
 
 
-def _end_of_working_day(day: date, calendar: Calendar) -> datetime:
+def _get_end_of_working_day(day: date, calendar: Calendar) -> datetime:
     return calendar.get_working_intervals(day)[-1].end
 
 

@@ -34,7 +34,7 @@ def answer_deadline_query(
             "a provider may stand beside the zone or in its place"
         )
     work_calendar, moment, term = (
-        _select_calendar(query, providers),
+        _select_calendar_for_query(query, providers),
         _parse_start_time(query["from"]),
         _parse_time_limit(query["term"]),
     )
@@ -46,7 +46,7 @@ def answer_deadline_query(
     return {"due": deadline.at.astimezone(work_calendar.zone).isoformat(), "because": because}
 
 
-def _select_calendar(query: Mapping[str, Any], providers: ProviderCalendarLookup) -> Calendar:
+def _select_calendar_for_query(query: Mapping[str, Any], providers: ProviderCalendarLookup) -> Calendar:
     key = "provider" if "provider" in query else "zone"
     try:
         work_calendar = providers(str(query["provider"])) if key == "provider" else get_calendar(str(query["zone"]))

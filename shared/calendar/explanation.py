@@ -89,7 +89,10 @@ def _merge_consecutive_days(days_off: Iterable[DeadlineReason]) -> Iterator[Dead
         if run and _is_next_day_of_same_holiday(run, reason):
             run = DeadlineReason(
                 code=run.code,
-                params={**run.params, "days": f"{_get_first_day_of_range(run)}/{_get_last_day_of_range(reason)}"},
+                params={
+                    **run.params,
+                    "days": f"{_get_first_day_of_date_range(run)}/{_get_last_day_of_date_range(reason)}",
+                },
             )
             continue
         if run:
@@ -101,14 +104,14 @@ def _merge_consecutive_days(days_off: Iterable[DeadlineReason]) -> Iterator[Dead
 
 def _is_next_day_of_same_holiday(run: DeadlineReason, reason: DeadlineReason) -> bool:
     same = run.code == reason.code and {**run.params, "days": ""} == {**reason.params, "days": ""}
-    return same and _get_last_day_of_range(run) + timedelta(days=1) == _get_first_day_of_range(reason)
+    return same and _get_last_day_of_date_range(run) + timedelta(days=1) == _get_first_day_of_date_range(reason)
 
 
-def _get_first_day_of_range(reason: DeadlineReason) -> date:
+def _get_first_day_of_date_range(reason: DeadlineReason) -> date:
     return date.fromisoformat(reason.params["days"].partition("/")[0])
 
 
-def _get_last_day_of_range(reason: DeadlineReason) -> date:
+def _get_last_day_of_date_range(reason: DeadlineReason) -> date:
     return date.fromisoformat(reason.params["days"].rpartition("/")[2])
 
 

@@ -8,7 +8,7 @@ from datetime import date
 
 from shared.calendar.reason import DeadlineReason, DeadlineReasonCode
 
-SHORT_EXPLANATION_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
+REASON_CODES_IN_SHORT_EXPLANATION: tuple[DeadlineReasonCode, ...] = (
     "before-hours",
     "in-break",
     "after-hours",
@@ -27,7 +27,7 @@ SHORT_EXPLANATION_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
     "provisional",
 )
 """The codes of the lines that a deadline's short explanation copies unchanged from the full one, in this order."""
-DAYS_OFF_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
+REASON_CODES_FOR_DAYS_OFF: tuple[DeadlineReasonCode, ...] = (
     "holiday",
     "holiday-moved",
     "day-off-transferred",
@@ -38,18 +38,18 @@ DAYS_OFF_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
 def shorten_deadline_explanation(reasons: Sequence[DeadlineReason], paragraph: str | None) -> list[DeadlineReason]:
     """Reduce the full explanation of a deadline to the reasons that an applicant can check."""
     kept_reasons = sorted(
-        (r for r in reasons if r.code in SHORT_EXPLANATION_REASON_CODES),
-        key=lambda r: SHORT_EXPLANATION_REASON_CODES.index(r.code),
+        (r for r in reasons if r.code in REASON_CODES_IN_SHORT_EXPLANATION),
+        key=lambda r: REASON_CODES_IN_SHORT_EXPLANATION.index(r.code),
     )
     return [
-        *_explain_start_time(reasons),
+        *_explain_when_time_limit_started(reasons),
         *kept_reasons,
         *_summarise_days_off(reasons),
         *_cite_legal_paragraph(paragraph),
     ]
 
 
-def _explain_start_time(reasons: Iterable[DeadlineReason]) -> Iterator[DeadlineReason]:
+def _explain_when_time_limit_started(reasons: Iterable[DeadlineReason]) -> Iterator[DeadlineReason]:
     """Yield the explanation line that says when a time limit started.
 
     Yield nothing if the time limit is counted in whole days from the next day.
@@ -63,7 +63,7 @@ def _summarise_days_off(reasons: Iterable[DeadlineReason]) -> Iterator[DeadlineR
     holidays.
     """
     weekends = sum(int(r.params["count"]) for r in reasons if r.code == "weekend")
-    others = [r for r in reasons if r.code in DAYS_OFF_REASON_CODES]
+    others = [r for r in reasons if r.code in REASON_CODES_FOR_DAYS_OFF]
     count = str(weekends + sum(_count_days_in_range(r.params["days"]) for r in others))
     holidays = dict.fromkeys(r.params["holiday"] for r in others if "holiday" in r.params)
     if holidays:

@@ -27,19 +27,22 @@ def list_action_durations(case: Case) -> list[ActionDuration]:
     times = []
     for action in case.procedure.actions:
         done = [c for c in case.progress.done if c.action is action and not c.step.automatic]
-        periods = sorted((opened_at, c.at) for c in done if (opened_at := _find_opening_time(case, c)))
+        periods = sorted((opened_at, c.at) for c in done if (opened_at := _find_when_step_became_open(case, c)))
         if periods and get_timeline_action_state(case, action) == "done":
-            spans = (measure_working_time(*p, case.calendar, case.progress.pauses) for p in _remove_overlaps(periods))
+            spans = (
+                measure_working_time(*p, case.calendar, case.progress.pauses)
+                for p in _remove_overlaps_between_periods(periods)
+            )
             times.append(ActionDuration(action.code, max(c.at for c in done), sum(spans, timedelta())))
     return times
 
 
-def _find_opening_time(case: Case, done: StepCompletion) -> datetime | None:
+def _find_when_step_became_open(case: Case, done: StepCompletion) -> datetime | None:
     earlier = (case.progress.get_step_completion_or_skip(after.step) for after in done.step.after)
     return max((event.at for completion in earlier if completion for event in completion.events), default=None)
 
 
-def _remove_overlaps(periods: list[tuple[datetime, datetime]]) -> Iterator[tuple[datetime, datetime]]:
+def _remove_overlaps_between_periods(periods: list[tuple[datetime, datetime]]) -> Iterator[tuple[datetime, datetime]]:
     """Shorten sorted periods, so that the time in which two steps were open counts once."""
     counted_until = periods[0][0]
     for start, end in periods:

@@ -11,7 +11,7 @@ from shared.contracts.common import CaseFact
 from shared.contracts.intake import WithdrawalRequested
 
 
-def is_disowned(case: Case) -> bool:
+def is_annulment_pending_or_done(case: Case) -> bool:
     """Return whether the case has a request for annulment that was not declined."""
     requests = {e.id for e in case.events.values() if isinstance(e.body, WithdrawalRequested) and e.body.mistake}
     return bool(
@@ -24,7 +24,7 @@ def is_annulled(case: Case) -> bool:
     return case.progress.ended is not None and case.progress.ended.is_annulment
 
 
-def is_about_annulment(case: Case, body: CaseFact) -> bool:
+def is_event_about_annulment(case: Case, body: CaseFact) -> bool:
     """Return whether the event requests an annulment or declines one.
 
     Such an event has the type of a withdrawal event, but the request came from an official and not from the applicant.
@@ -34,6 +34,6 @@ def is_about_annulment(case: Case, body: CaseFact) -> bool:
     return isinstance(asked, WithdrawalRequested) and asked.mistake
 
 
-def require_not_disowned(case: Case) -> None:
-    if is_disowned(case):
+def require_no_annulment_request(case: Case) -> None:
+    if is_annulment_pending_or_done(case):
         raise RegistrationAnnulled

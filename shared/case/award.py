@@ -5,11 +5,11 @@ from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.hearing import RefusalIntended
 
-OUTCOMES_WITHOUT_GRANT = ("refused", "withdrawn", "declined", "closed")
-ANNOUNCING_STEP_KINDS = ("notify", "issue", "sign-contract")
+CASE_OUTCOMES_WITHOUT_GRANT = ("refused", "withdrawn", "declined", "closed")
+STEP_KINDS_THAT_ANNOUNCE_DECISION = ("notify", "issue", "sign-contract")
 
 
-def is_sum_granted(case: Case) -> bool:
+def is_money_grant_in_force(case: Case) -> bool:
     return case.procedure.awards_sum and is_grant_in_force(case)
 
 
@@ -19,25 +19,25 @@ def is_grant_in_force(case: Case) -> bool:
     If an official decides the case after the vote, the official's decision counts.
     """
     progress = case.progress
-    if progress.ended and progress.ended.outcome in OUTCOMES_WITHOUT_GRANT:
+    if progress.ended and progress.ended.outcome in CASE_OUTCOMES_WITHOUT_GRANT:
         return False
     decisions = [done for done in progress.done if done.step.kind in ("decide", "determine")]
     return bool(case.standing_vote and decisions and decisions[-1].outcome == "granted")
 
 
-def is_protocol_final(case: Case) -> bool:
+def is_sitting_protocol_final(case: Case) -> bool:
     steps = (step for kind in PROTOCOL_STEP_KINDS for step in case.get_steps_of_kind(kind))
     return all(case.progress.get_step_completion_or_skip(step.code) for step in steps)
 
 
-def get_announced_sum(case: Case) -> str | None:
+def get_granted_sum_if_announced(case: Case) -> str | None:
     """Return the sum that a commission granted, or None until the applicant has been told of the decision.
 
     Also return None for a vote that an earlier release recorded, because such a vote names no sum.
     """
-    if not is_sum_granted(case) or (vote := case.standing_vote) is None or vote.step is None:
+    if not is_money_grant_in_force(case) or (vote := case.standing_vote) is None or vote.step is None:
         return None
-    return vote.sum if _is_vote_announced(case, vote.step.step) else None
+    return vote.sum if _is_vote_result_told_to_applicant(case, vote.step.step) else None
 
 
 def find_announced_ranking(case: Case) -> tuple[ApplicationDecided, bool] | None:
@@ -49,12 +49,14 @@ def find_announced_ranking(case: Case) -> tuple[ApplicationDecided, bool] | None
     vote = case.standing_vote if case.procedure.scores else None
     if vote is None or vote.step is None or vote.points is None:
         return None
-    if _is_vote_announced(case, vote.step.step):
+    if _is_vote_result_told_to_applicant(case, vote.step.step):
         return vote, False
     intent = case.get_latest_event(RefusalIntended)
     return (vote, True) if intent and intent.sitting == vote.sitting else None
 
 
-def _is_vote_announced(case: Case, step: str) -> bool:
-    announcements = (done.step.code for done in case.progress.done if done.step.kind in ANNOUNCING_STEP_KINDS)
+def _is_vote_result_told_to_applicant(case: Case, step: str) -> bool:
+    announcements = (
+        done.step.code for done in case.progress.done if done.step.kind in STEP_KINDS_THAT_ANNOUNCE_DECISION
+    )
     return any(step in case.procedure.preceding_steps[code] for code in announcements)

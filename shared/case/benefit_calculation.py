@@ -36,7 +36,7 @@ def calculate_benefit(
         return _build_non_cash_benefit(proposal, decided_on, definition.valid, definition.renew)
     index = get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, decided_on, entered) if definition.mci else None
     payment_sum = round_to_tiyn(count * index.tenge if index else count)
-    payments = _count_payments(definition, applied_on, decided_on)
+    payments = _count_benefit_payments(definition, applied_on, decided_on)
     return Giving(
         what=definition.code,
         count=proposal.count,
@@ -53,14 +53,14 @@ def calculate_benefit(
 
 def _build_non_cash_benefit(proposal: Proposed, first: date, valid: Term, renew: Term | None) -> Giving:
     """Build a non-cash benefit (a right): it is valid from the day `first`, and no money is paid."""
-    last = _calculate_expiry(first, valid) - ONE_DAY
+    last = _calculate_non_cash_benefit_expiry(first, valid) - ONE_DAY
     renewable_from = last - (renew.count - 1) * ONE_DAY if renew else None
     return Giving(
         **proposal.model_dump(), sum="0.00", total="0.00", payments=0, first=first, last=last, renew=renewable_from
     )
 
 
-def _calculate_expiry(first: date, valid: Term) -> date:
+def _calculate_non_cash_benefit_expiry(first: date, valid: Term) -> date:
     """Return the first day on which a non-cash benefit (a right) is no longer valid.
 
     For example, one month from 15 January gives 15 February. One month from 31 January gives 1 March, because February
@@ -72,7 +72,7 @@ def _calculate_expiry(first: date, valid: Term) -> date:
     return same if same.day == first.day else same + ONE_DAY
 
 
-def _count_payments(definition: BenefitDefinition, applied: date, decided: date) -> int:
+def _count_benefit_payments(definition: BenefitDefinition, applied: date, decided: date) -> int:
     """Return how many payments a benefit consists of.
 
     A one-time benefit has one. A recurring benefit has as many as the act says. If the act gives no number, payments

@@ -50,7 +50,9 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
     every = load_display_names("giving")[benefit.every].model_dump() if benefit.every else {}
     figures = {"count": benefit.count.replace(".", ","), "figure": format_money(benefit.figure or "0")}
     calculation: TextByLanguage = {
-        language: _add_paragraph(_format_benefit_text("counted", language, **figures), definition, language)
+        language: _append_legal_paragraph_to_text(
+            _format_benefit_text("counted", language, **figures), definition, language
+        )
         for language in LANGUAGES
     }
     values = {"sum": format_money(benefit.sum), "payments": benefit.payments}
@@ -60,14 +62,14 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
     }
     return {
         **title,
-        "sum": _add_earlier_payments(sums, benefit),
+        "sum": _add_earlier_payments_to_sum_text(sums, benefit),
         **({"reckoning": calculation} if benefit.figure else {}),
         **({"months": _describe_paid_months(benefit)} if benefit.every and benefit.payments else {}),
         "limit": _describe_benefit_amount_limit(definition, benefit),
     }
 
 
-def _add_earlier_payments(sums: TextByLanguage, benefit: Giving) -> TextByLanguage:
+def _add_earlier_payments_to_sum_text(sums: TextByLanguage, benefit: Giving) -> TextByLanguage:
     """Extend the text of a benefit's sum by how much was paid under an earlier, cancelled decision, and how much is left."""
     if not benefit.paid_before:
         return sums
@@ -95,7 +97,7 @@ def _describe_renewed_benefit(name: TextByLanguage, benefit: Giving) -> TextByLa
     }
 
 
-def calculate_max_payment(definition: BenefitDefinition, benefit: Giving) -> str:
+def calculate_max_benefit_payment(definition: BenefitDefinition, benefit: Giving) -> str:
     """Return the largest single payment that the act allows, in tenge."""
     return f"{round_to_tiyn(definition.max_amount * Decimal(benefit.figure or 1)):.2f}"
 
@@ -106,7 +108,7 @@ def describe_benefit_proposal(title: Mapping[str, str], unit: str, count: str) -
     `unit` is "mci" (monthly calculation index), "tenge" or "right" (a non-cash benefit).
     """
     return {
-        language: _format_benefit_text(unit, language, what=title[language], count=_format_quantity(count, unit))
+        language: _format_benefit_text(unit, language, what=title[language], count=_format_benefit_amount(count, unit))
         for language in LANGUAGES
     }
 
@@ -117,7 +119,7 @@ def describe_proposed_sum(amount: str, language: Language) -> str:
 
 def describe_benefit_option(definition: BenefitDefinition) -> TextByLanguage:
     """Return the label of a benefit in a list of choices: name, amount or limit (in MCI or tenge), and frequency."""
-    unit = f"up-to-{get_benefit_unit(definition)}" if definition.up_to else get_benefit_unit(definition)
+    unit = f"up-to-{get_benefit_amount_unit(definition)}" if definition.up_to else get_benefit_amount_unit(definition)
     labels = describe_benefit_proposal(definition.title.text_by_language, unit, str(definition.max_amount))
     return {
         language: f"{labels[language]}, {_format_benefit_text(definition.every, language)}"
@@ -127,17 +129,17 @@ def describe_benefit_option(definition: BenefitDefinition) -> TextByLanguage:
     }
 
 
-def get_benefit_unit(definition: BenefitDefinition) -> str:
+def get_benefit_amount_unit(definition: BenefitDefinition) -> str:
     return "right" if definition.valid else "mci" if definition.mci else "tenge"
 
 
-def _format_quantity(count: str, unit: str) -> str:
+def _format_benefit_amount(count: str, unit: str) -> str:
     """Format a quantity for its unit: «21,9» for MCI (monthly calculation index), «400 000,50» for tenge."""
     return format_money(count) if unit.endswith("tenge") else count.replace(".", ",")
 
 
 def _describe_benefit_amount_limit(definition: BenefitDefinition, benefit: Giving) -> TextByLanguage:
-    max_payment = calculate_max_payment(definition, benefit)
+    max_payment = calculate_max_benefit_payment(definition, benefit)
     text_code = (
         "printed" if not definition.up_to else "decided" if Decimal(benefit.sum) < Decimal(max_payment) else "the-most"
     )
@@ -168,6 +170,6 @@ def _format_benefit_text(code: str, language: Language, **values: object) -> str
     return text.format(**values)
 
 
-def _add_paragraph(text: str, definition: BenefitDefinition, language: Language) -> str:
+def _append_legal_paragraph_to_text(text: str, definition: BenefitDefinition, language: Language) -> str:
     """Return the text followed by the paragraph of the act that defines the benefit, if the act has such a paragraph."""
     return f"{text}, {format_paragraph_reference(definition.paragraph, language)}" if definition.paragraph else text

@@ -18,7 +18,7 @@ from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.payment_status import calculate_payment_status, get_granted_benefit
 from shared.case.policies import Policy, load_policies
-from shared.case.successors import find_cancellation
+from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDetermined, Giving, GrantStopped, PaymentMade, PaymentSentBack
 from shared.contracts.money import GrantResumed
 from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
@@ -26,9 +26,9 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import PaymentTimeLimit
 from shared.procedure.general_law import CarryOutRule, find_carry_out_rule
 
-HOLD_EVENT_TYPES = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
+EVENT_TYPES_AFFECTING_PAYMENT_HOLD = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
 """The latest event of these types says whether a payment is held because the recipient has no usable bank account."""
-PAYMENT_EVENT_TYPES = (*HOLD_EVENT_TYPES, PaymentSentBack, GrantStopped, GrantResumed)
+PAYMENT_EVENT_TYPES = (*EVENT_TYPES_AFFECTING_PAYMENT_HOLD, PaymentSentBack, GrantStopped, GrantResumed)
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,11 +78,11 @@ async def is_late_payment_escalated(work: UnitOfWork, case: Case, at: datetime) 
     They do if the provider has the policy `hearing` on. The decision's event stores the result, so switching the policy
     on never affects the payments of earlier decisions.
     """
-    rule = _find_payment_rule(case, case.calendar.to_local_date(at))
+    rule = _find_payment_time_limit_rule(case, case.calendar.to_local_date(at))
     return rule is not None and (await load_policies(work)).is_on(Policy.HEARING, case.registered.provider)
 
 
-def _find_payment_rule(case: Case, day: date) -> PaymentTimeLimit | CarryOutRule | None:
+def _find_payment_time_limit_rule(case: Case, day: date) -> PaymentTimeLimit | CarryOutRule | None:
     """Return the time limit for paying what was granted on this day: the act's own, or else the general law's."""
     gives = case.procedure.gives
     return (gives.carry_out or find_carry_out_rule(day)) if gives and not case.procedure.people else None
@@ -98,10 +98,10 @@ def find_payment_deadline(case: Case) -> PaymentDeadline | None:
     if gives is None or decision is None or (ended := case.progress.ended) is None:
         return None
     day = case.calendar.to_local_date(decision.happened_at)
-    rule = _find_payment_rule(case, day)
-    if rule is None or not _is_payment_outstanding(case, gives, day) or find_cancellation(case):
+    rule = _find_payment_time_limit_rule(case, day)
+    if rule is None or not _is_payment_outstanding(case, gives, day) or find_decision_cancelled_event(case):
         return None
-    release, is_held = _find_payment_release_and_hold(case, gives, day)
+    release, is_held = _find_payment_hold_state(case, gives, day)
     since = max(decision.happened_at, release.at) if release else decision.happened_at
     cause = release if release and release.at > ended.at else ended.ending_event
     deadline = compute_deadline(since, rule.term, case.calendar)
@@ -112,7 +112,7 @@ def _is_payment_outstanding(case: Case, gives: Giving, decided_on: date) -> bool
     return any(month <= decided_on for month in calculate_payment_status(case, gives).due)
 
 
-def _find_payment_release_and_hold(case: Case, gives: Giving, decided_on: date) -> tuple[CaseEvent | None, bool]:
+def _find_payment_hold_state(case: Case, gives: Giving, decided_on: date) -> tuple[CaseEvent | None, bool]:
     """Return the last event that made the payment possible again, if any, and whether the payment is held now.
 
     A change of account restarts the time limit only if the money was held. Otherwise an office could move its own deadline.
@@ -124,7 +124,7 @@ def _find_payment_release_and_hold(case: Case, gives: Giving, decided_on: date) 
     release, is_held, was_payable = None, False, True
     for change in changes:
         known.append(change)
-        if isinstance(change.body, HOLD_EVENT_TYPES):
+        if isinstance(change.body, EVENT_TYPES_AFFECTING_PAYMENT_HOLD):
             is_held = isinstance(change.body, PaymentHeld)
         is_payable = not is_held and _is_payment_outstanding(case.copy_with_events(known), gives, decided_on)
         if is_payable and not was_payable:

@@ -36,7 +36,7 @@ from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, 
 from shared.refusal import NotFound
 
 CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
-APPLIED_MOMENT = "applied"
+FIRST_APPLIED_AT_KEY = "applied"
 
 
 class Case:
@@ -91,7 +91,7 @@ class Case:
 
         Their rights count from then, even if the case was opened again after a cancelled decision.
         """
-        return self.registered.moments.get(APPLIED_MOMENT) or self.registered.moments["receipt"]
+        return self.registered.moments.get(FIRST_APPLIED_AT_KEY) or self.registered.moments["receipt"]
 
     @property
     def calendar(self) -> Calendar:

@@ -26,7 +26,7 @@ class ChecklistResponse(BaseModel):
     note: str | None
 
 
-def collect_checklist(case: Case) -> dict[str, Any] | None:
+def collect_checklist_answers(case: Case) -> dict[str, Any] | None:
     """Return the case's checklist as JSON data: each question in all languages, with the official's answer.
 
     Return None if no official has answered it, or if the applicant's data was erased.
@@ -47,7 +47,7 @@ def collect_checklist(case: Case) -> dict[str, Any] | None:
 
 
 def build_checklist_response(checklist: dict[str, Any] | None, language: Language) -> ChecklistResponse | None:
-    """Return the result of `collect_checklist` in one language."""
+    """Return the result of `collect_checklist_answers` in one language."""
     if checklist is None:
         return None
     answers = [ChecklistAnswerResponse(**{**a, "title": a["title"][language]}) for a in checklist["answers"]]

@@ -21,13 +21,13 @@ class RankingGround(StrEnum):
     TOO_FEW_COMPETITORS = "too-few-competitors"
 
 
-def find_call(case: Case) -> Call | None:
+def find_call_for_applications(case: Case) -> Call | None:
     """Return the call for applications that was open when the person first applied, as the case's edition states it."""
     calls = case.procedure.calls
     return calls.find_open_application_period(case.applied_at, case.edition.act.zone) if calls else None
 
 
-def find_lot(case: Case) -> str | None:
+def find_competition_lot(case: Case) -> str | None:
     """Return what the application competes for, if the competition has one winner for each lot."""
     field = case.procedure.scores.winners.one_for if case.procedure.scores else None
     if field is None:
@@ -37,7 +37,7 @@ def find_lot(case: Case) -> str | None:
     return case.corrected_fields.get(f"project.{field}") or answers.get(field) or ""
 
 
-def list_ranking_grounds(procedure: Procedure) -> list[LegalGroundForRefusal]:
+def list_competition_refusal_grounds(procedure: Procedure) -> list[LegalGroundForRefusal]:
     """Return the grounds for refusal that follow from a competition's rules, such as too few points.
 
     They apply only to an application that has lost in the ranking.

@@ -14,7 +14,7 @@ from shared.contracts.result import ResultIssued, ResultPrepared
 from shared.procedure.general_law import find_complaint_rule
 from shared.procedure.kinds import DECISION_OUTCOMES
 
-DECIDING_DOCUMENT_KINDS = frozenset({"refusal", "decision", "notice", "extract"})
+DOCUMENT_KINDS_THAT_STATE_DECISION = frozenset({"refusal", "decision", "notice", "extract"})
 """The documents that state a decision, and must therefore say how to complain of it."""
 
 
@@ -65,12 +65,12 @@ def find_contestable_decision(case: Case) -> ContestableDecision | None:
     if isinstance(decided.body, ApplicationDecided) and case.get_steps_of_kind("determine") and not told:
         return None
     explained = [
-        flag for event in (decided, *later) if (flag := _find_whether_complaint_is_explained(event)) is not None
+        flag for event in (decided, *later) if (flag := _do_documents_explain_how_to_complain(event)) is not None
     ]
     return ContestableDecision(decided.at, min(told, default=None), bool(explained) and all(explained))
 
 
-def find_contestable_stop(case: Case) -> ContestableDecision | None:
+def find_contestable_benefit_stop(case: Case) -> ContestableDecision | None:
     """Return the latest stop of the case's benefit, or None if there was none.
 
     The applicant counts as told at the time of the stop, because the message about it is sent at once.
@@ -100,11 +100,11 @@ def _list_events_of_completed_steps(case: Case) -> list[CaseEvent]:
     return [event for done in case.progress.done for event in done.events]
 
 
-def _find_whether_complaint_is_explained(event: CaseEvent) -> bool | None:
+def _do_documents_explain_how_to_complain(event: CaseEvent) -> bool | None:
     """Return whether the event's deciding documents say how to complain, or None if it has no such document."""
     body = event.body
     if isinstance(body, ResultPrepared):
-        return body.explains_complaint if DECIDING_DOCUMENT_KINDS & body.papers.keys() else None
+        return body.explains_complaint if DOCUMENT_KINDS_THAT_STATE_DECISION & body.papers.keys() else None
     if isinstance(body, ApplicationRefused | ApplicationDetermined | ApplicantNotified):
         return body.explains_complaint
     return None

@@ -9,7 +9,7 @@ from shared.calendar.calendar import Calendar
 from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.case.case import Case, decode_deadline_reasons
 from shared.case.events import CaseEvent
-from shared.case.successors import find_cancellation
+from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.commission import GrantStopped
 from shared.contracts.complaints import (
     ComplaintDecided,
@@ -150,13 +150,13 @@ def describe_complaint_decision(case: Case, decision: ComplaintDecided) -> dict[
     codes = {"title": kind, "decider": f"by-{decision.decided_by}", "next_step": f"after-{kind}-{detail}"}
     words = load_display_names("complaints")
     texts = {name: words[code].model_dump() for name, code in codes.items()}
-    if (kind, decision.about) == ("cancelled", "decision") and (cancellation := find_cancellation(case)):
+    if (kind, decision.about) == ("cancelled", "decision") and (cancellation := find_decision_cancelled_event(case)):
         for language in LANGUAGES:
             texts["next_step"][language] += " " + words["successor"].render(language, {"number": cancellation.number})
     return texts
 
 
-def list_complaint_scans(case: Case) -> list[str]:
+def list_complaint_file_digests(case: Case) -> list[str]:
     """Return the digests of the files that came with the case's complaints, and with the decisions on them.
 
     The files of a retracted decision are left out, because they may be about somebody else.
@@ -175,17 +175,17 @@ def find_benefit_stop_in_force(case: Case) -> CaseEvent | None:
     return latest if latest and isinstance(latest.body, GrantStopped) else None
 
 
-def find_contested_stop(case: Case, complaint: CaseComplaint) -> GrantStopped | None:
+def find_contested_benefit_stop(case: Case, complaint: CaseComplaint) -> GrantStopped | None:
     event = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
     return event.body if event and isinstance(event.body, GrantStopped) else None
 
 
-def is_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
+def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     """Return whether a complaint against the stop of a benefit has succeeded, but the benefit has not been resumed yet.
 
     Return False if a different stop has replaced the contested one.
     """
-    stop = find_contested_stop(case, complaint) if complaint.outcome == "cancelled" else None
+    stop = find_contested_benefit_stop(case, complaint) if complaint.outcome == "cancelled" else None
     if stop is None or complaint.registered.contested is None:
         return False
     version = case.events[complaint.registered.contested].version
@@ -196,11 +196,11 @@ def is_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
     )
 
 
-def is_debt_disputed(case: Case) -> bool:
+def is_overpayment_debt_disputed(case: Case) -> bool:
     """Return whether a complaint against the stop of a benefit forbids asking for the overpaid money back.
 
     That lasts while the complaint is open and, if it succeeds, until the benefit has been resumed (Administrative
     Procedural and Process-Related Code, article 96).
     """
     stop_complaints = (complaint for complaint in list_complaints(case) if complaint.about == "stop")
-    return any(complaint.is_open or is_resumption_awaited(case, complaint) for complaint in stop_complaints)
+    return any(complaint.is_open or is_benefit_resumption_awaited(case, complaint) for complaint in stop_complaints)

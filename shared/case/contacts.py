@@ -17,7 +17,7 @@ class AccountContact(NamedTuple):
     by_holder: bool
 
 
-def list_contacts_in_force(work: UnitOfWork, rows: Iterable[EventRow]) -> list[AccountContact]:
+def list_trusted_contact_details(work: UnitOfWork, rows: Iterable[EventRow]) -> list[AccountContact]:
     """Return the contact details among an account's events, oldest first.
 
     A password that was set with a counter clerk's code may be known to that clerk. Once such a password has been

@@ -1,18 +1,18 @@
 """The state of the conversation in a case: its messages, and who has to answer."""
 
 from shared.case.case import Case
-from shared.case.corrections import EVENTS_WITH_DOCUMENTS, iter_document_versions
+from shared.case.corrections import EVENT_TYPES_WITH_DOCUMENTS, iter_document_versions
 from shared.case.events import CaseEvent
 from shared.contracts.conversation import DocumentRemoved, MessagePosted
 
 
-def list_messages(case: Case) -> list[tuple[CaseEvent, MessagePosted]]:
+def list_case_messages(case: Case) -> list[tuple[CaseEvent, MessagePosted]]:
     """Return the messages of both sides, oldest first."""
     messages = [(e, e.body) for e in case.events.values() if isinstance(e.body, MessagePosted)]
     return sorted(messages, key=lambda pair: pair[0].version)
 
 
-def is_unanswered(case: Case) -> bool:
+def is_applicant_message_unanswered(case: Case) -> bool:
     """Return whether the last message in the case is the applicant's, so that the office owes an answer.
 
     Return False if the applicant's data was erased, because nobody can read the message any more.
@@ -32,7 +32,7 @@ def list_requested_documents(case: Case) -> list[str]:
             requested[event.body.document] = None
         elif isinstance(event.body, DocumentRemoved):
             requested |= {code: None for code, d in before.items() if d.digest and not after[code].digest}
-        elif isinstance(event.body, EVENTS_WITH_DOCUMENTS):
+        elif isinstance(event.body, EVENT_TYPES_WITH_DOCUMENTS):
             for document in event.body.documents:
                 requested.pop(document.code, None)
     return list(requested)

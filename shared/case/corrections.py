@@ -15,7 +15,7 @@ from shared.contracts.intake import (
     RepresentativeNamed,
 )
 
-EVENTS_WITH_DOCUMENTS = (PackageCorrected, PapersBrought, RepresentativeNamed, DocumentReplaced)
+EVENT_TYPES_WITH_DOCUMENTS = (PackageCorrected, PapersBrought, RepresentativeNamed, DocumentReplaced)
 """The event types that add or replace documents after the registration."""
 DocumentsByCode = Mapping[str, Document]
 
@@ -38,7 +38,7 @@ def find_unanswered_correction_request(case: Case) -> tuple[CaseEvent, Correctio
     return next((pair for pair in list_correction_requests(case)[-1:] if pair[0].id not in answered), None)
 
 
-def get_correction_reply_wait_end_time(case: Case) -> datetime | None:
+def get_end_of_wait_for_corrections(case: Case) -> datetime | None:
     """Return when the wait for the applicant's corrected documents ends, or None if none were requested.
 
     While a request is unanswered, this is the deadline for the reply. Otherwise it is the time of the last reply. The
@@ -66,28 +66,28 @@ def iter_document_versions(case: Case) -> Iterator[tuple[CaseEvent, DocumentsByC
     before = {d.code: d for d in case.registered.documents}
     for event in sorted(case.events.values(), key=lambda e: e.version):
         after = before
-        if isinstance(event.body, EVENTS_WITH_DOCUMENTS):
+        if isinstance(event.body, EVENT_TYPES_WITH_DOCUMENTS):
             after = before | {d.code: d for d in event.body.documents}
         elif isinstance(event.body, DocumentRemoved):
-            after = {code: _drop_file(d, event.body.digest) for code, d in before.items()}
+            after = {code: _remove_file_from_document(d, event.body.digest) for code, d in before.items()}
         yield event, before, after
         before = after
 
 
-def list_removed_digests(case: Case) -> set[str]:
+def list_digests_of_removed_files(case: Case) -> set[str]:
     """Return the digests of the files that were removed from the case and not attached again."""
     removed: set[str] = set()
     for event in sorted(case.events.values(), key=lambda e: e.version):
         if isinstance(event.body, DocumentRemoved):
             removed.add(event.body.digest)
-        elif isinstance(event.body, EVENTS_WITH_DOCUMENTS):
+        elif isinstance(event.body, EVENT_TYPES_WITH_DOCUMENTS):
             removed.difference_update(*(d.digests for d in event.body.documents))
         elif isinstance(event.body, MaterialsSent):
             removed.difference_update(event.body.digests)
     return removed
 
 
-def _drop_file(document: Document, digest: str) -> Document:
+def _remove_file_from_document(document: Document, digest: str) -> Document:
     remaining = [other for other in document.digests if other != digest]
     if digest != document.digest:
         return document.model_copy(update={"more_digests": tuple(remaining[1:])})

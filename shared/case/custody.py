@@ -24,7 +24,7 @@ def get_service_to_hand_case_over_to(procedure: Procedure, events: CaseEventSet,
     done = event.step
     if done is None or done.undone:
         return None
-    outcome = done.outcome if done.part is None else _find_step_outcome(procedure, events, done.step, event)
+    outcome = done.outcome if done.part is None else _find_step_outcome_as_of_event(procedure, events, done.step, event)
     return _find_next_responsible_service(procedure, events, event, done.step, outcome) if outcome else None
 
 
@@ -42,7 +42,7 @@ def _find_next_responsible_service(
             continue
         if _is_step_skipped(procedure, events, next_step, event):
             custodian = _find_next_responsible_service(procedure, events, event, next_step.code, None)
-        elif next_step.parts_from and _list_step_parts(events, next_step, event) == ():
+        elif next_step.parts_from and _list_step_parts_as_of_event(events, next_step, event) == ():
             custodian = _find_next_responsible_service(procedure, events, event, next_step.code, "done")
         else:
             custodian = None if service in (event.source, NOTIFICATION_SERVICE_NAME) else service
@@ -60,7 +60,7 @@ def _is_prerequisite_met(procedure: Procedure, events: CaseEventSet, after: Step
     step = procedure.steps[after.step][1]
     if get_service_responsible_for_step_kind(step.kind) is None:
         return True
-    if outcome := _find_step_outcome(procedure, events, after.step, event):
+    if outcome := _find_step_outcome_as_of_event(procedure, events, after.step, event):
         return after.outcome in (None, outcome)
     return (
         after.outcome is None
@@ -70,35 +70,37 @@ def _is_prerequisite_met(procedure: Procedure, events: CaseEventSet, after: Step
 
 
 def _is_step_skipped(procedure: Procedure, events: CaseEventSet, step: ProcedureStep, event: CaseEvent) -> bool:
-    return any(_find_step_outcome(procedure, events, a.step, event) != a.outcome for a in step.only)
+    return any(_find_step_outcome_as_of_event(procedure, events, a.step, event) != a.outcome for a in step.only)
 
 
-def _find_step_outcome(procedure: Procedure, events: CaseEventSet, code: str, event: CaseEvent) -> str | None:
+def _find_step_outcome_as_of_event(
+    procedure: Procedure, events: CaseEventSet, code: str, event: CaseEvent
+) -> str | None:
     """Return the outcome that a step had when `event` was written, or None if the step was not complete.
 
     A step with several parts, such as signatures, is complete only if all parts belong to the same round. For example,
     a new protocol must be signed again by everybody.
     """
-    step_events = _list_known_step_events(events, code, event)
+    step_events = _list_step_events_as_of_event(events, code, event)
     newest = step_events[-1] if step_events else None
     if newest is None or newest.step is None or newest.step.undone:
         return None
     if newest.step.part is None:
         return newest.step.outcome
     this_round = {e.step.part: e for e in step_events if e.step and e.step.rests_on == newest.step.rests_on}
-    parts = _list_step_parts(events, procedure.steps[code][1], newest)
+    parts = _list_step_parts_as_of_event(events, procedure.steps[code][1], newest)
     return combine_step_outcomes(this_round.values()) if parts is not None and this_round.keys() >= {*parts} else None
 
 
-def _list_step_parts(events: CaseEventSet, step: ProcedureStep, event: CaseEvent) -> tuple[str, ...] | None:
+def _list_step_parts_as_of_event(events: CaseEventSet, step: ProcedureStep, event: CaseEvent) -> tuple[str, ...] | None:
     """Return the parts that the step had when `event` was written, or None if no event had listed them."""
     if step.parts_from is None:
         return step.parts
-    listings = _list_known_step_events(events, step.parts_from, event)
+    listings = _list_step_events_as_of_event(events, step.parts_from, event)
     return listings[-1].step.parts.get(step.code) if listings and listings[-1].step else None
 
 
-def _list_known_step_events(events: CaseEventSet, code: str, event: CaseEvent) -> list[CaseEvent]:
+def _list_step_events_as_of_event(events: CaseEventSet, code: str, event: CaseEvent) -> list[CaseEvent]:
     """Return a step's events, without those that the writer of `event` wrote later."""
     return [e for e in events.get_events_for_step(code) if e.source != event.source or e.version <= event.version]
 

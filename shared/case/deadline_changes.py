@@ -24,20 +24,23 @@ def suspend_case(case: Case, caller: Caller, until: datetime, reason: str, at: d
 
     Open steps can still be done meanwhile.
     """
-    rule = _require_deadline_change_rule(case.procedure.suspension, "suspension")
+    rule = _require_rule_allowing_deadline_change(case.procedure.suspension, "suspension")
     _require_may_change_deadlines(case, caller, rule, at)
     if suspension := _find_active_suspension(case, at):
         raise refusals.CaseAlreadySuspended(until=case.format_local_time(suspension[1].until), paragraph=rule.paragraph)
     if until <= at:
         raise refusals.SuspensionEndsBeforeStart(begins=case.format_local_time(at), until=case.format_local_time(until))
     return CaseSuspended(
-        happened_at=at, rests_on=case.handover_dependency_ids, until=until, reason=_as_personal_data(case, reason)
+        happened_at=at,
+        rests_on=case.handover_dependency_ids,
+        until=until,
+        reason=_mark_text_as_personal_data(case, reason),
     )
 
 
 def resume_case(case: Case, caller: Caller, reason: str, at: datetime) -> CaseResumed:
     """Return the event that resumes a suspended case before the planned end of the suspension."""
-    rule = _require_deadline_change_rule(case.procedure.suspension, "suspension")
+    rule = _require_rule_allowing_deadline_change(case.procedure.suspension, "suspension")
     _require_may_change_deadlines(case, caller, rule, at)
     suspension = _find_active_suspension(case, at)
     if suspension is None:
@@ -50,7 +53,7 @@ def resume_case(case: Case, caller: Caller, reason: str, at: datetime) -> CaseRe
         happened_at=at,
         rests_on=case.handover_dependency_ids,
         stopped_by=suspension[0].id,
-        reason=_as_personal_data(case, reason),
+        reason=_mark_text_as_personal_data(case, reason),
     )
 
 
@@ -59,7 +62,7 @@ def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reaso
 
     The new time limit runs from the same start as the old one.
     """
-    rule = _require_deadline_change_rule(case.procedure.extension, "extension")
+    rule = _require_rule_allowing_deadline_change(case.procedure.extension, "extension")
     _require_may_change_deadlines(case, caller, rule, at)
     open_step = next((o for o in case.progress.open_steps if o.action.code == action), None)
     deadline = case.calculate_deadline(open_step) if open_step else None
@@ -82,11 +85,11 @@ def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reaso
         action=action,
         term={term.unit: term.count},
         was_due=deadline.at,
-        reason=_as_personal_data(case, reason),
+        reason=_mark_text_as_personal_data(case, reason),
     )
 
 
-def _require_deadline_change_rule(rule: DeadlineChangeRuleT | None, rule_name: str) -> DeadlineChangeRuleT:
+def _require_rule_allowing_deadline_change(rule: DeadlineChangeRuleT | None, rule_name: str) -> DeadlineChangeRuleT:
     if rule is None:
         raise refusals.OperationNotAllowedByProcedure(what=rule_name)
     return rule
@@ -115,5 +118,5 @@ def _find_active_suspension(case: Case, at: datetime) -> tuple[CaseEvent, CaseSu
     return next((pair for pair in suspensions if at < pair[1].until), None)
 
 
-def _as_personal_data(case: Case, text: str) -> Personal:
+def _mark_text_as_personal_data(case: Case, text: str) -> Personal:
     return Personal(person=case.person, text=text)

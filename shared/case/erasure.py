@@ -26,12 +26,16 @@ async def blank_stored_events_of_erased_persons(work: UnitOfWork, rows: Iterable
         event_type = topic_of(row.source_service, row.type, row.meta).fact
         if issubclass(event_type, SensitiveModel):
             with suppress(EventDependencyMissing):  # the case has not arrived yet
-                if blanks := await _find_blanks(work, row, event_type.model_validate_json(row.data)):
+                if blanks := await _find_blank_values_for_erased_fields(
+                    work, row, event_type.model_validate_json(row.data)
+                ):
                     blanked[row.id] = to_json(from_json(row.data) | blanks).decode()
     return blanked
 
 
-async def _find_blanks(work: UnitOfWork, row: EventRow, event: SensitiveModel) -> dict[str, object]:
+async def _find_blank_values_for_erased_fields(
+    work: UnitOfWork, row: EventRow, event: SensitiveModel
+) -> dict[str, object]:
     """Return the blank values that replace the event's sensitive fields, or nothing if its owner was not erased."""
     owner = event.get_data_owner() or (await load_case(work, row.subject or "")).data_owner
     await work.load_person_keys([owner.person])

@@ -4,7 +4,7 @@ from typing import Literal, NamedTuple
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.questions import list_questions
+from shared.case.questions import list_questions_to_agencies
 from shared.contracts.intake import ApplicationAdmitted
 from shared.contracts.questions import FEE_QUESTION, QuestionAnswered
 
@@ -30,7 +30,7 @@ def find_fee_status(case: Case) -> FeeStatus | None:
     """
     if case.procedure.fee is None or case.is_erased or case.registered.anew_of:
         return None
-    questions = [question for question in list_questions(case) if question.asked.question == FEE_QUESTION]
+    questions = [question for question in list_questions_to_agencies(case) if question.asked.question == FEE_QUESTION]
     answers = {answer.answer for question in questions for answer in question.answers}
     state: FeeState = "paid" if "yes" in answers else "unpaid" if "no" in answers else "unconfirmed"
     return FeeStatus(questions[-1].asked.amount if questions else None, state)

@@ -12,7 +12,7 @@ from shared.kernel.store.event_store import EventRow
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, ReferenceAmount
 
 
-def make_reference_amounts_event_subject(act: str) -> str:
+def build_subject_id_for_reference_amounts(act: str) -> str:
     return f"figures:{act}"
 
 
@@ -21,7 +21,7 @@ async def load_entered_reference_amounts(work: UnitOfWork, act: str) -> Operator
 
     They are keyed by code, then by the date from which each value applies.
     """
-    return collect_reference_amounts(await work.load_events(make_reference_amounts_event_subject(act)))
+    return collect_reference_amounts(await work.load_events(build_subject_id_for_reference_amounts(act)))
 
 
 def collect_reference_amounts(rows: Iterable[EventRow]) -> OperatorEnteredReferenceAmounts:

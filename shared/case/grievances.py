@@ -4,16 +4,16 @@ from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.complaint_period import (
     calculate_complaint_deadline,
+    find_contestable_benefit_stop,
     find_contestable_decision,
-    find_contestable_stop,
     find_decision_event,
 )
 from shared.case.complaints import find_benefit_stop_in_force
-from shared.case.successors import find_cancellation, find_grant_replacement
+from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
 from shared.contracts.complaints import ComplaintSubject
 
 
@@ -28,22 +28,22 @@ class Grievance(NamedTuple):
     complain_by: datetime | None = None
 
 
-def list_contestable_acts(case: Case) -> list[Grievance]:
+def list_contestable_decisions(case: Case) -> list[Grievance]:
     """Return what the applicant can complain of now: a stop of their benefit, and the decision on their application.
 
     Each is included only if it is in force and the applicant has been told of it.
     """
-    if case.is_erased or is_disowned(case):
+    if case.is_erased or is_annulment_pending_or_done(case):
         return []
     acts = []
     if (
         (stopped := find_benefit_stop_in_force(case))
-        and (stop := find_contestable_stop(case))
-        and not find_grant_replacement(case)
+        and (stop := find_contestable_benefit_stop(case))
+        and not find_grant_replaced_event(case)
     ):
         acts.append(Grievance("stop", stopped.id, calculate_complaint_deadline(case, stop)))
     is_withdrawn = case.progress.ended is not None and case.progress.ended.outcome == "withdrawn"
     decided, decision = find_decision_event(case), find_contestable_decision(case)
-    if decided and decision and decision.told_at and not (is_withdrawn or find_cancellation(case)):
+    if decided and decision and decision.told_at and not (is_withdrawn or find_decision_cancelled_event(case)):
         acts.append(Grievance("decision", decided.id, calculate_complaint_deadline(case, decision)))
     return acts

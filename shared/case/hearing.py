@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Literal
 from uuid import UUID
 
-from shared.case.award import is_protocol_final
+from shared.case.award import is_sitting_protocol_final
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.contracts.hearing import (
@@ -21,7 +21,7 @@ from shared.contracts.hearing import (
     RefusalIntended,
 )
 
-MAX_OBJECTIONS = 20
+MAX_OBJECTIONS_TO_REFUSAL = 20
 """The maximum number of objections that an applicant can make to the intended refusal in one step."""
 HearingState = Literal["open", "refused", "granted", "lapsed"]
 """`granted` includes an admission after a check. A hearing has `lapsed` if the case went on or ended otherwise."""
@@ -71,12 +71,12 @@ class Hearing:
         return self.state == "open"
 
     @property
-    def heard_at(self) -> datetime:
+    def earliest_refusal_time(self) -> datetime:
         """The first instant at which the office may refuse: `refuse_from`, or the earlier time at which the applicant waived."""
         return min(self.refuse_from, self.waiver.happened_at) if self.waiver else self.refuse_from
 
 
-def list_announcements(case: Case) -> list[tuple[CaseEvent, RefusalIntended]]:
+def list_refusal_announcements(case: Case) -> list[tuple[CaseEvent, RefusalIntended]]:
     """Return the case's announcements of an intended refusal, oldest first.
 
     The intake service's announcements come first, because its check of the application precedes every other decision.
@@ -86,9 +86,9 @@ def list_announcements(case: Case) -> list[tuple[CaseEvent, RefusalIntended]]:
     return sorted(timely, key=lambda pair: (pair[0].source != "intake", pair[0].version))
 
 
-def find_hearing(case: Case) -> Hearing | None:
+def find_latest_hearing(case: Case) -> Hearing | None:
     """Return the hearing of the latest announcement, or None if no refusal was ever announced in the case."""
-    if not (announcements := list_announcements(case)):
+    if not (announcements := list_refusal_announcements(case)):
         return None
     announcement, intent = announcements[-1]
     events = sorted(case.events.values(), key=lambda e: e.version)
@@ -97,7 +97,11 @@ def find_hearing(case: Case) -> Hearing | None:
     periods = next((body for body in reversed(replies) if isinstance(body, AnnouncementDelivered)), intent)
     same_step = {event.id for event, body in announcements if body.refusing_step == intent.refusing_step}
     state = _find_hearing_state(case, intent, later)
-    answers = {} if state == "granted" else _collect_answers([e for e in events if e.source == announcement.source])
+    answers = (
+        {}
+        if state == "granted"
+        else _collect_answers_to_objections([e for e in events if e.source == announcement.source])
+    )
     return Hearing(
         announcement=announcement,
         intent=intent,
@@ -115,7 +119,7 @@ def find_hearing(case: Case) -> Hearing | None:
     )
 
 
-def list_hearing_scans(case: Case) -> list[str]:
+def list_hearing_file_digests(case: Case) -> list[str]:
     """Return the digests of the files that were attached to objections and waivers."""
     bodies = (event.body for event in sorted(case.events.values(), key=lambda e: e.version))
     return [digest for body in bodies if isinstance(body, ApplicantObjected | HearingWaived) for digest in body.scans]
@@ -130,7 +134,7 @@ def _find_hearing_state(case: Case, intent: RefusalIntended, later: Sequence[Cas
     if any(outcome != "refused" for outcome in outcomes):
         return "granted"
     if intent.sitting:
-        if is_protocol_final(case):
+        if is_sitting_protocol_final(case):
             return "refused"
     elif outcomes:
         return "refused"
@@ -139,7 +143,7 @@ def _find_hearing_state(case: Case, intent: RefusalIntended, later: Sequence[Cas
     return "lapsed" if case.progress.ended else "open"
 
 
-def _collect_answers(events: Sequence[CaseEvent]) -> dict[UUID, ObjectionAnswer]:
+def _collect_answers_to_objections(events: Sequence[CaseEvent]) -> dict[UUID, ObjectionAnswer]:
     """Return the officials' answers by the id of the objection.
 
     A corrected refusal's answers replace the earlier ones.

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from shared.case import hearing_refusals as refusals
 from shared.case.case import Case
-from shared.case.hearing import Hearing, find_hearing
+from shared.case.hearing import Hearing, find_latest_hearing
 from shared.case.hearing_periods import calculate_hearing_periods, find_applicable_hearing_rule
 from shared.case.policies import Policy, PolicySettings, load_policies
 from shared.contracts.hearing import AnnouncementDelivered, ObjectionAnswer, RefusalIntended
@@ -14,7 +14,7 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import HearingRule, find_hearing_rule
 
-MAX_DELIVERY_DAYS = 60
+MAX_DAYS_TO_DELIVER_ANNOUNCEMENT = 60
 """The maximum time from announcing a refusal to its delivery. A later date is rejected, as a typo could not be undone."""
 
 
@@ -23,7 +23,7 @@ def is_hearing_required(case: Case, policies: PolicySettings, at: datetime) -> b
     return policies.is_on(Policy.HEARING, case.registered.provider) and _is_hearing_owed_by_law(case, at)
 
 
-async def load_is_hearing_required(work: UnitOfWork, case: Case, at: datetime) -> bool:
+async def check_whether_hearing_required(work: UnitOfWork, case: Case, at: datetime) -> bool:
     """Return whether a refusal that is dated `at` needs a hearing.
 
     Load the policies only if the law provides for one.
@@ -38,11 +38,11 @@ def _is_hearing_owed_by_law(case: Case, at: datetime) -> bool:
     """
     if find_applicable_hearing_rule(case.procedure, case.calendar.to_local_date(at)):
         return True
-    hearing = find_hearing(case)
+    hearing = find_latest_hearing(case)
     return hearing is not None and hearing.is_open
 
 
-def build_refusal_intent(
+def build_intended_refusal_event(
     case: Case,
     step: str,
     ground: str,
@@ -57,8 +57,8 @@ def build_refusal_intent(
     The event is always dated now, because an earlier date would shorten the time to object. The caller adds the code of
     the announcement's document. After a vote, the caller must record the ApplicationDecided event first.
     """
-    told_at = _resolve_delivery_time(case, now, told_at or now)
-    periods = calculate_hearing_periods(_get_rule_of_announcement(case, now), case.calendar, told_at)
+    told_at = _resolve_announcement_delivery_time(case, now, told_at or now)
+    periods = calculate_hearing_periods(_get_hearing_rule_at_announcement(case, now), case.calendar, told_at)
     return RefusalIntended(
         happened_at=now,
         rests_on=case.handover_dependency_ids,
@@ -72,14 +72,14 @@ def build_refusal_intent(
     )
 
 
-def build_announcement_delivery(case: Case, told_at: datetime, now: datetime) -> AnnouncementDelivered:
+def build_announcement_delivered_event(case: Case, told_at: datetime, now: datetime) -> AnnouncementDelivered:
     """Build the event that records when an announced refusal reached the applicant, and recounts the time to object from then."""
     hearing = require_open_hearing(case)
     announced_at = hearing.intent.happened_at
-    told_at = _resolve_delivery_time(case, announced_at, told_at)
+    told_at = _resolve_announcement_delivery_time(case, announced_at, told_at)
     if case.calendar.to_local_date(told_at) < case.calendar.to_local_date(hearing.told_at):
         raise refusals.DeliveryTooEarly(earliest=case.format_local_time(hearing.told_at))
-    periods = calculate_hearing_periods(_get_rule_of_announcement(case, announced_at), case.calendar, told_at)
+    periods = calculate_hearing_periods(_get_hearing_rule_at_announcement(case, announced_at), case.calendar, told_at)
     return AnnouncementDelivered(
         happened_at=now,
         rests_on=case.handover_dependency_ids,
@@ -90,42 +90,42 @@ def build_announcement_delivery(case: Case, told_at: datetime, now: datetime) ->
     )
 
 
-def _get_rule_of_announcement(case: Case, announced_at: datetime) -> HearingRule:
+def _get_hearing_rule_at_announcement(case: Case, announced_at: datetime) -> HearingRule:
     if (rule := find_hearing_rule(case.calendar.to_local_date(announced_at))) is None:
         raise refusals.HearingNotRequired
     return rule
 
 
-def _resolve_delivery_time(case: Case, announced_at: datetime, told_at: datetime) -> datetime:
+def _resolve_announcement_delivery_time(case: Case, announced_at: datetime, told_at: datetime) -> datetime:
     """Validate and return the time at which, according to an official, an announced refusal reached the applicant.
 
     A time on the day of the announcement but before it is accepted, and is replaced by the time of the announcement.
     """
     if case.calendar.to_local_date(told_at) < case.calendar.to_local_date(announced_at):
         raise refusals.DeliveryTooEarly(earliest=case.format_local_time(announced_at))
-    if told_at > announced_at + timedelta(days=MAX_DELIVERY_DAYS):
-        raise refusals.DeliveryTooLate(days=MAX_DELIVERY_DAYS)
+    if told_at > announced_at + timedelta(days=MAX_DAYS_TO_DELIVER_ANNOUNCEMENT):
+        raise refusals.DeliveryTooLate(days=MAX_DAYS_TO_DELIVER_ANNOUNCEMENT)
     return max(told_at, announced_at)
 
 
 def require_open_hearing(case: Case) -> Hearing:
     """Return the hearing in which the applicant can still object. Raise CaseEnded, NoRefusalAnnounced or HearingOver."""
     case.require_case_not_ended()
-    if (hearing := find_hearing(case)) is None:
+    if (hearing := find_latest_hearing(case)) is None:
         raise refusals.NoRefusalAnnounced
     if not hearing.is_open:
         raise refusals.HearingOver
     return hearing
 
 
-async def require_no_correction_heard(work: UnitOfWork, case: Case, step: str) -> None:
+async def require_no_open_hearing_on_decision(work: UnitOfWork, case: Case, step: str) -> None:
     """Raise CorrectionBeingHeard if `step` would make a decision final while a hearing about changing it to a refusal is open."""
-    hearing = find_hearing(case)
+    hearing = find_latest_hearing(case)
     if hearing is None or not hearing.is_open or hearing.intent.sitting:
         return
     decision = hearing.intent.refusing_step
     is_made_final = decision in case.procedure.preceding_steps[step] and case.progress.get_step_completion(decision)
-    if is_made_final and await load_is_hearing_required(work, case, work.now):
+    if is_made_final and await check_whether_hearing_required(work, case, work.now):
         raise refusals.CorrectionBeingHeard
 
 
@@ -134,7 +134,7 @@ def find_hearing_of_refusal(case: Case, step: str) -> Hearing | None:
 
     A hearing that has ended in a refusal still applies, so that correcting the refusal needs no new hearing.
     """
-    hearing = find_hearing(case)
+    hearing = find_latest_hearing(case)
     return (
         hearing if hearing and hearing.intent.refusing_step == step and hearing.state in ("open", "refused") else None
     )
@@ -151,7 +151,7 @@ def require_applicant_heard(
     hearing = find_hearing_of_refusal(case, step)
     objections = hearing.objections if hearing else ()
     if is_required:
-        _require_periods_over(case, hearing, ground, at)
+        _require_objection_period_over(case, hearing, ground, at)
         if unanswered := [objection for objection in objections if not answers.get(objection.id)]:
             raise refusals.ObjectionNotAnswered(received=case.format_local_time(unanswered[0].body.happened_at))
     if answers.keys() - {objection.id for objection in objections}:
@@ -164,10 +164,10 @@ def require_applicant_heard(
     )
 
 
-def _require_periods_over(case: Case, hearing: Hearing | None, ground: str, at: datetime) -> None:
+def _require_objection_period_over(case: Case, hearing: Hearing | None, ground: str, at: datetime) -> None:
     if hearing is None:
         raise refusals.RefusalNotAnnounced
     if hearing.intent.ground != ground:
         raise refusals.GroundNotAnnounced
-    if at < hearing.heard_at:
-        raise refusals.NotHeardYet(refuse_from=case.format_local_time(hearing.heard_at))
+    if at < hearing.earliest_refusal_time:
+        raise refusals.NotHeardYet(refuse_from=case.format_local_time(hearing.earliest_refusal_time))

@@ -13,7 +13,7 @@ from shared.calendar.term import Term
 from shared.procedure.format import Procedure
 from shared.procedure.general_law import HearingRule, find_hearing_rule
 
-NOMINAL_DAYS_BY_UNIT = {"minutes": 1 / 480, "hours": 1 / 8, "working_days": 1, "days": 1, "months": 30}
+APPROXIMATE_DAYS_BY_TIME_UNIT = {"minutes": 1 / 480, "hours": 1 / 8, "working_days": 1, "days": 1, "months": 30}
 """Rough lengths in days (assumed), for comparing two time limits that are stated in different units."""
 
 
@@ -31,7 +31,9 @@ def find_applicable_hearing_rule(procedure: Procedure, day: date) -> HearingRule
     rule = find_hearing_rule(day)
     if rule is None or procedure.people:
         return None
-    is_short = procedure.total and _count_nominal_days(procedure.total.term) < _count_nominal_days(rule.not_under)
+    is_short = procedure.total and _estimate_time_limit_in_days(procedure.total.term) < _estimate_time_limit_in_days(
+        rule.not_under
+    )
     return None if is_short else rule
 
 
@@ -46,7 +48,7 @@ def calculate_hearing_periods(rule: HearingRule, calendar: Calendar, told_at: da
     return HearingPeriods(object_until, max(object_until, calendar.get_working_intervals(last_day)[0].begin))
 
 
-def calculate_last_day_to_announce(procedure: Procedure, calendar: Calendar, due: datetime) -> date | None:
+def calculate_last_day_to_announce_refusal(procedure: Procedure, calendar: Calendar, due: datetime) -> date | None:
     """Return the last working day on which an announcement lets the refusal be made by `due`.
 
     Return None if the law gives this refusal no hearing. The caller checks the provider's policy.
@@ -54,15 +56,15 @@ def calculate_last_day_to_announce(procedure: Procedure, calendar: Calendar, due
     day = calendar.to_local_date(due)
     if (rule := find_applicable_hearing_rule(procedure, day)) is None:
         return None
-    while not calendar.is_working_day(day) or _calculate_refusal_time(rule, calendar, day) > due:
+    while not calendar.is_working_day(day) or _calculate_earliest_refusal_time(rule, calendar, day) > due:
         day -= timedelta(days=1)
     return day
 
 
 @lru_cache(1_000)
-def _calculate_refusal_time(rule: HearingRule, calendar: Calendar, announced_on: date) -> datetime:
+def _calculate_earliest_refusal_time(rule: HearingRule, calendar: Calendar, announced_on: date) -> datetime:
     return calculate_hearing_periods(rule, calendar, datetime.combine(announced_on, time(), calendar.zone)).refuse_from
 
 
-def _count_nominal_days(term: Term) -> float:
-    return term.count * NOMINAL_DAYS_BY_UNIT[term.unit]
+def _estimate_time_limit_in_days(term: Term) -> float:
+    return term.count * APPROXIMATE_DAYS_BY_TIME_UNIT[term.unit]

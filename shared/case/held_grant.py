@@ -7,14 +7,14 @@ Process-Related Code.
 from decimal import Decimal
 
 from shared.case.case import Case
-from shared.case.competition import find_call
+from shared.case.competition import find_call_for_applications
 from shared.case.payment_status import get_granted_benefit
-from shared.case.successors import find_last_decision, is_closed_for_successor
+from shared.case.successors import find_last_decision, is_closed_after_successful_complaint
 from shared.contracts.commission import Giving
 from shared.contracts.successors import HeldGrant
 from shared.refusal import Refused
 
-OUTCOMES_WITHOUT_CONTRACT = ("declined", "closed")
+CASE_OUTCOMES_WITHOUT_CONTRACT = ("declined", "closed")
 
 
 class RefusalAfterOwnComplaint(Refused):
@@ -35,7 +35,7 @@ class ShorterThanBefore(Refused):
     param_names = ("last",)
 
 
-def find_held_grant(case: Case) -> HeldGrant | None:
+def find_grant_held_by_applicant(case: Case) -> HeldGrant | None:
     """Return what this ended case and its predecessors have granted the applicant, or None if they granted nothing.
 
     A successor case may not give less. That also holds for a grant whose contract was never signed, unless applicants
@@ -45,8 +45,12 @@ def find_held_grant(case: Case) -> HeldGrant | None:
     if ended is None:
         return earlier
     is_granted = bool(decision and decision.step and decision.step.outcome == "granted" and ended.outcome != "refused")
-    is_unsigned = ended.outcome in OUTCOMES_WITHOUT_CONTRACT
-    if (is_unsigned or not is_granted) and _do_applicants_compete(case) and not is_closed_for_successor(case):
+    is_unsigned = ended.outcome in CASE_OUTCOMES_WITHOUT_CONTRACT
+    if (
+        (is_unsigned or not is_granted)
+        and _do_applicants_compete_for_money(case)
+        and not is_closed_after_successful_complaint(case)
+    ):
         return earlier.model_copy(update={"sum": earlier.contracted}) if earlier and earlier.is_in_force else None
     if not is_granted or case.procedure.people:
         return earlier
@@ -58,8 +62,8 @@ def find_held_grant(case: Case) -> HeldGrant | None:
     return HeldGrant(sum=amount, contracted=amount)
 
 
-def _do_applicants_compete(case: Case) -> bool:
-    return bool(case.procedure.scores or ((call := find_call(case)) and call.tenge))
+def _do_applicants_compete_for_money(case: Case) -> bool:
+    return bool(case.procedure.scores or ((call := find_call_for_applications(case)) and call.tenge))
 
 
 def require_no_earlier_grant(case: Case) -> None:
@@ -68,25 +72,25 @@ def require_no_earlier_grant(case: Case) -> None:
         raise RefusalAfterOwnComplaint(number=case.registered.predecessors[-1].number)
 
 
-def require_sum_not_less(case: Case, granted: str) -> None:
+def require_sum_not_less_than_before(case: Case, granted: str) -> None:
     """Raise LessThanBefore if this case repeats a cancelled decision that had granted more than `granted` tenge."""
     held = case.registered.held
     if held and held.sum and Decimal(granted) < Decimal(held.sum):
         raise LessThanBefore(least=held.sum)
 
 
-def require_benefit_not_less(case: Case, benefit: Giving) -> None:
+def require_benefit_not_less_than_before(case: Case, benefit: Giving) -> None:
     """Raise LessThanBefore or ShorterThanBefore if the benefit is smaller or ends sooner than under the cancelled decision.
 
     Money and a non-cash right cannot be compared, so neither may replace the other.
     """
-    require_sum_not_less(case, benefit.total)
+    require_sum_not_less_than_before(case, benefit.total)
     held = case.registered.held
     if held and held.last and (benefit.last is None or benefit.last < held.last):
         raise ShorterThanBefore(last=held.last)
 
 
-def require_vote_not_worse(case: Case) -> None:
+def require_vote_not_worse_than_before(case: Case) -> None:
     """Raise RefusalAfterOwnComplaint or LessThanBefore if a commission's vote gives less than the cancelled decision did.
 
     A negative vote is allowed only if it is advice on a sum of money, because the deciding official can still grant the
@@ -95,6 +99,6 @@ def require_vote_not_worse(case: Case) -> None:
     if not case.registered.held or (vote := case.standing_vote) is None or vote.step is None:
         return
     if vote.step.outcome == "granted" and vote.sum:
-        require_sum_not_less(case, vote.sum)
+        require_sum_not_less_than_before(case, vote.sum)
     elif vote.step.outcome == "refused" and (case.procedure.gives or not case.get_steps_of_kind("determine")):
         require_no_earlier_grant(case)

@@ -13,13 +13,13 @@ from shared.calendar.deadline import compute_deadline
 from shared.case.case import Case
 from shared.case.events import CaseEvent, CaseEventSet
 from shared.case.progress import OpenStep, StepEvaluator, is_step_unreachable
-from shared.case.total_deadline import get_current_total_deadline
+from shared.case.total_deadline import get_overall_case_deadline
 from shared.identity.roles import Role
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, TrilingualName
 from shared.procedure.kinds import DEADLINE_BESIDE_STEPS_CODES
 from shared.texts.texts import load_display_names
 
-TOTAL_LIMIT_CODE = "total"
+OVERALL_TIME_LIMIT_CODE = "total"
 """Stands in place of an action's code for the time limit of the whole service."""
 
 
@@ -27,7 +27,7 @@ TOTAL_LIMIT_CODE = "total"
 class TimeLimit:
     """A time limit that has started for the offices that handle a case.
 
-    - `action`: the action's code, or `TOTAL_LIMIT_CODE`.
+    - `action`: the action's code, or `OVERALL_TIME_LIMIT_CODE`.
     - `done_at`: when the action was completed.
     - `stopped_at`: when the limit stopped running. That is `done_at`, or else the end of the case, or the time at which
       the step that started the limit was undone.
@@ -43,7 +43,7 @@ class TimeLimit:
         return self.stopped_at is None
 
     @property
-    def is_kept(self) -> bool:
+    def is_deadline_met(self) -> bool:
         """Whether the time limit stopped running by its deadline, so that it can no longer be missed."""
         return self.stopped_at is not None and self.stopped_at <= self.due
 
@@ -64,9 +64,9 @@ def _calculate_time_limits(case: Case) -> list[TimeLimit]:
         limit
         for action in case.procedure.actions
         if action.term or action.other_terms or action.until
-        for limit in _iter_action_limits(case, evaluator, action)
+        for limit in _iter_time_limits_of_action(case, evaluator, action)
     ]
-    return sorted([*limits, *_iter_total_limit(case, evaluator)], key=lambda limit: limit.due)
+    return sorted([*limits, *_iter_overall_time_limit(case, evaluator)], key=lambda limit: limit.due)
 
 
 def find_decision_deadline(case: Case, limits: Iterable[TimeLimit]) -> datetime | None:
@@ -82,12 +82,12 @@ def find_outcome_deadline(case: Case, step: ProcedureStep, outcome: str) -> date
     """
     if (started := case.progress.get_open_step(step.code)) is None:
         evaluator = StepEvaluator(case.procedure, CaseEventSet(case.events.values()), case.progress.effective_events)
-        started = _build_started_step(evaluator, case.get_step_action(step.code), step)
+        started = _build_step_as_if_open(evaluator, case.get_step_action(step.code), step)
     deadline = case.calculate_deadline(started, outcome)
     return deadline.at if deadline else None
 
 
-def list_limits_beyond_open_steps(case: Case, limits: Iterable[TimeLimit]) -> list[TimeLimit]:
+def list_time_limits_without_open_step(case: Case, limits: Iterable[TimeLimit]) -> list[TimeLimit]:
     """Return the running time limits that belong to no open step, such as the limit for the whole service or for a later step."""
     step_deadlines = {(o.action.code, case.get_step_deadline(o.step.code)) for o in case.progress.open_steps}
     return [limit for limit in limits if limit.is_running and (limit.action, limit.due) not in step_deadlines]
@@ -98,10 +98,10 @@ def get_time_limit_title(procedure: Procedure, action: str) -> TrilingualName:
     if action in DEADLINE_BESIDE_STEPS_CODES:
         return TrilingualName(**load_display_names("deadlines")[action].model_dump())
     titles = (prescribed.title for prescribed in procedure.actions if prescribed.code == action)
-    return next(titles, None) or TrilingualName(**load_display_names("register")[TOTAL_LIMIT_CODE].model_dump())
+    return next(titles, None) or TrilingualName(**load_display_names("register")[OVERALL_TIME_LIMIT_CODE].model_dump())
 
 
-def _list_remaining_steps(case: Case, action: PrescribedAction) -> list[ProcedureStep]:
+def _list_remaining_steps_of_action(case: Case, action: PrescribedAction) -> list[ProcedureStep]:
     """Return the steps of an action that people have yet to do, including those that are not open yet."""
     progress = case.progress
     return [
@@ -113,16 +113,16 @@ def _list_remaining_steps(case: Case, action: PrescribedAction) -> list[Procedur
     ]
 
 
-def _iter_action_limits(case: Case, evaluator: StepEvaluator, action: PrescribedAction) -> Iterator[TimeLimit]:
-    progress, remaining = case.progress, _list_remaining_steps(case, action)
+def _iter_time_limits_of_action(case: Case, evaluator: StepEvaluator, action: PrescribedAction) -> Iterator[TimeLimit]:
+    progress, remaining = case.progress, _list_remaining_steps_of_action(case, action)
     done = [c for c in progress.done if c.action is action and not c.step.automatic]
     steps = [*(c.step for c in done), *remaining]
     if all(step.role == Role.APPLICANT for step in steps):
         return
-    last_step, started = steps[-1], _build_started_step(evaluator, action, (remaining or steps)[0])
-    completions = _list_completion_events(evaluator, last_step)
-    yield from _iter_superseded_limits(case, evaluator, started, completions)
-    if (due := _find_deadline(case, evaluator, started, None if remaining else done[-1].events[-1])) is None:
+    last_step, started = steps[-1], _build_step_as_if_open(evaluator, action, (remaining or steps)[0])
+    completions = _list_step_completion_events(evaluator, last_step)
+    yield from _iter_time_limits_missed_before_restart(case, evaluator, started, completions)
+    if (due := _find_action_deadline(case, evaluator, started, None if remaining else done[-1].events[-1])) is None:
         return
     # A step that was once done on time stays so, even if it is reopened or corrected.
     on_time = (e.at for e in completions if e.at <= due and e.step and e.step.since == started.since)
@@ -130,32 +130,30 @@ def _iter_action_limits(case: Case, evaluator: StepEvaluator, action: Prescribed
     yield TimeLimit(action.code, due, done_at, done_at or (progress.ended.at if progress.ended else None))
 
 
-def _build_started_step(evaluator: StepEvaluator, action: PrescribedAction, step: ProcedureStep) -> OpenStep:
+def _build_step_as_if_open(evaluator: StepEvaluator, action: PrescribedAction, step: ProcedureStep) -> OpenStep:
     """Describe a step as if it were open, so that its deadline can be calculated."""
-    since, until = evaluator.resolve_time_limit_bounds(action, step)
+    since, until = evaluator.resolve_time_limit_start_and_due_day(action, step)
     return OpenStep(step, action, (), since, (), until)
 
 
-def _list_completion_events(evaluator: StepEvaluator, step: ProcedureStep) -> list[CaseEvent]:
+def _list_step_completion_events(evaluator: StepEvaluator, step: ProcedureStep) -> list[CaseEvent]:
     """Return the event with which each round of a step was completed, including rounds that were undone."""
-    times = evaluator.list_completion_times(step.code)
+    times = evaluator.list_step_completion_times(step.code)
     events = evaluator.events.get_events_for_step(step.code)
     return [e for e in events if e.at in times and e.step and not e.step.undone]
 
 
-def _find_deadline(
+def _find_action_deadline(
     case: Case, evaluator: StepEvaluator, started: OpenStep, completion: CaseEvent | None
 ) -> datetime | None:
     """Return the deadline that counts for an action. A completed action keeps the deadline that it had."""
     due = completion.step.due if completion and completion.step else None
     if due is None and (deadline := case.calculate_deadline(started)):
         due = deadline.at
-    return min(filter(None, (due, _find_deadline_missed_before_replacement(case, evaluator, started))), default=None)
+    return min(filter(None, (due, _find_missed_original_deadline(case, evaluator, started))), default=None)
 
 
-def _find_deadline_missed_before_replacement(
-    case: Case, evaluator: StepEvaluator, started: OpenStep
-) -> datetime | None:
+def _find_missed_original_deadline(case: Case, evaluator: StepEvaluator, started: OpenStep) -> datetime | None:
     """Return the action's usual deadline if it had already passed when an outcome brought another time limit.
 
     Otherwise an office could erase a delay, for example by sending an inquiry to another body.
@@ -170,11 +168,11 @@ def _find_deadline_missed_before_replacement(
     if not replacement_times:
         return None
     usual_action = started.action.model_copy(update={"other_terms": ()})
-    usual = case.calculate_deadline(_build_started_step(evaluator, usual_action, started.step))
+    usual = case.calculate_deadline(_build_step_as_if_open(evaluator, usual_action, started.step))
     return usual.at if usual and usual.at < min(replacement_times) else None
 
 
-def _iter_superseded_limits(
+def _iter_time_limits_missed_before_restart(
     case: Case, evaluator: StepEvaluator, started: OpenStep, completions: list[CaseEvent]
 ) -> Iterator[TimeLimit]:
     """Yield an action's earlier deadlines that were missed.
@@ -184,7 +182,7 @@ def _iter_superseded_limits(
     action = started.action
     if action.runs_from is None or (start_step := action.runs_from.latest) is None:
         return
-    starts = evaluator.list_completion_times(start_step)
+    starts = evaluator.list_step_completion_times(start_step)
     grounds = {start_step, *case.procedure.preceding_steps[start_step]}
     undone = [e.at for e in evaluator.events.ordered if e.step and e.step.undone and e.step.step in grounds]
     for since in sorted(set(starts[:-1] if evaluator.get_step_completion(start_step) else starts)):
@@ -195,14 +193,14 @@ def _iter_superseded_limits(
             yield TimeLimit(action.code, deadline.at, done_at, done_at or superseded_at)
 
 
-def _iter_total_limit(case: Case, evaluator: StepEvaluator) -> Iterator[TimeLimit]:
+def _iter_overall_time_limit(case: Case, evaluator: StepEvaluator) -> Iterator[TimeLimit]:
     total, ended = case.procedure.total, case.progress.ended
     if total is None:
         return
-    due = get_current_total_deadline(case)[0]
+    due = get_overall_case_deadline(case)[0]
     if due is None and (since := evaluator.resolve_time_limit_start(total.runs_from, "")):
         due = compute_deadline(since, total.term, case.calendar, case.progress.pauses).at
     if due:
         is_completed = ended is not None and ended.ending_event.body.ends in (None, "refused")
         stopped_at = ended.at if ended else None
-        yield TimeLimit(TOTAL_LIMIT_CODE, due, stopped_at if is_completed else None, stopped_at)
+        yield TimeLimit(OVERALL_TIME_LIMIT_CODE, due, stopped_at if is_completed else None, stopped_at)

@@ -18,7 +18,7 @@ class Official(BaseModel):
     name: str = Field(description="A dash if the name was erased", examples=["Ерлан Сағатов"])
 
 
-async def load_officials(work: UnitOfWork, accounts: Collection[UUID]) -> dict[UUID, Official]:
+async def load_names_of_officials(work: UnitOfWork, accounts: Collection[UUID]) -> dict[UUID, Official]:
     """Load the names of these accounts in one query.
 
     No read model of cases stores names, so an erased official's name disappears everywhere.
@@ -44,7 +44,7 @@ async def load_official_name(work: UnitOfWork, account: UUID | None) -> str | No
     )
 
 
-async def load_official_numbers(work: UnitOfWork, accounts: Collection[UUID]) -> dict[UUID, str]:
+async def load_iins_of_officials(work: UnitOfWork, accounts: Collection[UUID]) -> dict[UUID, str]:
     """Load the IINs of these officials in one query. An account is left out if its IIN was erased or not published."""
     await work.prefetch_events(map(str, accounts))
     numbers = {}

@@ -6,7 +6,9 @@ from shared.case.case import Case
 from shared.case.progress import OpenStep
 
 
-def was_completed_on_time(case: Case, open_step: OpenStep, due: datetime, part: str | None = None) -> bool:
+def was_reopened_step_completed_on_time(
+    case: Case, open_step: OpenStep, due: datetime, part: str | None = None
+) -> bool:
     """Return whether a reopened step had been completed on time before it was reopened.
 
     Such a step does not count as overdue. An earlier completion counts only if its time limit started at the same time
@@ -26,12 +28,16 @@ def was_completed_on_time(case: Case, open_step: OpenStep, due: datetime, part: 
     return timely_parts.issuperset({part} if part else open_step.missing_parts or {None})
 
 
-def get_overdue_time(case: Case, open_step: OpenStep, part: str | None = None) -> datetime | None:
+def get_time_when_step_becomes_overdue(case: Case, open_step: OpenStep, part: str | None = None) -> datetime | None:
     """Return the time after which the step is overdue, or None if it has no time limit or was once completed on
     time.
     """
     deadline = case.calculate_deadline(open_step)
-    return deadline.at if deadline and not was_completed_on_time(case, open_step, deadline.at, part) else None
+    return (
+        deadline.at
+        if deadline and not was_reopened_step_completed_on_time(case, open_step, deadline.at, part)
+        else None
+    )
 
 
 def get_earliest_deadline(case: Case, open_step: OpenStep, part: str | None = None) -> datetime | None:
@@ -41,7 +47,7 @@ def get_earliest_deadline(case: Case, open_step: OpenStep, part: str | None = No
     limit.
     """
     due, outcome_deadlines = (
-        get_overdue_time(case, open_step, part),
+        get_time_when_step_becomes_overdue(case, open_step, part),
         case.calculate_outcome_deadlines(open_step).values(),
     )
     return min([*([due] if due else []), *(deadline.at for deadline in outcome_deadlines)], default=None)

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.officials import load_official_numbers
+from shared.case.officials import load_iins_of_officials
 from shared.case.refusals import OfficialIsPartyToCase
 from shared.case.representation import list_representatives
 from shared.contracts.intake import ApplicationAdmitted
@@ -20,11 +20,13 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
-LISTS_NAMING_PERSON_SQL = (
+RECIPIENT_LISTS_NAMING_PERSON_SQL = (
     "select distinct split_part(subject, ':', 1) as application from events where type = 'PeopleListed'"
     " and jsonb_path_query_array(data::jsonb, '$.people[*].person') @> to_jsonb($1::text)"
 )
-COUNT_LIST_BATCHES_SQL = "select count(*) from events where subject = any($1::text[]) and type = 'PeopleListed'"
+COUNT_BATCHES_OF_RECIPIENTS_SQL = (
+    "select count(*) from events where subject = any($1::text[]) and type = 'PeopleListed'"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,56 +43,60 @@ class CallerIdentity:
         return compute_iin_or_bin_digest(self.secret, number) == self.caller.holder
 
 
-def get_party_accounts(case: Case) -> set[UUID]:
+def get_accounts_of_case_parties(case: Case) -> set[UUID]:
     """Return the accounts of the applicant and of those representatives who had one when they were named."""
     return {case.registered.applicant.account, *(r.account for r in list_representatives(case) if r and r.account)}
 
 
-def get_party_numbers(case: Case) -> set[str]:
+def get_iins_of_case_parties(case: Case) -> set[str]:
     """Return the IINs of the parties whose accounts the case does not name, such as the members of the household."""
     numbers = {member.number.text for member in case.registered.household}
     numbers |= {r.number.text for r in list_representatives(case) if r and not r.account}
     return {number for number in numbers if number}
 
 
-async def is_caller_party(work: UnitOfWork, identity: CallerIdentity, case: Case) -> bool:
+async def is_caller_party_to_case(work: UnitOfWork, identity: CallerIdentity, case: Case) -> bool:
     """Return whether the caller is a party to the case. Only a case with a list of recipients costs queries."""
     account = identity.caller.account
     return (
-        account in get_party_accounts(case)
-        or any(map(identity.has_number, get_party_numbers(case)))
-        or bool(await _filter_listed_accounts(work, case, [account]))
+        account in get_accounts_of_case_parties(case)
+        or any(map(identity.has_number, get_iins_of_case_parties(case)))
+        or bool(await _select_accounts_on_recipient_list(work, case, [account]))
     )
 
 
-async def require_caller_not_party(work: UnitOfWork, identity: CallerIdentity, case: Case) -> None:
+async def require_caller_not_party_to_case(work: UnitOfWork, identity: CallerIdentity, case: Case) -> None:
     """Raise OfficialIsPartyToCase if the caller is a party to the case."""
-    if await is_caller_party(work, identity, case):
+    if await is_caller_party_to_case(work, identity, case):
         raise OfficialIsPartyToCase
 
 
-async def filter_parties(work: UnitOfWork, case: Case, officials: Collection[UUID]) -> set[UUID]:
+async def select_officials_who_are_parties(work: UnitOfWork, case: Case, officials: Collection[UUID]) -> set[UUID]:
     """Return the accounts among `officials` whose holders are parties to the case, such as the applicant or a relative."""
-    parties = get_party_accounts(case).intersection(officials) | await _filter_listed_accounts(work, case, officials)
-    if party_numbers := get_party_numbers(case):
-        numbers = await load_official_numbers(work, officials)
+    parties = get_accounts_of_case_parties(case).intersection(officials) | await _select_accounts_on_recipient_list(
+        work, case, officials
+    )
+    if party_numbers := get_iins_of_case_parties(case):
+        numbers = await load_iins_of_officials(work, officials)
         parties |= {account for account, number in numbers.items() if number in party_numbers}
     return parties
 
 
-async def find_lists_naming_person(store: EventStore, account: UUID) -> set[str]:
+async def find_recipient_lists_naming_person(store: EventStore, account: UUID) -> set[str]:
     """Return the ids of the applications whose list of benefit recipients names this person."""
-    return {row["application"] for row in await store.pool.fetch(LISTS_NAMING_PERSON_SQL, str(account))}
+    return {row["application"] for row in await store.pool.fetch(RECIPIENT_LISTS_NAMING_PERSON_SQL, str(account))}
 
 
-async def _filter_listed_accounts(work: UnitOfWork, case: Case, accounts: Collection[UUID]) -> set[UUID]:
+async def _select_accounts_on_recipient_list(work: UnitOfWork, case: Case, accounts: Collection[UUID]) -> set[UUID]:
     if case.procedure.people is None:
         return set()
-    await _require_whole_list_received(work, case)
-    return {account for account in accounts if case.subject in await find_lists_naming_person(work.store, account)}
+    await _require_whole_recipient_list_received(work, case)
+    return {
+        account for account in accounts if case.subject in await find_recipient_lists_naming_person(work.store, account)
+    }
 
 
-async def _require_whole_list_received(work: UnitOfWork, case: Case) -> None:
+async def _require_whole_recipient_list_received(work: UnitOfWork, case: Case) -> None:
     """Raise EventDependencyMissing until every batch of an admitted list has reached this service.
 
     The admission can arrive before the batches, and a missing batch may be the one that names the official.
@@ -100,5 +106,5 @@ async def _require_whole_list_received(work: UnitOfWork, case: Case) -> None:
     if (listed := case.get_latest_event(PeopleProposed)) is None:
         raise EventDependencyMissing(case.subject)
     batches = [part_of(case.application, part) for part in range(1, listed.parts + 1)]
-    if await work.store.pool.fetchval(COUNT_LIST_BATCHES_SQL, batches) < listed.parts:
+    if await work.store.pool.fetchval(COUNT_BATCHES_OF_RECIPIENTS_SQL, batches) < listed.parts:
         raise EventDependencyMissing(case.subject)

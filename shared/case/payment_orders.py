@@ -18,7 +18,7 @@ class CaseOrder(NamedTuple):
     sum: str | None
 
 
-def find_case_order(case: Case) -> CaseOrder | None:
+def find_payment_order_of_case(case: Case) -> CaseOrder | None:
     """Return the payment order for the case's signed contract or for its paid list of recipients.
 
     Return None if no money is to be paid: the grant is in goods, the contract has no sum, or earlier contracts cover

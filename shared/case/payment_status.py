@@ -7,7 +7,7 @@ from uuid import UUID
 
 from shared.calendar.deadline import add_months
 from shared.case.case import Case
-from shared.case.successors import find_grant_replacement
+from shared.case.successors import find_grant_replaced_event
 from shared.contracts.commission import (
     ApplicationDetermined,
     Giving,
@@ -65,11 +65,12 @@ def calculate_unpaid_sums(case: Case, gives: Giving) -> dict[date, Decimal]:
 
     The result is empty if the benefit of a later case has replaced this one.
     """
-    if find_grant_replacement(case):
+    if find_grant_replaced_event(case):
         return {}
     paid, counted = calculate_paid_sums(case, gives), case.get_latest_event(EarlierPaymentsCounted)
     rests = {
-        month: _calculate_own_share(gives, counted, month) - paid.get(month, 0) for month in list_payment_months(gives)
+        month: _calculate_payment_net_of_earlier_cases(gives, counted, month) - paid.get(month, 0)
+        for month in list_payment_months(gives)
     }
     return {month: rest for month, rest in rests.items() if rest > 0}
 
@@ -85,18 +86,22 @@ def calculate_paid_sums(case: Case, gives: Giving) -> dict[date, Decimal]:
             case EarlierPaymentsCounted():
                 counted = change
             case PaymentMade():
-                paid |= {month: _calculate_own_share(gives, counted, month) for month in change.months}
+                paid |= {
+                    month: _calculate_payment_net_of_earlier_cases(gives, counted, month) for month in change.months
+                }
             case PaymentSentBack() if change.month in paid:
                 paid[change.month] -= Decimal(change.sum)
     return {month: amount for month, amount in paid.items() if amount > 0}
 
 
-def _calculate_own_share(gives: Giving, counted: EarlierPaymentsCounted | None, month: date) -> Decimal:
+def _calculate_payment_net_of_earlier_cases(
+    gives: Giving, counted: EarlierPaymentsCounted | None, month: date
+) -> Decimal:
     """Return the month's payment without what was paid for it under cancelled decisions."""
     return Decimal(gives.sum) - Decimal(counted.sums.get(month, 0) if counted else 0)
 
 
-def calculate_debt(status: Standing, paid_sums: Mapping[date, Decimal]) -> dict[str, str]:
+def calculate_overpayment_debt(status: Standing, paid_sums: Mapping[date, Decimal]) -> dict[str, str]:
     """Return a recipient's debt, in tenge, for payments received after the benefit was stopped.
 
     - `overpaid`: the total paid for the months in which the benefit was already stopped.
@@ -107,7 +112,7 @@ def calculate_debt(status: Standing, paid_sums: Mapping[date, Decimal]) -> dict[
     return {"overpaid": f"{overpaid:.2f}", "returned": f"{overpaid - Decimal(status.owed):.2f}", "owed": status.owed}
 
 
-def get_latest_changes_by_list_recipient(rows: Iterable[EventRow], keys: KeyRing) -> dict[UUID, ShareChanged]:
+def get_latest_payment_change_per_recipient(rows: Iterable[EventRow], keys: KeyRing) -> dict[UUID, ShareChanged]:
     """Return the latest `ShareChanged` event of each person on a list of benefit recipients whose own payment was
     changed.
 
@@ -121,7 +126,7 @@ def get_latest_changes_by_list_recipient(rows: Iterable[EventRow], keys: KeyRing
     }
 
 
-def get_benefit_stop_reason_titles(case: Case, language: str) -> dict[str, str]:
+def get_titles_of_reasons_to_stop_benefit(case: Case, language: str) -> dict[str, str]:
     """Return the titles of the legal reasons to stop the procedure's benefit (such as death), by reason code."""
     gives = case.procedure.gives
     return {stop.code: getattr(stop.title, language) for stop in gives.stops} if gives else {}

@@ -12,7 +12,7 @@ from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused
 
-POLICIES_SUBJECT = "policies"
+SUBJECT_ID_OF_POLICY_EVENTS = "policies"
 """The subject of all `PolicySet` events. There are few, so one stream holds those of every provider."""
 
 
@@ -39,7 +39,7 @@ class PolicySettings:
         event = self.latest_events.get((provider, policy))
         return event is not None and event.on
 
-    def is_on_anywhere(self, policy: Policy) -> bool:
+    def is_on_for_any_provider(self, policy: Policy) -> bool:
         """Return whether any provider has the policy on.
 
         Roles that belong to no provider, such as the operator, follow this result.
@@ -49,7 +49,7 @@ class PolicySettings:
 
 async def load_policies(work: UnitOfWork) -> PolicySettings:
     """Return the policies of all providers, as this service knows them. Each call costs one query."""
-    rows = sorted(await work.load_events(POLICIES_SUBJECT), key=lambda row: row.version)
+    rows = sorted(await work.load_events(SUBJECT_ID_OF_POLICY_EVENTS), key=lambda row: row.version)
     return PolicySettings.from_events(work.parse_event(PolicySet, row) for row in rows)
 
 

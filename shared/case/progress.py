@@ -28,7 +28,7 @@ from shared.contracts.common import ExtendsTerm, StartsClock, StopsClock
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, StepPrecondition, TimeLimitStartPoint
 
 SKIPPED_STEP_OUTCOME = "passed-over"
-TIME_LIMIT_START_WHEN_STEP_READY = TimeLimitStartPoint(moment="ready")
+TIME_LIMIT_STARTS_WHEN_STEP_OPENS = TimeLimitStartPoint(moment="ready")
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,7 +153,7 @@ def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Cas
             for c in procedure.steps
             if event_set.get_events_for_step(c)
             and not evaluator.get_step_completion(c)
-            and evaluator.list_completion_times(c)
+            and evaluator.list_step_completion_times(c)
         ),
         ended=ended,
         custodian=custodian,
@@ -285,16 +285,16 @@ class StepEvaluator:
         answered = {e.step.part for e in self.get_step_events_still_in_effect(code) if e.step}
         missing = tuple(p for p in self.get_step_parts(step) or () if p not in answered)
         dependencies = tuple(e for a in step.after if (c := self.get_step_completion(a.step)) for e in c.events)
-        since, until = self.resolve_time_limit_bounds(action, step)
+        since, until = self.resolve_time_limit_start_and_due_day(action, step)
         return OpenStep(step, action, missing, since, dependencies, until)
 
-    def resolve_time_limit_bounds(
+    def resolve_time_limit_start_and_due_day(
         self, action: PrescribedAction, step: ProcedureStep
     ) -> tuple[datetime | None, datetime | None]:
         """Return the start of a step's time limit and its fixed due day. Each is None while it is not known."""
         other_starts = (o.runs_from for o in action.other_terms if o.runs_from and self.is_prerequisite_met(o.outcome))
-        runs_from = next(other_starts, TIME_LIMIT_START_WHEN_STEP_READY if action.until else action.runs_from)
-        is_waiting = runs_from == TIME_LIMIT_START_WHEN_STEP_READY and not self.are_prerequisites_met(step)
+        runs_from = next(other_starts, TIME_LIMIT_STARTS_WHEN_STEP_OPENS if action.until else action.runs_from)
+        is_waiting = runs_from == TIME_LIMIT_STARTS_WHEN_STEP_OPENS and not self.are_prerequisites_met(step)
         since = self.resolve_time_limit_start(runs_from, step.code) if runs_from and not is_waiting else None
         return since, self.resolve_time_limit_start(action.until, step.code) if action.until else None
 
@@ -308,7 +308,7 @@ class StepEvaluator:
         if moment.latest:
             done = self.get_step_completion(moment.latest)
             return done.at if done else None
-        rounds = self.list_completion_times(moment.first or "")
+        rounds = self.list_step_completion_times(moment.first or "")
         return rounds[0] if rounds else None
 
     def iter_prerequisite_completion_times(self, code: str) -> Iterator[datetime]:
@@ -324,7 +324,7 @@ class StepEvaluator:
             elif done := self.get_step_completion(after.step):
                 yield done.at
 
-    def list_completion_times(self, code: str) -> list[datetime]:
+    def list_step_completion_times(self, code: str) -> list[datetime]:
         """Return every time at which the step was completed, in order, including completions that are no longer
         effective.
         """

@@ -29,7 +29,7 @@ class UnknownDecidingBodyKind(Refused, code="unknown-kind-of-body"):
     param_names = ("known",)
 
 
-async def load_deciding_body_kinds(store: EventStore, provider: str) -> set[str]:
+async def load_kinds_of_deciding_bodies(store: EventStore, provider: str) -> set[str]:
     """Return the kinds of commissions and councils that decide in a service provider's procedures.
 
     The result is empty for an office that is not a provider. Raises UnknownServiceProvider, or ProcedureStepNotOpenYet

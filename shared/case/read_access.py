@@ -1,7 +1,7 @@
 """The one definition of who may read what of a case. Intake, expertise, commission and notification all ask it.
 
-`READERS` names, for each part of a case, the roles that may read it and how each must be related to the case. The
-applicant and the representative are not in it, because they are recognised by account and not by role.
+`READER_ROLES_BY_CASE_PART` names, for each part of a case, the roles that may read it and how each must be related to the
+case. The applicant and the representative are not in it, because they are recognised by account and not by role.
 """
 
 from collections.abc import Collection, Mapping
@@ -80,15 +80,15 @@ class Relation(Enum):
 _AUDITOR = {Role.AUDITOR: Relation.ANY_CASE}
 _INVOLVED_OFFICIALS = dict.fromkeys(OFFICIAL_ROLES, Relation.INVOLVED_OFFICE)
 _PROVIDER_OFFICIALS = dict.fromkeys((Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY), Relation.PROVIDER)
-_SUMMARY_READERS = {
+_CASE_SUMMARY_READERS = {
     **_INVOLVED_OFFICIALS,
     Role.FINANCIAL_AGENCY: Relation.CONTRACT_PARTY,
     Role.INSTITUTE_HEAD: Relation.CONTRACT_PARTY,
     **_AUDITOR,
 }
-READERS: Mapping[CasePart, Mapping[Role, Relation]] = {
-    CasePart.PROGRESS: {**_SUMMARY_READERS, Role.OPERATOR: Relation.ANY_CASE},
-    CasePart.SUMMARY: _SUMMARY_READERS,
+READER_ROLES_BY_CASE_PART: Mapping[CasePart, Mapping[Role, Relation]] = {
+    CasePart.PROGRESS: {**_CASE_SUMMARY_READERS, Role.OPERATOR: Relation.ANY_CASE},
+    CasePart.SUMMARY: _CASE_SUMMARY_READERS,
     CasePart.FILE: {
         **_INVOLVED_OFFICIALS,
         Role.MEMBER: Relation.INVITED_MEMBER,
@@ -123,7 +123,7 @@ READERS: Mapping[CasePart, Mapping[Role, Relation]] = {
     CasePart.PAYMENT_REVIEW: {Role.HEAD: Relation.PROVIDER, **_AUDITOR},
     CasePart.EVENTS: {Role.HEAD: Relation.PROVIDER, **_AUDITOR},
 }
-_RELATIONS_REFUSED_OPENLY = (Relation.PROVIDER, Relation.INVOLVED_OFFICE, Relation.CONTRACT_PARTY)
+_RELATIONS_THAT_MAY_KNOW_CASE_EXISTS = (Relation.PROVIDER, Relation.INVOLVED_OFFICE, Relation.CONTRACT_PARTY)
 """Officials with these relations are told that the case is another office's. Others are not told that it exists."""
 
 
@@ -160,61 +160,72 @@ class CaseScope:
         )
 
 
-def can_read(caller: Caller, part: CasePart, scope: CaseScope) -> bool:
+def can_read_case_part(caller: Caller, part: CasePart, scope: CaseScope) -> bool:
     """Return whether one of the caller's roles allows reading this part of the case."""
-    readers = READERS[part]
-    return any(g.role in readers and _is_related(caller.account, g, readers[g.role], scope) for g in caller.grants)
+    readers = READER_ROLES_BY_CASE_PART[part]
+    return any(
+        g.role in readers and _has_required_relation_to_case(caller.account, g, readers[g.role], scope)
+        for g in caller.grants
+    )
 
 
-def require_reader(caller: Caller, part: CasePart, scope: CaseScope) -> None:
+def require_may_read_case_part(caller: Caller, part: CasePart, scope: CaseScope) -> None:
     """Check that one of the caller's roles allows reading this part of the case.
 
     Raises CallerLacksRoleInGovernmentOffice for an official of another office, BankAccountsWithheld for an official of
     the provider who does not pay, and otherwise UnknownApplication.
     """
-    if can_read(caller, part, scope):
+    if can_read_case_part(caller, part, scope):
         return
     if part is CasePart.BANK_ACCOUNTS:
-        require_reader(caller, CasePart.PAYMENTS, scope)
+        require_may_read_case_part(caller, CasePart.PAYMENTS, scope)
         raise BankAccountsWithheld
-    office_roles = [role for role, relation in READERS[part].items() if relation in _RELATIONS_REFUSED_OPENLY]
+    office_roles = [
+        role
+        for role, relation in READER_ROLES_BY_CASE_PART[part].items()
+        if relation in _RELATIONS_THAT_MAY_KNOW_CASE_EXISTS
+    ]
     if held_role := next((role for role in office_roles if caller.has_role(role)), None):
         raise CallerLacksRoleInGovernmentOffice(role=held_role)
     raise UnknownApplication
 
 
 async def require_read_access(store: EventStore, case: Case, caller: Caller, now: datetime) -> None:
-    """Check that the caller acts for the applicant or may read the case's file. Raises as `require_reader` does."""
+    """Check that the caller acts for the applicant or may read the case's file. Raises as `require_may_read_case_part` does."""
     if can_act_for_applicant(case, caller, now):
         return
     scope = CaseScope.from_case(case)
-    if can_read(caller, CasePart.FILE, scope):
+    if can_read_case_part(caller, CasePart.FILE, scope):
         return
-    if any(READERS[CasePart.FILE].get(grant.role) is Relation.INVITED_MEMBER for grant in caller.grants):
-        scope = replace(scope, invited_members=await _load_invited_members(store, case))
-    require_reader(caller, CasePart.FILE, scope)
+    if any(
+        READER_ROLES_BY_CASE_PART[CasePart.FILE].get(grant.role) is Relation.INVITED_MEMBER for grant in caller.grants
+    ):
+        scope = replace(scope, invited_members=await _load_members_invited_to_sittings(store, case))
+    require_may_read_case_part(caller, CasePart.FILE, scope)
 
 
 def can_read_every_case(caller: Caller, part: CasePart) -> bool:
     """Return whether the caller may read this part of all cases, whichever office handles them."""
-    return any(READERS[part].get(grant.role) is Relation.ANY_CASE for grant in caller.grants)
+    return any(READER_ROLES_BY_CASE_PART[part].get(grant.role) is Relation.ANY_CASE for grant in caller.grants)
 
 
-def list_readable_offices(caller: Caller, part: CasePart) -> list[str] | None:
+def list_offices_with_readable_cases(caller: Caller, part: CasePart) -> list[str] | None:
     """Return the offices in whose lists of cases the caller may read this part, or None for all offices."""
     if can_read_every_case(caller, part):
         return None
-    roles = list_register_roles(part)
+    roles = list_roles_reading_all_office_cases(part)
     return sorted({grant.provider for grant in caller.grants if grant.provider and grant.role in roles})
 
 
-def list_register_roles(part: CasePart) -> list[Role]:
+def list_roles_reading_all_office_cases(part: CasePart) -> list[Role]:
     """Return the roles that may read this part of every case of an office, and may therefore list and search those cases."""
     whole_office = (Relation.ANY_CASE, Relation.PROVIDER, Relation.INVOLVED_OFFICE)
-    return [role for role, relation in READERS[part].items() if relation in whole_office]
+    return [role for role, relation in READER_ROLES_BY_CASE_PART[part].items() if relation in whole_office]
 
 
-def _is_related(account: UUID, grant: AccountRoleGrant, relation: Relation, scope: CaseScope) -> bool:
+def _has_required_relation_to_case(
+    account: UUID, grant: AccountRoleGrant, relation: Relation, scope: CaseScope
+) -> bool:
     at_provider = grant.provider == scope.provider
     at_involved_office = at_provider or grant.provider in scope.offices
     match relation:
@@ -236,7 +247,7 @@ def _is_related(account: UUID, grant: AccountRoleGrant, relation: Relation, scop
             return account in scope.invited_members
 
 
-async def _load_invited_members(store: EventStore, case: Case) -> set[UUID]:
+async def _load_members_invited_to_sittings(store: EventStore, case: Case) -> set[UUID]:
     """Return the members invited to the sittings that have or had the application on their agenda."""
     sittings = {str(e.body.sitting) for e in case.events.values() if isinstance(e.body, ApplicationScheduled)}
     rows = [r for r in await store.read_integration_events_for_subjects(sittings) if r.type == SittingScheduled.name()]

@@ -6,7 +6,7 @@ Some of an act's grounds apply only after a certain outcome of an earlier step.
 from datetime import date, datetime
 
 from shared.case.case import Case
-from shared.case.competition import list_ranking_grounds
+from shared.case.competition import list_competition_refusal_grounds
 from shared.case.refusals import (
     IncomeNotAboveThreshold,
     RefusalGroundNeedsOtherOutcome,
@@ -28,7 +28,7 @@ def list_refusal_grounds(procedure: Procedure, day: date) -> list[LegalGroundFor
     own_codes = {ground.code for ground in procedure.refusal_grounds}
     return [
         *procedure.refusal_grounds,
-        *(ground for ground in list_ranking_grounds(procedure) if ground.code not in own_codes),
+        *(ground for ground in list_competition_refusal_grounds(procedure) if ground.code not in own_codes),
         *(ground for ground in list_general_grounds(day) if ground.code not in own_codes),
     ]
 
@@ -59,18 +59,18 @@ def require_applicable_refusal_ground(case: Case, code: str, at: datetime) -> No
 def _is_refusal_ground_applicable(case: Case, ground: LegalGroundForRefusal) -> bool:
     if ground.shown_by is None:
         return True
-    outcome = _find_current_outcome(case, ground.shown_by.step)
+    outcome = _find_current_step_outcome(case, ground.shown_by.step)
     return outcome is not None and ground.shown_by.outcome in (None, outcome)
 
 
-def _find_current_outcome(case: Case, step: str) -> str | None:
+def _find_current_step_outcome(case: Case, step: str) -> str | None:
     """Return a step's outcome, with the corrections of a report applied, or None if the step was not done."""
     done = collect_reports(case).get(step) or case.progress.get_step_completion(step)
     return done.outcome if done else None
 
 
 def _explain_why_ground_does_not_apply(case: Case, shown_by: StepPrecondition, paragraph: str | None) -> Refused:
-    title, outcome = case.get_step_action(shown_by.step).title, _find_current_outcome(case, shown_by.step)
+    title, outcome = case.get_step_action(shown_by.step).title, _find_current_step_outcome(case, shown_by.step)
     if outcome is None:
         return RefusalGroundNeedsStep(step=title, paragraph=paragraph)
     report = collect_reports(case).get(shown_by.step)
@@ -80,13 +80,13 @@ def _explain_why_ground_does_not_apply(case: Case, shown_by: StepPrecondition, p
         )
     return RefusalGroundNeedsOtherOutcome(
         step=title,
-        needed=_get_outcome_title(case, shown_by.outcome),
-        outcome=_get_outcome_title(case, outcome),
+        needed=_get_step_outcome_title(case, shown_by.outcome),
+        outcome=_get_step_outcome_title(case, outcome),
         paragraph=paragraph,
     )
 
 
-def _get_outcome_title(case: Case, outcome: str | None) -> object:
+def _get_step_outcome_title(case: Case, outcome: str | None) -> object:
     """Return the office's title if a step's outcome is an office code.
 
     Otherwise return the outcome, to be translated later.

@@ -4,7 +4,7 @@ from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.procedure.format import Procedure, ProcedureStep
 
 
-def list_refusing_steps(procedure: Procedure) -> list[ProcedureStep]:
+def list_steps_that_finalise_refusal(procedure: Procedure) -> list[ProcedureStep]:
     """Return the steps that can make a refusal final, in the order of the procedure.
 
     These are the checks and the decisions of single officials. If a commission's vote is the final decision, the last

@@ -23,7 +23,7 @@ from shared.texts.languages import LANGUAGES
 from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import load_display_names
 
-REMEDY_NAMES = ("basis", "complaint", "how", "higher_body", "term", "last_day", "again")
+REMEDY_TEXT_KEYS = ("basis", "complaint", "how", "higher_body", "term", "last_day", "again")
 """The keys of the texts that tell an applicant how to contest a decision, in the order in which they are displayed."""
 
 
@@ -44,7 +44,7 @@ def find_refusal(case: Case) -> Refusal | None:
     return Refusal(step, getattr(event.body, "ground", None) or None, event.at)
 
 
-def describe_remedies(case: Case, refusal: Refusal) -> dict[str, TextByLanguage]:
+def describe_remedies_against_refusal(case: Case, refusal: Refusal) -> dict[str, TextByLanguage]:
     """Return the texts for a refused applicant: the legal basis, where to complain, by when, and whether to apply again.
 
     The keys are `basis`, `complaint`, `term` and `again`. `term` is missing if no rule on complaints is known for the
@@ -53,20 +53,22 @@ def describe_remedies(case: Case, refusal: Refusal) -> dict[str, TextByLanguage]
     texts = {"basis": _describe_legal_basis(case, refusal)}
     if rule := find_complaint_rule(case.calendar.to_local_date(refusal.at)):
         pass_on, within = (format_time_limit(term).text_by_language for term in (rule.pass_on, rule.within))
-        texts["complaint"] = _format_text("complaint", pass_on=pass_on)
-        texts["term"] = _format_text("term", within=within)
+        texts["complaint"] = _format_remedy_text("complaint", pass_on=pass_on)
+        texts["term"] = _format_remedy_text("term", within=within)
     else:
-        texts["complaint"] = _format_text("complaint-under-unknown-law")
-    if _is_refused_as_given_this_year(case, refusal):
-        return texts | {"again": _format_text("again-next-year", year=case.calendar.to_local_date(refusal.at).year + 1)}
-    return texts | {"again": _format_text("again")}
+        texts["complaint"] = _format_remedy_text("complaint-under-unknown-law")
+    if _is_refused_under_once_a_year_rule(case, refusal):
+        return texts | {
+            "again": _format_remedy_text("again-next-year", year=case.calendar.to_local_date(refusal.at).year + 1)
+        }
+    return texts | {"again": _format_remedy_text("again")}
 
 
-def describe_complaint(case: Case, decision: ContestableDecision) -> dict[str, TextByLanguage]:
+def describe_how_to_complain(case: Case, decision: ContestableDecision) -> dict[str, TextByLanguage]:
     """Return the texts that explain how to complain of a decision, under the keys `complaint`, `how`, `term` and `last_day`.
 
-    They replace the texts of `describe_remedies` that have the same keys. `last_day` is missing until the applicant has
-    been told of the decision. The result is empty if no rule on complaints is known for the decision's date.
+    They replace the texts of `describe_remedies_against_refusal` that have the same keys. `last_day` is missing until the
+    applicant has been told of the decision. The result is empty if no rule on complaints is known for the decision's date.
     """
     rule, term = (
         find_complaint_rule(case.calendar.to_local_date(decision.at)),
@@ -75,44 +77,46 @@ def describe_complaint(case: Case, decision: ContestableDecision) -> dict[str, T
     if rule is None or term is None:
         return {}
     texts = {
-        "complaint": _format_text("complaint", pass_on=format_time_limit(rule.pass_on).text_by_language),
-        "how": _format_text("how"),
-        "term": _format_text("term", within=format_time_limit(term).text_by_language),
+        "complaint": _format_remedy_text("complaint", pass_on=format_time_limit(rule.pass_on).text_by_language),
+        "how": _format_remedy_text("how"),
+        "term": _format_remedy_text("term", within=format_time_limit(term).text_by_language),
     }
     if decision.told_at and (deadline := calculate_complaint_deadline(case, decision)):
         day, last_day = (f"{case.calendar.to_local_date(at):%d.%m.%Y}" for at in (decision.told_at, deadline))
-        texts["last_day"] = _format_text("last-day", day=day, last_day=last_day)
+        texts["last_day"] = _format_remedy_text("last-day", day=day, last_day=last_day)
     return texts
 
 
-def describe_complaint_in_document(case: Case, decided_at: datetime, dated: datetime) -> dict[str, TextByLanguage]:
+def describe_how_to_complain_in_document(
+    case: Case, decided_at: datetime, dated: datetime
+) -> dict[str, TextByLanguage]:
     """Return the texts on how to complain, for a decision's document.
 
     The time to complain is counted from the document's date, because the date of delivery is not known yet.
     """
-    return describe_complaint(case, ContestableDecision(decided_at, dated, explains_complaint=True))
+    return describe_how_to_complain(case, ContestableDecision(decided_at, dated, explains_complaint=True))
 
 
-def add_higher_body(
+def add_appeal_body_to_texts(
     texts: Mapping[str, TextByLanguage], name: TrilingualName | None, address: str | None
 ) -> dict[str, TextByLanguage]:
     """Add the name and address of the body that hears complaints, if known, and return the texts in reading order."""
     sentences = [
-        *([_format_text("higher-body", name=name.text_by_language)] if name else ()),
-        *([_format_text("higher-body-address", address=address.rstrip("."))] if address else ()),
+        *([_format_remedy_text("higher-body", name=name.text_by_language)] if name else ()),
+        *([_format_remedy_text("higher-body-address", address=address.rstrip("."))] if address else ()),
     ]
     if sentences:
         texts = {**texts, "higher_body": {code: " ".join(s[code] for s in sentences) for code in LANGUAGES}}
-    return {key: texts[key] for key in REMEDY_NAMES if key in texts}
+    return {key: texts[key] for key in REMEDY_TEXT_KEYS if key in texts}
 
 
-def _is_refused_as_given_this_year(case: Case, refusal: Refusal) -> bool:
+def _is_refused_under_once_a_year_rule(case: Case, refusal: Refusal) -> bool:
     """Return whether the refusal's ground is the paragraph that allows a benefit once a year."""
     rule = case.procedure.gives.once_a_year if case.procedure.gives else None
-    return bool(rule and rule.paragraph and rule.paragraph == _get_ground_paragraph(case, refusal))
+    return bool(rule and rule.paragraph and rule.paragraph == _get_paragraph_of_refusal_ground(case, refusal))
 
 
-def _get_ground_paragraph(case: Case, refusal: Refusal) -> str | None:
+def _get_paragraph_of_refusal_ground(case: Case, refusal: Refusal) -> str | None:
     ground = find_refusal_ground(case.procedure, refusal.ground, case.calendar.to_local_date(refusal.at))
     return ground.paragraph if ground else None
 
@@ -122,22 +126,22 @@ def _describe_legal_basis(case: Case, refusal: Refusal) -> TextByLanguage:
     act = case.edition.act
     ground = find_refusal_ground(case.procedure, refusal.ground, case.calendar.to_local_date(refusal.at))
     if isinstance(ground, GeneralGroundForRefusal):
-        return _format_text("basis-in-general-law", source=_format_reference(ground.paragraph))
-    paragraph = _get_ground_paragraph(case, refusal) or case.get_step_action(refusal.step).paragraph
-    return _format_text(
+        return _format_remedy_text("basis-in-general-law", source=_format_paragraph_in_all_languages(ground.paragraph))
+    paragraph = _get_paragraph_of_refusal_ground(case, refusal) or case.get_step_action(refusal.step).paragraph
+    return _format_remedy_text(
         "basis" if paragraph else "basis-without-paragraph",
         title=act.title.text_by_language,
         adopted=f"{act.adopted:%d.%m.%Y}",
         number=act.number,
-        paragraph=_format_reference(paragraph or ""),
+        paragraph=_format_paragraph_in_all_languages(paragraph or ""),
     )
 
 
-def _format_reference(paragraph: str) -> TextByLanguage:
+def _format_paragraph_in_all_languages(paragraph: str) -> TextByLanguage:
     return {language: format_paragraph_reference(paragraph, language) for language in LANGUAGES}
 
 
-def _format_text(code: str, **values: TextByLanguage | str | int) -> TextByLanguage:
+def _format_remedy_text(code: str, **values: TextByLanguage | str | int) -> TextByLanguage:
     return {
         language: getattr(load_display_names("remedies")[code], language).format(
             **{name: value[language] if isinstance(value, dict) else value for name, value in values.items()}

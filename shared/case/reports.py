@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pydantic import BaseModel, Field
 
 from shared.case.case import Case
-from shared.case.corrections import list_removed_digests
+from shared.case.corrections import list_digests_of_removed_files
 from shared.contracts.expertise import ReportAttachment, ReportCorrected, ReportFiled
 from shared.texts.texts import load_display_names
 
@@ -52,11 +52,15 @@ def list_report_attachments(case: Case, report: ReportHistory) -> list[tuple[Rep
     """Return the report's files with their title codes, except those that were removed or erased."""
     if case.is_erased or not report.attachments:
         return []
-    removed = list_removed_digests(case)
-    return [(file, title) for file, title in number_attachments(report.attachments) if file.digest not in removed]
+    removed = list_digests_of_removed_files(case)
+    return [
+        (file, title)
+        for file, title in pair_attachments_with_title_codes(report.attachments)
+        if file.digest not in removed
+    ]
 
 
-def number_attachments(files: Sequence[ReportAttachment]) -> list[tuple[ReportAttachment, str]]:
+def pair_attachments_with_title_codes(files: Sequence[ReportAttachment]) -> list[tuple[ReportAttachment, str]]:
     """Pair each file with the code of its title: `act`, or `photo 2` if there are several files of that kind."""
     totals, seen, numbered = Counter(file.code for file in files), Counter[str](), []
     for file in files:

@@ -4,11 +4,11 @@ from collections.abc import Iterator
 from datetime import datetime, time, timedelta
 from uuid import UUID
 
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.assignment import get_involved_offices
 from shared.case.case import Case
 from shared.case.refusals import UnknownApplication
-from shared.case.successors import get_first_application
+from shared.case.successors import get_original_application_id
 from shared.contracts.counter_scope import CounterScope
 from shared.contracts.intake import Representative, RepresentativeNamed
 from shared.identity.tokens import Caller
@@ -62,7 +62,7 @@ def is_filed_by_representative(case: Case) -> bool:
     return bool(representative and representative.until)
 
 
-def get_power_of_attorney_end(case: Case, representative: Representative) -> datetime | None:
+def get_power_of_attorney_expiry(case: Case, representative: Representative) -> datetime | None:
     """Return the instant at which the power of attorney expires, or None if the representative acts only at the
     counter.
     """
@@ -71,21 +71,23 @@ def get_power_of_attorney_end(case: Case, representative: Representative) -> dat
     return datetime.combine(representative.until + timedelta(days=1), time(), case.calendar.zone)
 
 
-def is_case_in_scope(case: Case, scope: CounterScope | None) -> bool:
+def is_case_within_login_scope(case: Case, scope: CounterScope | None) -> bool:
     """Return whether a login may open the case.
 
     Only a password that was set with a counter clerk's code has a limiting `scope`.
     """
-    return scope is None or scope.covers_application(get_first_application(case), iter_reading_offices(case))
+    return scope is None or scope.covers_application(
+        get_original_application_id(case), iter_offices_that_may_read_case(case)
+    )
 
 
-def require_case_in_scope(case: Case, caller: Caller) -> None:
+def require_case_within_login_scope(case: Case, caller: Caller) -> None:
     """Raise UnknownApplication if the caller's password came from the counter of an office that cannot read the case."""
-    if not is_case_in_scope(case, caller.counter_scope):
+    if not is_case_within_login_scope(case, caller.counter_scope):
         raise UnknownApplication
 
 
-def iter_reading_offices(case: Case) -> Iterator[str]:
+def iter_offices_that_may_read_case(case: Case) -> Iterator[str]:
     """Yield the offices whose officials may read the case: its provider and the offices that it has reached."""
     yield case.registered.provider
     yield from get_involved_offices(case)
@@ -98,17 +100,17 @@ def can_act_for_applicant(case: Case, caller: Caller, now: datetime) -> bool:
     case was registered under the wrong IIN.
     """
     account = caller.account
-    if not is_case_in_scope(case, caller.counter_scope) or is_disowned(case):
+    if not is_case_within_login_scope(case, caller.counter_scope) or is_annulment_pending_or_done(case):
         return False
-    return account == case.registered.applicant.account or is_represented_by(case, account, now)
+    return account == case.registered.applicant.account or is_applicant_represented_by(case, account, now)
 
 
-def is_represented_by(case: Case, account: UUID, now: datetime) -> bool:
+def is_applicant_represented_by(case: Case, account: UUID, now: datetime) -> bool:
     """Return whether the account's holder has a power of attorney with which they may now act online in the case."""
     representative = get_representative(case)
-    if representative is None or representative.account != account or is_disowned(case):
+    if representative is None or representative.account != account or is_annulment_pending_or_done(case):
         return False
-    end = get_power_of_attorney_end(case, representative)
+    end = get_power_of_attorney_expiry(case, representative)
     return end is not None and now < end
 
 
@@ -119,9 +121,14 @@ def require_can_act_for_applicant(case: Case, caller: Caller, now: datetime, *, 
     representative may not sign.
     """
     account, representative = caller.account, get_representative(case)
-    require_case_in_scope(case, caller)
+    require_case_within_login_scope(case, caller)
     if not can_act_for_applicant(case, caller, now):
-        if representative and representative.account == account and representative.until and not is_disowned(case):
+        if (
+            representative
+            and representative.account == account
+            and representative.until
+            and not is_annulment_pending_or_done(case)
+        ):
             raise PowerOfAttorneyExpired(until=representative.until)
         raise UnknownApplication
     if signing and account != case.registered.applicant.account and not (representative and representative.signs):

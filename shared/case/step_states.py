@@ -46,7 +46,7 @@ def describe_case_path(case: Case) -> dict[str, Any]:
     """
     steps, progress = [step for _, step in case.procedure.steps.values()], case.progress
     last_open = max((place for place, step in enumerate(steps) if progress.get_open_step(step.code)), default=0)
-    stopped, states = _find_stopped_steps(case), []
+    stopped, states = _find_steps_open_when_case_ended(case), []
     for place, step in enumerate(steps):
         state, at = _get_step_state(case, step, stopped, is_passed=place < last_open)
         if state:
@@ -67,7 +67,7 @@ def _get_step_state(
     return "not-taken" if is_passed and is_step_unreachable(case.procedure, step, progress) else None, None
 
 
-def _find_stopped_steps(case: Case) -> set[str]:
+def _find_steps_open_when_case_ended(case: Case) -> set[str]:
     """Return the codes of the steps that were open when the case ended early, for example by a withdrawal."""
     ended = case.progress.ended
     if ended is None or not ended.ending_event.body.ends:

@@ -15,11 +15,11 @@ from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
 
-FIRST_DECISION_MOMENT = "first-decision"
+FIRST_DECIDED_AT_KEY = "first-decision"
 DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDecided)
 
 
-def find_cancellation(case: Case) -> DecisionCancelled | None:
+def find_decision_cancelled_event(case: Case) -> DecisionCancelled | None:
     """Return the event that cancelled the case's decision and names the new case that repeats it.
 
     A case has at most one.
@@ -27,23 +27,23 @@ def find_cancellation(case: Case) -> DecisionCancelled | None:
     return case.get_latest_event(DecisionCancelled)
 
 
-def find_awaited_cancellation(case: Case) -> ComplaintDecided | None:
+def find_pending_decision_cancellation(case: Case) -> ComplaintDecided | None:
     """Return the decision on a complaint that cancels the case's decision, as long as no new case has been opened to repeat it.
 
     The new case has to wait until the responsible service has ended this one.
     """
     decisions = (e.body for e in case.events.values() if isinstance(e.body, ComplaintDecided))
     decided = next((d for d in decisions if (d.about, d.outcome) == ("decision", "cancelled")), None)
-    return None if decided is None or find_cancellation(case) else decided
+    return None if decided is None or find_decision_cancelled_event(case) else decided
 
 
-def is_closed_for_successor(case: Case) -> bool:
+def is_closed_after_successful_complaint(case: Case) -> bool:
     """Return whether the case's unsigned contract was closed because a complaint succeeded."""
     ending = case.progress.ended and case.progress.ended.ending_event.body
     return isinstance(ending, CaseClosed) and ending.complaint is not None
 
 
-def get_first_application(case: Case) -> UUID:
+def get_original_application_id(case: Case) -> UUID:
     """Return the id of the application's original case.
 
     It differs from this case's id only after a cancelled decision.
@@ -52,7 +52,7 @@ def get_first_application(case: Case) -> UUID:
     return predecessors[0].application if predecessors else case.application
 
 
-def get_chain_applications(case: Case) -> set[UUID]:
+def get_ids_of_case_and_predecessors(case: Case) -> set[UUID]:
     """Return the ids of the case and its predecessors."""
     return {case.application, *(predecessor.application for predecessor in case.registered.predecessors)}
 
@@ -63,16 +63,16 @@ def find_last_decision(case: Case) -> CaseEvent | None:
     return max(decisions, key=get_event_time_sort_key, default=None)
 
 
-def get_claim_year(case: Case, decided_at: datetime) -> int:
+def get_year_that_grant_counts_for(case: Case, decided_at: datetime) -> int:
     """Return the year for which a grant that is decided at this time counts.
 
     If the case repeats a cancelled decision, that is the year of the first decision, so that a successful complaint
     does not use up the next year's claim. No legal text says so; it is assumed.
     """
-    return case.calendar.to_local_date(case.registered.moments.get(FIRST_DECISION_MOMENT, decided_at)).year
+    return case.calendar.to_local_date(case.registered.moments.get(FIRST_DECIDED_AT_KEY, decided_at)).year
 
 
-def find_grant_replacement(case: Case) -> GrantReplaced | None:
+def find_grant_replaced_event(case: Case) -> GrantReplaced | None:
     """Return the event with which a successor's benefit replaced this case's, unless that was taken back."""
     events = (e for e in case.events.values() if isinstance(e.body, GrantReplaced | GrantReinstated))
     latest = max(events, key=lambda event: event.version, default=None)
@@ -81,10 +81,10 @@ def find_grant_replacement(case: Case) -> GrantReplaced | None:
 
 def get_contract_sum(case: Case) -> str:
     """Return the sum of the case's contract in tenge: the grant, less what contracts under cancelled decisions already cover."""
-    return case.awarded and calculate_added_sum(case, case.awarded)
+    return case.awarded and calculate_increase_over_earlier_grants(case, case.awarded)
 
 
-def calculate_added_sum(case: Case, granted: str) -> str:
+def calculate_increase_over_earlier_grants(case: Case, granted: str) -> str:
     """Return by how many tenge `granted` exceeds what the application's earlier, cancelled decisions had granted.
 
     Totals use this value, so that money that was granted again after a complaint is counted once.

@@ -16,7 +16,7 @@ class SumAboveCeiling(Refused):
     param_names = ("most",)
 
 
-async def load_sum_ceiling(work: UnitOfWork, edition: RegulationEdition, at: datetime) -> Decimal | None:
+async def load_max_requestable_sum(work: UnitOfWork, edition: RegulationEdition, at: datetime) -> Decimal | None:
     """Return the procedure's ceiling in tenge at this time, or None if it has none. Raises ReferenceAmountNotSet."""
     if (asks := edition.procedure.asks) is None:
         return None
@@ -28,6 +28,6 @@ async def require_sum_within_ceiling(
     work: UnitOfWork, edition: RegulationEdition, at: datetime, amount: Decimal, field: str
 ) -> None:
     """Raise SumAboveCeiling for the request's `field` if the amount is above the ceiling. Raises ReferenceAmountNotSet."""
-    asks, most = edition.procedure.asks, await load_sum_ceiling(work, edition, at)
+    asks, most = edition.procedure.asks, await load_max_requestable_sum(work, edition, at)
     if asks and most is not None and amount > most:
         raise SumAboveCeiling(most=f"{most:.2f}", paragraph=asks.paragraph).attach_to_field(field)

@@ -7,7 +7,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.calendar.deadline import compute_deadline_for_fixed_day
 from shared.case.case import Case
-from shared.case.corrections import get_current_application_documents, list_removed_digests
+from shared.case.corrections import get_current_application_documents, list_digests_of_removed_files
 from shared.case.limits import TimeLimit, get_time_limit_title
 from shared.case.progress import is_step_unreachable
 from shared.contracts.intake import Document, MaterialsSent
@@ -65,7 +65,7 @@ class FiledApplicationDocument(BaseModel):
 
 DisplayNameResolver = Callable[[str, str], Any]
 """A function that returns a display name, given a kind of thing (such as "action") and its code."""
-TITLE_LOOKUP_BY_KIND: Mapping[str, Callable[[RegulationEdition, str], Any]] = {
+TITLE_GETTER_BY_KIND_OF_CODE: Mapping[str, Callable[[RegulationEdition, str], Any]] = {
     "action": lambda edition, code: get_time_limit_title(edition.procedure, code).text_by_language,
     "term": lambda edition, code: (
         terms.text_by_language if (terms := format_action_time_limits(_get_procedure_action(edition, code))) else None
@@ -88,7 +88,7 @@ def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None =
     """
     action_states = ((action, get_timeline_action_state(case, action)) for action in case.procedure.actions)
     return [
-        _build_timeline_entry(case, action, state, resolve_name or _make_title_resolver(case))
+        _build_timeline_entry(case, action, state, resolve_name or _make_code_to_title_function(case))
         for action, state in action_states
         if state
     ]
@@ -98,7 +98,7 @@ def list_case_deadlines(
     case: Case, limits: Iterable[TimeLimit], resolve_name: DisplayNameResolver | None = None
 ) -> list[dict[str, Any]]:
     """Return the limits that are running or were missed as `CaseDeadline` dicts."""
-    resolve_name = resolve_name or _make_title_resolver(case)
+    resolve_name = resolve_name or _make_code_to_title_function(case)
     return [
         {
             "action": limit.action,
@@ -108,7 +108,7 @@ def list_case_deadlines(
             "running": limit.is_running,
         }
         for limit in limits
-        if not limit.is_kept
+        if not limit.is_deadline_met
     ]
 
 
@@ -121,8 +121,11 @@ def list_filed_application_documents(
     `MaterialsSent` event, when the case's materials are sent to the experts. Documents added after the registration
     come last. An erased applicant's scans were deleted, so none is listed.
     """
-    documents, resolve_name = get_current_application_documents(case), resolve_name or _make_title_resolver(case)
-    removed, sent = list_removed_digests(case), _get_scans_sent_to_experts(case, documents)
+    documents, resolve_name = (
+        get_current_application_documents(case),
+        resolve_name or _make_code_to_title_function(case),
+    )
+    removed, sent = list_digests_of_removed_files(case), _get_scans_sent_to_experts(case, documents)
     scans = {code: tuple(digest for digest in digests if digest not in removed) for code, digests in sent.items()}
     files = [() if case.is_erased else paper.digests or scans.get(paper.code, ()) for paper in documents]
     return [
@@ -149,15 +152,15 @@ def _get_scans_sent_to_experts(case: Case, documents: tuple[Document, ...]) -> d
     return {paper.code: (digest,) for paper, digest in zip(documents, sent.digests, strict=False)}
 
 
-def _make_title_resolver(case: Case) -> DisplayNameResolver:
-    return lambda kind, code: TITLE_LOOKUP_BY_KIND[kind](case.edition, code)
+def _make_code_to_title_function(case: Case) -> DisplayNameResolver:
+    return lambda kind, code: TITLE_GETTER_BY_KIND_OF_CODE[kind](case.edition, code)
 
 
 def _get_procedure_action(edition: RegulationEdition, code: str) -> PrescribedAction:
     return next(a for a in edition.procedure.actions if a.code == code)
 
 
-def localize_names(entry: dict[str, Any], language: Language) -> dict[str, Any]:
+def localize_names_in_entry(entry: dict[str, Any], language: Language) -> dict[str, Any]:
     """Return a copy of a timeline or document entry with its names in one language."""
     return {name: value[language] if isinstance(value, dict) else value for name, value in entry.items()}
 

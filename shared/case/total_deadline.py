@@ -16,7 +16,7 @@ BRING_DOCUMENTS_STEP_KIND = "bring"
 """The kind of step in which the applicant has to bring documents."""
 
 
-def calculate_total_deadline(
+def calculate_overall_case_deadline(
     case: Case, receipt: datetime, pauses: Sequence[TimeLimitPause] = ()
 ) -> CalculatedDeadline | None:
     """Return the deadline of the whole public service.
@@ -29,7 +29,7 @@ def calculate_total_deadline(
     return compute_deadline(receipt, total.term, case.calendar, pauses)
 
 
-def get_current_total_deadline(case: Case) -> tuple[datetime | None, tuple[Because, ...]]:
+def get_overall_case_deadline(case: Case) -> tuple[datetime | None, tuple[Because, ...]]:
     """Return the deadline of the whole service and the reasons for it.
 
     It is the deadline from the registration, unless the case has been paused or the calendar has changed since. Then it
@@ -40,9 +40,9 @@ def get_current_total_deadline(case: Case) -> tuple[datetime | None, tuple[Becau
         (b.params["version"] for b in registration.total_because if b.code == "calendar"), case.calendar.version
     )
     calendar_changed = calendar_version != case.calendar.version
-    pauses = _collect_total_time_limit_pauses(case)
+    pauses = _collect_pauses_of_overall_time_limit(case)
     if not (calendar_changed or pauses) or not (
-        deadline := calculate_total_deadline(case, registration.moments["receipt"], pauses)
+        deadline := calculate_overall_case_deadline(case, registration.moments["receipt"], pauses)
     ):
         return registration.total_due, registration.total_because
     if not calendar_changed or registration.total_due in (None, deadline.at):
@@ -53,7 +53,7 @@ def get_current_total_deadline(case: Case) -> tuple[datetime | None, tuple[Becau
     return deadline.at, (*encode_deadline_reasons(deadline), recomputed_reason)
 
 
-def _collect_total_time_limit_pauses(case: Case) -> tuple[TimeLimitPause, ...]:
+def _collect_pauses_of_overall_time_limit(case: Case) -> tuple[TimeLimitPause, ...]:
     return tuple(
         sorted(
             [*case.progress.pauses, *_iter_periods_waiting_for_applicant(case)],

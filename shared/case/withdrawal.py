@@ -7,7 +7,7 @@ the case accepts the request. After it, the service declines and states the time
 from collections.abc import Awaitable, Callable
 from datetime import datetime
 
-from shared.case.annulment import is_annulled, is_disowned
+from shared.case.annulment import is_annulled, is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.contracts.case import ApplicationWithdrawn, WithdrawalDeclined
@@ -23,7 +23,7 @@ PROTOCOL_STEP_KINDS = ("draw-protocol", "sign-protocol", "approve-protocol")
 WithdrawalHook = Callable[[UnitOfWork, Case], Awaitable[None]]
 
 
-def get_withdrawal_trigger_event_names(service: str) -> set[str]:
+def get_events_that_trigger_withdrawal_check(service: str) -> set[str]:
     """Return the names of the events after which this service must look for unanswered withdrawal requests.
 
     Such an event either is a request to withdraw an application or makes this service responsible for the case. Which
@@ -41,10 +41,10 @@ async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal
     only if a step had made withdrawal impossible. `on_withdrawal` does the service's own cleanup for an accepted
     request.
     """
-    for request in list_unanswered_withdrawals(case):
+    for request in list_unanswered_withdrawal_requests(case):
         if is_annulled(case):
             return
-        if _is_protocol_awaited(case) and not find_event_that_blocks_withdrawal(case):
+        if _is_sitting_protocol_awaited(case) and not find_event_that_blocks_withdrawal(case):
             return
         if case.is_this_service_responsible and (find_event_that_blocks_withdrawal(case) or not case.progress.ended):
             reply = decide_withdrawal(case, request, work.now)
@@ -53,7 +53,7 @@ async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal
             work.record_integration_event(case.subject, reply)
 
 
-def _is_protocol_awaited(case: Case) -> bool:
+def _is_sitting_protocol_awaited(case: Case) -> bool:
     """Return whether the case has been voted on and its protocol is not finished.
 
     A withdrawal must wait for the protocol, because the other cases of the sitting share it.
@@ -66,7 +66,7 @@ def _is_protocol_awaited(case: Case) -> bool:
     )
 
 
-def list_unanswered_withdrawals(case: Case) -> list[CaseEvent]:
+def list_unanswered_withdrawal_requests(case: Case) -> list[CaseEvent]:
     """Return the withdrawal requests that have no answer yet, oldest first."""
     bodies = (event.body for event in case.events.values())
     answered = {body.request for body in bodies if isinstance(body, ApplicationWithdrawn | WithdrawalDeclined)}
@@ -106,7 +106,7 @@ def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> Applicat
     The answer depends on the order of events in the responsible service's event store, not on when the request was
     made.
     """
-    is_mistake = is_disowned(case)
+    is_mistake = is_annulment_pending_or_done(case)
     cutoff = find_event_that_blocks_annulment(case) if is_mistake else find_event_that_blocks_withdrawal(case)
     if cutoff is None:
         return ApplicationWithdrawn(

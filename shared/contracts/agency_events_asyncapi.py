@@ -13,41 +13,56 @@ from shared.contracts.schema import HERE
 
 AGENCY_ASYNCAPI_FILE = HERE / "agency_events.asyncapi.yaml"
 
-_APPLICATION = "9dad5356-7c1e-4b52-8a3f-0e6d2c91b7a4"
+_EXAMPLE_APPLICATION_ID = "9dad5356-7c1e-4b52-8a3f-0e6d2c91b7a4"
 _TIME, _DUE = "2019-12-12T06:00:00Z", "2019-12-13T12:30:00Z"
-_CASE = {"number": "REG/2019/000001", "procedure": "region-2019/grants", "provider": "region"}
-_SUM = {"sum": "2500000.00"}
-_COMPLAINT = {**_CASE, "complaint": "REG/2019/C000001"}
-_SUCCESSOR = {**_CASE, "successor": "3f1c7a90-52be-5d14-9c08-6a4e7b2d91f5", "successor_number": "REG/2019/000214"}
-_ANSWER_PATH = f"/api/agencies/v1/cases/{_APPLICATION}/questions/5b0e41c7-3d92-4f68-a1b5-7c8e9d0f2a36/answer"
+_EXAMPLE_CASE_FIELDS = {"number": "REG/2019/000001", "procedure": "region-2019/grants", "provider": "region"}
+_EXAMPLE_SUM = {"sum": "2500000.00"}
+_EXAMPLE_COMPLAINT = {**_EXAMPLE_CASE_FIELDS, "complaint": "REG/2019/C000001"}
+_EXAMPLE_SUCCESSOR_CASE = {
+    **_EXAMPLE_CASE_FIELDS,
+    "successor": "3f1c7a90-52be-5d14-9c08-6a4e7b2d91f5",
+    "successor_number": "REG/2019/000214",
+}
+_EXAMPLE_ANSWER_URL_PATH = (
+    f"/api/agencies/v1/cases/{_EXAMPLE_APPLICATION_ID}/questions/5b0e41c7-3d92-4f68-a1b5-7c8e9d0f2a36/answer"
+)
 EXAMPLE_DATA: dict[type[AgencyEventData], dict[str, Any]] = {
-    feed.CaseRegisteredData: {**_CASE, "due": "2020-02-10T12:30:00Z"},
-    feed.CaseEndedData: {**_CASE, "outcome": "contract", **_SUM},
-    feed.CaseReopenedData: {**_CASE, "outcome": "refused", "sum": None},
-    feed.RefusalAnnouncedData: {**_CASE, "object_until": "2019-12-18T12:30:00Z", "refuse_from": "2019-12-19T03:00:00Z"},
-    feed.HearingAnsweredData: {**_CASE, "answer": "objection"},
-    feed.ComplaintRegisteredData: {**_COMPLAINT, "about": "decision", "late": False, "due": "2019-12-23T12:30:00Z"},
-    feed.ComplaintForwardedData: _COMPLAINT,
-    feed.ComplaintExtendedData: {**_COMPLAINT, "due": "2020-01-10T12:30:00Z"},
-    feed.ComplaintDecidedData: {**_COMPLAINT, "outcome": "cancelled"},
-    feed.ComplaintDecisionRetractedData: _COMPLAINT,
-    feed.DecisionCancelledData: _SUCCESSOR,
-    feed.GrantReplacedData: _SUCCESSOR,
-    feed.GrantReinstatedData: _CASE,
-    feed.ActionDoneData: {**_CASE, "action": "check", "paragraph": "§5.2", "due": _DUE, "late": False},
-    feed.TermMissedData: {**_CASE, "action": "check", "due": "2019-12-11T12:30:00Z"},
-    feed.TermClearedData: {**_CASE, "action": "check", "due": "2019-12-11T12:30:00Z"},
-    feed.PaymentOrderedData: {
-        **_CASE,
-        "order": f"/api/commission/v1/orders/contracts/{_APPLICATION}",
-        "lines": 1,
-        **_SUM,
+    feed.CaseRegisteredData: {**_EXAMPLE_CASE_FIELDS, "due": "2020-02-10T12:30:00Z"},
+    feed.CaseEndedData: {**_EXAMPLE_CASE_FIELDS, "outcome": "contract", **_EXAMPLE_SUM},
+    feed.CaseReopenedData: {**_EXAMPLE_CASE_FIELDS, "outcome": "refused", "sum": None},
+    feed.RefusalAnnouncedData: {
+        **_EXAMPLE_CASE_FIELDS,
+        "object_until": "2019-12-18T12:30:00Z",
+        "refuse_from": "2019-12-19T03:00:00Z",
     },
-    feed.PaymentConfirmedData: {**_CASE, **_SUM},
-    feed.PaymentReturnedData: {**_CASE, **_SUM},
-    feed.GrantStoppedData: {**_CASE, "since": "2019-12-01"},
-    feed.GrantResumedData: {**_CASE, "since": "2019-12-01"},
-    feed.QuestionAskedData: {**_CASE, "question": "tax-arrears", "answer": _ANSWER_PATH},
+    feed.HearingAnsweredData: {**_EXAMPLE_CASE_FIELDS, "answer": "objection"},
+    feed.ComplaintRegisteredData: {
+        **_EXAMPLE_COMPLAINT,
+        "about": "decision",
+        "late": False,
+        "due": "2019-12-23T12:30:00Z",
+    },
+    feed.ComplaintForwardedData: _EXAMPLE_COMPLAINT,
+    feed.ComplaintExtendedData: {**_EXAMPLE_COMPLAINT, "due": "2020-01-10T12:30:00Z"},
+    feed.ComplaintDecidedData: {**_EXAMPLE_COMPLAINT, "outcome": "cancelled"},
+    feed.ComplaintDecisionRetractedData: _EXAMPLE_COMPLAINT,
+    feed.DecisionCancelledData: _EXAMPLE_SUCCESSOR_CASE,
+    feed.GrantReplacedData: _EXAMPLE_SUCCESSOR_CASE,
+    feed.GrantReinstatedData: _EXAMPLE_CASE_FIELDS,
+    feed.ActionDoneData: {**_EXAMPLE_CASE_FIELDS, "action": "check", "paragraph": "§5.2", "due": _DUE, "late": False},
+    feed.TermMissedData: {**_EXAMPLE_CASE_FIELDS, "action": "check", "due": "2019-12-11T12:30:00Z"},
+    feed.TermClearedData: {**_EXAMPLE_CASE_FIELDS, "action": "check", "due": "2019-12-11T12:30:00Z"},
+    feed.PaymentOrderedData: {
+        **_EXAMPLE_CASE_FIELDS,
+        "order": f"/api/commission/v1/orders/contracts/{_EXAMPLE_APPLICATION_ID}",
+        "lines": 1,
+        **_EXAMPLE_SUM,
+    },
+    feed.PaymentConfirmedData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},
+    feed.PaymentReturnedData: {**_EXAMPLE_CASE_FIELDS, **_EXAMPLE_SUM},
+    feed.GrantStoppedData: {**_EXAMPLE_CASE_FIELDS, "since": "2019-12-01"},
+    feed.GrantResumedData: {**_EXAMPLE_CASE_FIELDS, "since": "2019-12-01"},
+    feed.QuestionAskedData: {**_EXAMPLE_CASE_FIELDS, "question": "tax-arrears", "answer": _EXAMPLE_ANSWER_URL_PATH},
     feed.EvaluationApprovedData: {
         "bin": "040540001234",
         "period": 2018,
@@ -55,7 +70,7 @@ EXAMPLE_DATA: dict[type[AgencyEventData], dict[str, Any]] = {
         "total": 71,
         "max": 100,
     },
-    feed.PersonErasedData: _CASE,
+    feed.PersonErasedData: _EXAMPLE_CASE_FIELDS,
 }
 INTRODUCTION = (
     "Each agency gets one feed of CloudEvents, chosen by its procedures and rights. The events name nobody. Those of one "
@@ -98,20 +113,20 @@ def build_agency_asyncapi() -> dict[str, Any]:
         "asyncapi": "3.0.0",
         "info": {"title": "Reglament: events for agencies", "version": "1.0.0", "description": INTRODUCTION},
         "defaultContentType": CLOUD_EVENT_MEDIA_TYPE,
-        "channels": {name: {**channel, "messages": _refer_to_messages()} for name, channel in CHANNELS.items()},
+        "channels": {name: {**channel, "messages": _build_message_references()} for name, channel in CHANNELS.items()},
         "operations": {
             name: {"action": "send", "channel": {"$ref": f"#/channels/{name}"}, "bindings": bindings}
             for name, bindings in OPERATION_BINDINGS.items()
         },
-        "components": {"messages": {data.name: _build_message(data) for data in EVENT_DATA_CLASSES}},
+        "components": {"messages": {data.name: _build_asyncapi_message(data) for data in EVENT_DATA_CLASSES}},
     }
 
 
-def _refer_to_messages() -> dict[str, Any]:
+def _build_message_references() -> dict[str, Any]:
     return {data.name: {"$ref": f"#/components/messages/{data.name}"} for data in EVENT_DATA_CLASSES}
 
 
-def _build_message(data: type[AgencyEventData]) -> dict[str, Any]:
+def _build_asyncapi_message(data: type[AgencyEventData]) -> dict[str, Any]:
     envelope, data_schema = open_schema(AgencyEvent.model_json_schema()), open_schema(data.model_json_schema())
     own_properties = {"type": {"type": "string", "const": data.get_type()}, "data": data_schema}
     return {
@@ -123,17 +138,17 @@ def _build_message(data: type[AgencyEventData]) -> dict[str, Any]:
             "required": envelope["required"],
             "properties": envelope["properties"] | own_properties,
         },
-        "examples": [{"name": data.name, "payload": _build_example(data)}],
+        "examples": [{"name": data.name, "payload": _build_example_event(data)}],
     }
 
 
-def _build_example(data: type[AgencyEventData]) -> dict[str, Any]:
+def _build_example_event(data: type[AgencyEventData]) -> dict[str, Any]:
     return {
         "specversion": "1.0",
         "id": str(uuid5(NAMESPACE_URL, data.get_type())),
         "source": "https://grants.example.kz",
         "type": data.get_type(),
-        "subject": _APPLICATION,
+        "subject": _EXAMPLE_APPLICATION_ID,
         "time": _TIME,
         "data": dict(EXAMPLE_DATA[data]),
     }

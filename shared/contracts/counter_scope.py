@@ -25,7 +25,9 @@ class CounterScope(Contract):
 
     def covers_application(self, application: UUID, offices: Iterable[str]) -> bool:
         """Return whether the password opens an application that the given offices may read."""
-        return any(office in self.offices for office in offices) or application == self._mark_id(application)
+        return any(office in self.offices for office in offices) or application == self._embed_password_digest_in_id(
+            application
+        )
 
     def create_application_id(self) -> UUID:
         """Return a new id for an application that is started with this password.
@@ -33,9 +35,9 @@ class CounterScope(Contract):
         The id ends in a digest of its random beginning and `key`. Every service can therefore recognise the application
         from the access token alone, even if the token is older than the application.
         """
-        return self._mark_id(uuid4())
+        return self._embed_password_digest_in_id(uuid4())
 
-    def _mark_id(self, application: UUID) -> UUID:
+    def _embed_password_digest_in_id(self, application: UUID) -> UUID:
         """Return the id with its last bytes replaced by a digest of its first bytes and this password's `key`."""
         prefix = application.bytes[:RANDOM_ID_PREFIX_BYTES]
         return UUID(bytes=prefix + hashlib.blake2b(prefix, key=self.key.bytes, digest_size=16 - len(prefix)).digest())

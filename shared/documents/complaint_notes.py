@@ -8,7 +8,7 @@ from io import BytesIO
 from pypdf import PdfReader
 
 from shared.case.benefit_texts import TextByLanguage
-from shared.case.remedies import add_higher_body
+from shared.case.remedies import add_appeal_body_to_texts
 from shared.documents.compiler_processes import DocumentExceededLimits
 from shared.documents.published import LegalActDocumentSettings, load_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf
@@ -27,7 +27,7 @@ def add_higher_body_from_settings(
 ) -> dict[str, TextByLanguage]:
     """Extend the texts on how to complain with the body that hears complaints, if the act's settings name one."""
     details = find_party_official_details(edition, COMPLAINTS_PARTY_CODE, settings.requisites)
-    return add_higher_body(remedies, details.to, details.address)
+    return add_appeal_body_to_texts(remedies, details.to, details.address)
 
 
 async def load_and_add_higher_body(

@@ -6,7 +6,7 @@ from typing import Any
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
 from shared.case.refusal_grounds import find_refusal_ground
-from shared.case.remedies import Refusal, describe_complaint_in_document, describe_remedies
+from shared.case.remedies import Refusal, describe_how_to_complain_in_document, describe_remedies_against_refusal
 from shared.contracts.commission import Giving
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
@@ -35,8 +35,8 @@ def build_refusal_document(
     values = {
         **build_decision_template_values(case, kind, reasons, official, at),
         "ground": to_bilingual_text(legal_ground.title),
-        "remedies": describe_remedies(case, Refusal(step.code, ground, at))
-        | describe_complaint_in_document(case, at, at),
+        "remedies": describe_remedies_against_refusal(case, Refusal(step.code, ground, at))
+        | describe_how_to_complain_in_document(case, at, at),
     }
     return PdfDocument(
         "refusal", case.edition, _local_date(case, at), values, specimen, office=case.get_step_office(step)
@@ -68,7 +68,7 @@ def build_grant_decision_document(
         ],
         "gives": describe_benefit(case.procedure, gives) if gives else None,
         "in_kind": in_kind,
-        "remedies": describe_complaint_in_document(case, at, at) or None,
+        "remedies": describe_how_to_complain_in_document(case, at, at) or None,
         "list": _build_recipient_list_values(case, gives) if gives and gives.people else None,
     }
     office = case.get_step_office(case.get_current_step("determine"))

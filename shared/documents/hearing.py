@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from shared.case.case import Case
-from shared.case.hearing import find_hearing, list_announcements
+from shared.case.hearing import find_latest_hearing, list_refusal_announcements
 from shared.case.officials import load_official_name
 from shared.case.refusal_grounds import find_refusal_ground
-from shared.case.remedies import Refusal, describe_remedies
+from shared.case.remedies import Refusal, describe_remedies_against_refusal
 from shared.contracts.hearing import ApplicantObjected, ObjectionAnswer, RefusalIntended
 from shared.documents.decisions import build_decision_template_values
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
@@ -33,7 +33,7 @@ def build_preliminary_decision(
         **build_decision_template_values(case, step.kind, intent.reasons.text, official, at),
         **({} if official else {"signers": (), "signed": ()}),
         "ground": to_bilingual_text(ground.title) if ground else None,
-        "basis": describe_remedies(case, Refusal(step.code, intent.ground, at))["basis"],
+        "basis": describe_remedies_against_refusal(case, Refusal(step.code, intent.ground, at))["basis"],
         "object_until": format_case_datetime(case, intent.object_until),
         "law": {language: format_paragraph_reference(rule.paragraph, language) for language in ("kk", "ru")},
     }
@@ -43,7 +43,7 @@ def build_preliminary_decision(
 
 
 def list_announcements_of_step(case: Case, step: str) -> list[RefusalIntended]:
-    return [intent for _, intent in list_announcements(case) if intent.refusing_step == step]
+    return [intent for _, intent in list_refusal_announcements(case) if intent.refusing_step == step]
 
 
 def build_preliminary_decision_location(case: Case, step: str, number: int | None = None) -> str:
@@ -93,6 +93,6 @@ def add_recorded_answers_to_refusal(document: PdfDocument, case: Case) -> PdfDoc
 
     They are repeated there because it may be the only document that the refused applicant gets.
     """
-    hearing = find_hearing(case)
+    hearing = find_latest_hearing(case)
     objections = hearing.objections if hearing else ()
     return add_answers_to_refusal(document, case, [objection.answer for objection in objections if objection.answer])

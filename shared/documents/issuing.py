@@ -9,7 +9,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.offices import build_office_subject, load_office_details
+from shared.case.offices import build_subject_id_for_office, load_office_details
 from shared.contracts.canonical import canonical
 from shared.contracts.canonical import digest_of as digest_of_text
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
@@ -169,7 +169,7 @@ class DocumentIssuer:
 async def add_published_settings(work: UnitOfWork, document: PdfDocument) -> PdfDocument:
     """Return the document with its act's own templates, its office's current contacts, and the body that hears complaints."""
     act, office = document.edition.act.code, document.office or document.edition.procedure.provider.code
-    await work.prefetch_events([build_legal_act_event_key(act), build_office_subject(office)])
+    await work.prefetch_events([build_legal_act_event_key(act), build_subject_id_for_office(office)])
     settings = await load_document_settings(work, act)
     if "how" in (remedies := document.values.get("remedies") or {}):
         remedies = add_higher_body_from_settings(remedies, document.edition, settings)

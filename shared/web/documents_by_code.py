@@ -10,7 +10,7 @@ from pydantic import BaseModel, Field
 
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.successors import find_cancellation
+from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.schema_names import published_as
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
 from shared.documents.rendering import PdfDocument
@@ -147,7 +147,9 @@ async def _find_document(
 
 
 def _describe_cancellation(document: PdfDocument, case: Case | None) -> DocumentCancellationResponse | None:
-    if not (case and document.kind in DECIDING_DOCUMENT_KINDS and (cancellation := find_cancellation(case))):
+    if not (
+        case and document.kind in DECIDING_DOCUMENT_KINDS and (cancellation := find_decision_cancelled_event(case))
+    ):
         return None
     day = case.calendar.to_local_date(cancellation.happened_at)
     return DocumentCancellationResponse(on=day, replaced_by=cancellation.number)

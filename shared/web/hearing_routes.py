@@ -11,24 +11,30 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import Field
 
-from shared.case.annulment import require_not_disowned
+from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.hearing import MAX_OBJECTIONS, list_announcements
+from shared.case.hearing import MAX_OBJECTIONS_TO_REFUSAL, list_refusal_announcements
 from shared.case.hearing_guard import (
-    build_announcement_delivery,
-    build_refusal_intent,
-    load_is_hearing_required,
+    build_announcement_delivered_event,
+    build_intended_refusal_event,
+    check_whether_hearing_required,
     require_open_hearing,
 )
 from shared.case.hearing_refusals import HearingNotRequired
 from shared.case.held_grant import require_no_earlier_grant
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.case.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CasePart,
+    CaseScope,
+    can_read_case_part,
+    require_may_read_case_part,
+)
 from shared.case.refusal_grounds import require_applicable_refusal_ground
 from shared.case.refusals import CaseHandledByAnotherService, StatedTimeInFuture
-from shared.case.representation import can_act_for_applicant, iter_reading_offices
+from shared.case.representation import can_act_for_applicant, iter_offices_that_may_read_case
 from shared.contracts.hearing import RefusalIntended
 from shared.documents.hearing import (
     PRELIMINARY_DECISION_KIND,
@@ -65,10 +71,15 @@ from shared.web.printed_text import PrintedText
 
 ROLES_THAT_RECORD_DELIVERY = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
 DeliveryCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_RECORD_DELIVERY)]
-DecisionReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.DECISION], Role.APPLICANT))]
+DecisionReaderCaller = Annotated[
+    Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.DECISION], Role.APPLICANT))
+]
 ObjectionAnswers = Annotated[
     dict[UUID, PrintedText],
-    Field(max_length=MAX_OBJECTIONS, description="The answer to each objection of the hearing, by the objection's id"),
+    Field(
+        max_length=MAX_OBJECTIONS_TO_REFUSAL,
+        description="The answer to each objection of the hearing, by the objection's id",
+    ),
 ]
 
 
@@ -93,12 +104,14 @@ async def announce_refusal_in_step(
     work: UnitOfWork, case: Case, step: str, command: AnnounceRefusal, issuer: DocumentIssuer
 ) -> str:
     """Announce an intended refusal to the applicant. The caller must already be authorised to refuse in this step."""
-    require_not_disowned(case)
-    if not await load_is_hearing_required(work, case, work.now):
+    require_no_annulment_request(case)
+    if not await check_whether_hearing_required(work, case, work.now):
         raise HearingNotRequired
     require_no_earlier_grant(case)
     require_applicable_refusal_ground(case, command.ground, work.now)
-    intent = build_refusal_intent(case, step, command.ground, command.reasons, work.now, told_at=command.told_at)
+    intent = build_intended_refusal_event(
+        case, step, command.ground, command.reasons, work.now, told_at=command.told_at
+    )
     await issue_preliminary_decision(work, issuer, case, intent, command.signature)
     return case.subject
 
@@ -122,7 +135,9 @@ async def _record_delivery(
 ) -> str:
     case = await load_case(work, application)
     held_at = {grant.provider for grant in acting.caller.grants if grant.role in ROLES_THAT_RECORD_DELIVERY}
-    office = next((office for office in iter_reading_offices(case) if office in held_at), case.registered.provider)
+    office = next(
+        (office for office in iter_offices_that_may_read_case(case) if office in held_at), case.registered.provider
+    )
     work.actor = build_event_actor(acting.caller, *ROLES_THAT_RECORD_DELIVERY, provider=office)
     hearing = require_open_hearing(case)
     if not case.is_this_service_responsible:
@@ -130,7 +145,7 @@ async def _record_delivery(
     if command.told_at > work.now:
         stated, now = case.format_local_time(command.told_at), case.format_local_time(work.now)
         raise StatedTimeInFuture(stated=stated, now=now).attach_to_field("/told_at")
-    delivered = build_announcement_delivery(case, command.told_at, work.now)
+    delivered = build_announcement_delivered_event(case, command.told_at, work.now)
     if not (hearing.is_delivery_stated and delivered.told_at == hearing.told_at):
         work.record_integration_event(case.subject, delivered)
     return case.subject
@@ -147,7 +162,7 @@ async def download_preliminary_decision(
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
-        require_reader(caller, CasePart.DECISION, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.DECISION, CaseScope.from_case(case))
         await log_data_access(request, caller, [application])
     case.require_not_erased()
     announcements = _list_refusals_announced_by_this_service(case)[:ordinal]
@@ -168,7 +183,10 @@ def list_preliminary_decision_links(
     """
     if case.is_erased or not (announcements := _list_refusals_announced_by_this_service(case)):
         return []
-    if not (can_act_for_applicant(case, caller, now) or can_read(caller, CasePart.DECISION, CaseScope.from_case(case))):
+    if not (
+        can_act_for_applicant(case, caller, now)
+        or can_read_case_part(caller, CasePart.DECISION, CaseScope.from_case(case))
+    ):
         return []
     href = f"{prefix}/applications/{case.application}/hearing/paper"
     links = []
@@ -194,7 +212,7 @@ def _list_refusals_announced_by_this_service(
 ) -> list[tuple[CaseEvent, RefusalIntended]]:
     return [
         (event, intent)
-        for event, intent in list_announcements(case)
+        for event, intent in list_refusal_announcements(case)
         if event.source == case.service and step in (None, intent.refusing_step)
     ]
 

@@ -13,7 +13,7 @@ from uuid import UUID
 from asyncpg import ReadOnlySQLTransactionError
 
 from shared.case.case import Case
-from shared.case.parties import CallerIdentity, require_caller_not_party
+from shared.case.parties import CallerIdentity, require_caller_not_party_to_case
 from shared.case.representation import can_act_for_applicant
 from shared.identity.roles import AGENCY_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -56,7 +56,7 @@ class OwnCaseGuard:
     async def _require_no_own_case(self, work: UnitOfWork, cases: list[Case]) -> None:
         if work.actor.role not in UNGUARDED_ROLES:
             for case in cases:
-                await require_caller_not_party(work, self.identity, case)
+                await require_caller_not_party_to_case(work, self.identity, case)
 
     def _may_be_applicant(self, work: UnitOfWork, case: Case) -> bool:
         """Return whether a handler that stopped early might have gone on to accept the caller as the applicant."""

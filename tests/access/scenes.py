@@ -14,7 +14,7 @@ from reglament.demo.example_case import ExampleCase, ScriptedCaseAction, parse_l
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.online_filing import fill_draft_application
 from reglament.demo.policies import apply_policies
-from shared.case.policies import POLICIES_SUBJECT
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.identity.agencies import AgencyRight
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import ActingPortal, issue_token, verify_token
@@ -262,13 +262,13 @@ async def _confirm_bank_account(installation: Installation, scene: Scene) -> str
     account = f"{COMMISSION}/entitlements/{scene.parameters['application']}/account"
     await installation.operator.command(policy, {"on": True}, method="PUT")
     try:
-        await installation.wait_until_consistent(POLICIES_SUBJECT)
+        await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
         await executor.command(account, {"iban": IBAN}, method="PUT")
         confirmation = (await executor.get(f"{payments}/confirmations"))["waiting"][-1]["id"]
         approved = await scene.clients["head"].command(f"{COMMISSION}/confirmations/{confirmation}/approval", {})
     finally:
         await installation.operator.command(policy, {"on": False}, method="PUT")
-        await installation.wait_until_consistent(POLICIES_SUBJECT)
+        await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
     await executor.get(payments, after=approved["after"])
     return str(confirmation)
 

@@ -44,7 +44,11 @@ class History(EventBuilder):
         return Case("intake", str(UUID(int=1)), self.events, registered, load_all_editions()[self.procedure])
 
     def list_missed(self, today: str) -> list[tuple[str, str, str | None]]:
-        limits = [limit for limit in list_time_limits(self.build_case()) if not limit.is_kept and limit.due < at(today)]
+        limits = [
+            limit
+            for limit in list_time_limits(self.build_case())
+            if not limit.is_deadline_met and limit.due < at(today)
+        ]
         return [(limit.action, day(limit.due), limit.done_at and day(limit.done_at)) for limit in limits]
 
     def list_running(self) -> list[tuple[str, str]]:

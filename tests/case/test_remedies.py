@@ -5,7 +5,7 @@ from datetime import date, datetime
 import pytest
 
 from shared.case.complaint_period import ContestableDecision, calculate_complaint_deadline
-from shared.case.remedies import Refusal, describe_remedies
+from shared.case.remedies import Refusal, describe_remedies_against_refusal
 from tests.case.test_limits import ALMATY, GRANT, History
 
 
@@ -33,7 +33,8 @@ def test_time_to_complain_runs_from_the_notice(told_on: str, is_explained: bool,
 def test_the_code_is_cited_only_for_decisions_since_it_came_into_force() -> None:
     case = History().build_case()
     before, since = (
-        describe_remedies(case, Refusal("determine", "no-need", noon(d))) for d in ("2021-06-30", "2021-07-01")
+        describe_remedies_against_refusal(case, Refusal("determine", "no-need", noon(d)))
+        for d in ("2021-06-30", "2021-07-01")
     )
     assert "term" not in before
     assert "91" not in before["complaint"]["en"]
@@ -42,12 +43,14 @@ def test_the_code_is_cited_only_for_decisions_since_it_came_into_force() -> None
 
 
 def test_help_given_this_year_can_be_asked_for_again_next_year() -> None:
-    texts = describe_remedies(History().build_case(), Refusal("determine", "given-this-year", noon("2015-12-04")))
+    texts = describe_remedies_against_refusal(
+        History().build_case(), Refusal("determine", "given-this-year", noon("2015-12-04"))
+    )
     assert texts["basis"]["en"].endswith("(no. 241 of 19.03.2015), §23.")
     assert "in 2016" in texts["again"]["en"]
 
 
 def test_refusal_without_a_ground_cites_the_paragraph_of_its_step() -> None:
     case = History(GRANT).build_case()
-    basis = describe_remedies(case, Refusal("decide", None, noon("2019-12-04")))["basis"]["en"]
+    basis = describe_remedies_against_refusal(case, Refusal("decide", None, noon("2019-12-04")))["basis"]["en"]
     assert basis.endswith(f"(no. 45/02 of 25.07.2019), {case.get_step_action('decide').paragraph}.")

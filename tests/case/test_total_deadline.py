@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.total_deadline import get_current_total_deadline
+from shared.case.total_deadline import get_overall_case_deadline
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import load_all_editions, to_published_edition
 from shared.procedure.format import Procedure
@@ -53,7 +53,7 @@ def build_case_from_history(history: EventBuilder) -> Case:
 
 
 def get_total_due_date(history: EventBuilder) -> str:
-    at, _ = get_current_total_deadline(build_case_from_history(history))
+    at, _ = get_overall_case_deadline(build_case_from_history(history))
     assert at
     return at.date().isoformat()
 

@@ -10,7 +10,7 @@ import httpx
 import pytest
 from pypdf import PdfReader
 
-from shared.case.policies import POLICIES_SUBJECT
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts import intake
 from shared.contracts.canonical import canonical
 from shared.contracts.commission import ApplicationDecided
@@ -212,7 +212,7 @@ class TestRequisites:
             "intake", str(application), ApplicantDetailsGiven(happened_at=RECEIVED_AT, payment=payment)
         )
         policy = intake.PolicySet(happened_at=RECEIVED_AT, provider=region.code, policy="separate-duties", on=True)
-        await office.deliver_event("intake", POLICIES_SUBJECT, policy)
+        await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy)
         office.grants[ASEL] += office.grants[HEAD]
         path, requisites = f"/contracts/{application}", {"applicant": {"account": self.IBAN}}
         refused = await office.put(ASEL, f"{path}/requisites", requisites=requisites)
@@ -250,7 +250,7 @@ class TestRequisites:
             event = intake.PolicySet(
                 happened_at=RECEIVED_AT, provider=region.code, policy="complete-contracts", on=is_on
             )
-            await office.deliver_event("intake", POLICIES_SUBJECT, event)
+            await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
             assert (await office.post(HEAD, f"/contracts/{application}/signatures", **signature)).status_code == status
 
 

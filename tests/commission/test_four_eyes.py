@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 
 from reglament.demo.environment import make_fictional_iban
-from shared.case.policies import POLICIES_SUBJECT
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.intake import PolicySet
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
@@ -29,7 +29,7 @@ async def district(shared_office: CommissionDriver) -> District:
 
 async def set_policy(district: District, name: str, *, on: bool) -> None:
     policy = PolicySet(happened_at=RECEIVED_AT, provider=district.code, policy=name, on=on)
-    await district.office.deliver_event("intake", POLICIES_SUBJECT, policy)
+    await district.office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, policy)
 
 
 async def get_waiting_paths(district: District) -> list[str]:

@@ -13,7 +13,7 @@ from pypdf import PdfReader
 from reglament.demo.people import make_valid_iin_or_bin
 from services.commission.duties import is_barred_from_paying
 from shared.case.loading import load_case
-from shared.case.policies import POLICIES_SUBJECT
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.commission import ProtocolApproved
 from shared.contracts.intake import OfficialNamed, PolicySet, Representative, RepresentativeNamed
 from shared.contracts.personal import Personal
@@ -209,7 +209,7 @@ async def test_official_appointed_by_name_still_may_not_pay_their_decision(body:
 
     async def set_policy(is_on: bool) -> None:
         event = PolicySet(happened_at=STARTS_AT, provider=PROVIDER, policy="separate-duties", on=is_on)
-        await office.deliver_event("intake", POLICIES_SUBJECT, event)
+        await office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
 
     await set_policy(True)
     try:

@@ -10,11 +10,11 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from shared.case.hearing import Hearing, find_hearing, list_announcements
-from shared.case.hearing_guard import build_refusal_intent
+from shared.case.hearing import Hearing, find_latest_hearing, list_refusal_announcements
+from shared.case.hearing_guard import build_intended_refusal_event
 from shared.case.loading import load_case
-from shared.case.policies import POLICIES_SUBJECT
-from shared.case.remedies import describe_remedies, find_refusal
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
+from shared.case.remedies import describe_remedies_against_refusal, find_refusal
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.contracts.intake import PolicySet
 from shared.contracts.personal import Personal
@@ -58,7 +58,7 @@ class HeldSitting:
 
     async def switch_policy_on(self) -> None:
         event = PolicySet(happened_at=self.office.clock.at, provider=self.region.code, policy="hearing", on=True)
-        await self.office.deliver_event("intake", POLICIES_SUBJECT, event)
+        await self.office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
 
     async def record_votes(self, **refusal: Any) -> None:
         refusal = {"application": self.loser, "votes": "against", "reasons": "No premises.", "ground": GROUND} | refusal
@@ -70,7 +70,7 @@ class HeldSitting:
         return body
 
     async def load_hearing(self) -> Hearing:
-        hearing = find_hearing(await self.office.load_case(self.loser))
+        hearing = find_latest_hearing(await self.office.load_case(self.loser))
         assert hearing
         return hearing
 
@@ -114,7 +114,7 @@ async def test_chair_approves_only_after_the_hearing_and_the_answer(sitting: Hel
         local_time("2026-03-26 18:30"),
         local_time("2026-03-27 09:00"),
     )
-    assert find_hearing(await office.load_case(sitting.winner)) is None
+    assert find_latest_hearing(await office.load_case(sitting.winner)) is None
     digest = await office.draft_and_sign_protocol(sitting.id)
 
     sitting.move_clock("26 18:00")
@@ -175,7 +175,7 @@ async def test_vote_from_before_the_policy_is_announced_without_losing_signature
     await sitting.reply(HearingWaived)
     assert "code" not in await sitting.approve(digest)
     case = await office.load_case(sitting.loser)
-    assert len(list_announcements(case)) == 1
+    assert len(list_refusal_announcements(case)) == 1
 
 
 async def test_under_the_policy_a_refusal_needs_its_ground(sitting: HeldSitting) -> None:
@@ -192,7 +192,7 @@ async def test_refusal_without_a_ground_passes_without_the_policy(sitting: HeldS
     await sitting.office.sign_and_approve_protocol(sitting.id)
     case = await sitting.office.load_case(sitting.loser)
     assert (refusal := find_refusal(case))
-    assert "5.4" in describe_remedies(case, refusal)["basis"]["en"].replace("5(4)", "5.4")
+    assert "5.4" in describe_remedies_against_refusal(case, refusal)["basis"]["en"].replace("5(4)", "5.4")
 
 
 @pytest.mark.exhaustive
@@ -217,7 +217,7 @@ async def test_hearing_that_an_earlier_release_began_without_a_ground_is_complet
     await sitting.record_votes(ground=None)
     work = await office.node.begin_unit_of_work()
     case = await load_case(work, sitting.loser)
-    intent = build_refusal_intent(case, "decide", "", "No premises.", work.now, sitting=UUID(sitting.id))
+    intent = build_intended_refusal_event(case, "decide", "", "No premises.", work.now, sitting=UUID(sitting.id))
     work.record_integration_event(case.subject, intent)
     await work.commit()
     await sitting.switch_policy_on()
@@ -308,7 +308,7 @@ async def test_another_ground_or_count_is_announced_anew_and_a_grant_ends_the_he
 
     async def correct(what: str, **fields: Any) -> int:
         await office.post_ok(FARIDA, f"{corrections}/{what}", reason="A slip.", **fields)
-        return len(list_announcements(await office.load_case(sitting.loser)))
+        return len(list_refusal_announcements(await office.load_case(sitting.loser)))
 
     sitting.move_clock("20 10:00")
     assert await correct("reasons", reasons="There are no premises.") == 1
@@ -359,6 +359,6 @@ async def test_without_the_policy_pages_require_the_ground_and_nothing_waits(sit
     assert ("ground" in form["required"], form["properties"]["ground"]["default"]) == (True, GROUND)
     await sitting.office.sign_and_approve_protocol(sitting.id)
     case = await sitting.office.load_case(sitting.loser)
-    assert find_hearing(case) is None
+    assert find_latest_hearing(case) is None
     assert (refusal := find_refusal(case))
     assert refusal.ground == GROUND

@@ -12,7 +12,7 @@ import pytest
 
 from services.commission.entitlement.balance import spread_over_months
 from shared.case.payment_status import get_granted_benefit
-from shared.case.successors import calculate_added_sum
+from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.personal import Personal
 from shared.contracts.successors import Predecessor
@@ -178,7 +178,11 @@ class TestVariations:
         assert (await get_entitlement(district, third))["due"] == "1000.00"
         assert await district.get_reserved_and_owed() == ("18000.00", "0.00")
         cases = [await load_current_case(district, application) for application in (first, successor, third)]
-        added = [calculate_added_sum(case, benefit.total) for case in cases if (benefit := get_granted_benefit(case))]
+        added = [
+            calculate_increase_over_earlier_grants(case, benefit.total)
+            for case in cases
+            if (benefit := get_granted_benefit(case))
+        ]
         assert added == ["9000.00", "4500.00", "4500.00"]
 
     async def test_unpaid_old_benefit_is_never_paid(self, district: District) -> None:

@@ -97,7 +97,7 @@ async def test_failing_case_stops_no_other_and_comes_after_its_repair(
     agency, operator = await intake.add_reader("cases", **READER), intake.counter.operator
     async with run_in_background(intake.feed.run()):
         with monkeypatch.context() as patched:
-            patched.setattr("services.intake.feed.case_entries.find_case_order", None)
+            patched.setattr("services.intake.feed.case_entries.find_payment_order_of_case", None)
             events, cursor = await read_to_the_end(agency)
         assert [event["data"]["number"] for event in events] == [HARDSHIP, HARDSHIP]
         [parked] = await operator.get(f"{INTAKE}/parked")

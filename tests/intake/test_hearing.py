@@ -10,8 +10,8 @@ import pytest
 
 from services.notification.cabinet.hearing import describe_hearing
 from shared.case.events import CaseEvent
-from shared.case.hearing import find_hearing
-from shared.case.questions import build_answer_path, list_questions
+from shared.case.hearing import find_latest_hearing
+from shared.case.questions import build_url_path_for_agency_answer, list_questions_to_agencies
 from shared.contracts.canonical import canonical
 from shared.contracts.hearing import ApplicantObjected
 from shared.identity.roles import Role
@@ -89,7 +89,7 @@ async def test_waiver_covers_only_its_announcement_and_an_objection_can_cross_th
     assert await send(counter, application, "refusal", ground="not-as-required") == "accepted"
 
     case = await read_case(counter, application)
-    hearing = find_hearing(case)
+    hearing = find_latest_hearing(case)
     assert hearing is not None
     assert (hearing.object_until, hearing.refuse_from) == (
         local_time("2026-03-13 18:30"),
@@ -106,8 +106,8 @@ async def test_unpaid_fee_is_announced_and_left_to_the_executor(counter: IntakeC
     procedure = build_short_grant().edition.code
     application = await register(counter, "2025-12-01 10:00", procedure)
     gateway = await add_register(counter, "fee-paid", procedure=procedure)
-    (question,) = list_questions(await read_case(counter, application))
-    await (await gateway.log_in()).command(build_answer_path(application, question.id), {"answer": "no"})
+    (question,) = list_questions_to_agencies(await read_case(counter, application))
+    await (await gateway.log_in()).command(build_url_path_for_agency_answer(application, question.id), {"answer": "no"})
     assert (await read_case(counter, application)).progress.ended is None
     letter = await counter.get(f"/applications/{application}/hearing/paper", provider=PROVIDER)
     assert "3 декабря 2025 года" in " ".join(extract_pdf_text(letter.content).split())

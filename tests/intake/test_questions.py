@@ -19,7 +19,7 @@ from services.notification.cabinet.messages import build_messages_with_trigger_e
 from services.portal.selection.actions import select_commands_allowed_in_bulk
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.questions import build_answer_path
+from shared.case.questions import build_url_path_for_agency_answer
 from shared.contracts.canonical import canonical
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
@@ -71,7 +71,7 @@ async def list_questions(counter: IntakeClient, application: str) -> list[dict[s
 
 async def answer(counter: IntakeClient, agency: AddedAgency, application: str, value: str, **more: str) -> Response:
     """Answer the case's latest question, without an idempotency key."""
-    path = build_answer_path(application, (await list_questions(counter, application))[-1]["id"])
+    path = build_url_path_for_agency_answer(application, (await list_questions(counter, application))[-1]["id"])
     headers = {"Authorization": f"Bearer {(await agency.log_in()).token}"}
     return await counter.client.post(path, json={"answer": value, **more}, headers=headers)
 
@@ -210,7 +210,7 @@ async def test_fee_reported_unpaid_after_admission_is_shown_and_can_be_paid(coun
 async def test_admission_and_refusal_never_both_win(counter: IntakeClient) -> None:
     gateway = await add_register(counter, "fee-paid", procedure=PAID_PROCEDURE)
     application = await counter.register_application(procedure=PAID_PROCEDURE)
-    path = build_answer_path(application, (await list_questions(counter, application))[0]["id"])
+    path = build_url_path_for_agency_answer(application, (await list_questions(counter, application))[0]["id"])
     client = await gateway.log_in()
     admission, _ = await asyncio.gather(admit(counter, application), client.command(path, {"answer": "no"}))
     after = await counter.get_application(application)

@@ -10,7 +10,7 @@ from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import DEMO_PASSWORD
 from reglament.demo.seed_data import list_provider_codes
-from shared.case.policies import POLICIES_SUBJECT
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation
 
@@ -72,7 +72,7 @@ async def apply_policy(installation: Installation, provider: str, policy: str) -
     async def set_policy(on: bool) -> None:
         path = f"{INTAKE}/providers/{provider}/policies/{policy}"
         await installation.send_ok(installation.operator, path, {"on": on}, method="PUT")
-        await installation.wait_until_consistent(POLICIES_SUBJECT)
+        await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
 
     await set_policy(True)
     try:

@@ -13,7 +13,7 @@ from reglament.demo.example_case_loading import load_example_case
 from services.intake.account.accounts import find_account_by_iin_or_bin
 from services.intake.disclosure import grants
 from services.intake.disclosure.reactions import DISCLOSURES_OF_PERSON_SQL
-from shared.case.questions import build_answer_path, list_questions
+from shared.case.questions import build_url_path_for_agency_answer, list_questions_to_agencies
 from shared.contracts.disclosures import DisclosedPerson
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
@@ -287,8 +287,8 @@ async def test_register_reads_the_name_only_while_its_question_is_open(installat
         assert await get_status(register, path) == 403
         await installation.send_ok("executor", f"{filing.path}/questions", {"question": "alive"})
         assert [person["number"] for person in (await register.get(path))["items"]] == [filing.number]
-        [question] = list_questions(await installation.load_case("intake", filing.id))
-        await register.command(build_answer_path(filing.id, question.id), {"answer": "yes"})
+        [question] = list_questions_to_agencies(await installation.load_case("intake", filing.id))
+        await register.command(build_url_path_for_agency_answer(filing.id, question.id), {"answer": "yes"})
         assert await get_status(register, path) == 403
     finally:
         await agency.end()

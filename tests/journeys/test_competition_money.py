@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from reglament.client.client import Answered
-from shared.case.payment_orders import find_case_order
+from shared.case.payment_orders import find_payment_order_of_case
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, parse_edition
 from shared.procedure.playability import check_procedure_is_playable
@@ -80,7 +80,7 @@ async def test_complaint_closes_the_waiting_contract_and_keeps_its_sum_for_the_s
     await loser.cancel_refusal("2026-03-20 11:00")
     assert await call.rank("2026-03-26", {}, winner, loser) == [("20.00", "1200000.00"), ("17.00", "money-ran-out")]
     await sign_contract(winner, "2026-03-27")
-    order = find_case_order(await installation.load_case("commission", winner.application))
+    order = find_payment_order_of_case(await installation.load_case("commission", winner.application))
     assert (order and order.sum, (await call.get_money())["free"]) == ("1200000.00", "0.00")
     assert await winner.get_reserved() == "3000000.00"
 
@@ -100,7 +100,7 @@ async def test_too_small_a_signed_grant_is_made_up_from_the_calls_money(installa
     await winner.cancel_on_complaint("2026-03-20 10:00")
     assert await call.rank("2026-03-26", {}, winner) == [("20.00", "1200000.00")]
     await sign_contract(winner, "2026-03-27")
-    order = find_case_order(await installation.load_case("commission", winner.application))
+    order = find_payment_order_of_case(await installation.load_case("commission", winner.application))
     assert (order and order.sum, (await call.get_money())["free"]) == ("200000.00", "0.00")
 
 
@@ -165,7 +165,7 @@ async def test_lot_has_one_contract_whoever_declines_and_complains(installation:
     await second.cancel_on_complaint("2026-03-27 09:10")
     assert await call.rank("2026-03-30", {}, first, second) == [("18.00", "lot-won-by-another"), ("15.00", None)]
     await sign_contract(second, "2026-03-31")
-    assert find_case_order(await installation.load_case("commission", second.application)) is None
+    assert find_payment_order_of_case(await installation.load_case("commission", second.application)) is None
     head = await call.stage.get_client("head")
     _, file = await head.file(f"{COMMISSION}/contracts/{second.application}/paper")
     text = extract_pdf_text(file)

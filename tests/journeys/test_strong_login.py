@@ -14,7 +14,7 @@ from reglament.client.client import Client
 from reglament.demo.signing import log_in_with_certificate
 from services.intake.account.strong_login import tickets
 from services.intake.account.strong_login.handlers import load_second_factor
-from shared.case.policies import POLICIES_SUBJECT
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from tests.journeys.filing import INTAKE, NOTIFICATION, create_registered_application
 from tests.journeys.installation import Installation
 from tests.journeys.login_attempts import PASSWORD, PROVIDER, Official, generate_totp_code, get_outcome, new_address
@@ -34,7 +34,7 @@ async def policy_off_afterwards(installation: Installation) -> AsyncIterator[Non
     yield
     for provider in (PROVIDER, "sozak-social"):
         await set_policy(installation, provider, on=False)
-    await installation.wait_until_consistent(POLICIES_SUBJECT)
+    await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
     for stage in (installation.stage, *installation.stages.values()):
         stage._clients.clear()  # the policy has ended the sessions that other tests would reuse
 
@@ -43,7 +43,7 @@ async def policy_off_afterwards(installation: Installation) -> AsyncIterator[Non
 async def head(installation: Installation, policy_off_afterwards: None) -> Official:
     """The head of a provider that has the policy on."""
     await set_policy(installation, PROVIDER, on=True)
-    await installation.wait_until_consistent(POLICIES_SUBJECT)
+    await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
     return await Official.create(installation)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from reglament.demo.example_case_loading import load_example_case
-from shared.case.payment_orders import find_case_order
+from shared.case.payment_orders import find_payment_order_of_case
 from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
 from tests.journeys.installation import Installation
 from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_hardship, begin_paid_grant, build_hardship_acts
@@ -124,7 +124,7 @@ async def test_successor_of_a_signed_contract_covers_only_the_difference(install
     )
     state = await chain.play(*acts[sit:])
     assert (state["awarded"], state["succession"]["contract_sum"]) == (f"{asked:.2f}", "100000.00")
-    order = find_case_order(await installation.load_case("commission", chain.application))
+    order = find_payment_order_of_case(await installation.load_case("commission", chain.application))
     contract = await chain.get("head", f"{COMMISSION}/contracts/{chain.application}")
     assert "100000.00" in {re.sub(r"[^\d.]", "", said["value"]) for said in contract["says"]}
     assert (order and order.sum, await chain.get_reserved()) == (

@@ -7,7 +7,7 @@ import pytest
 
 from reglament.client.client import Answered
 from shared.case.fee import find_fee_status
-from shared.case.questions import list_questions
+from shared.case.questions import list_questions_to_agencies
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import parse_edition
 from tests.journeys.conftest import EMBEDDED_ONLY
@@ -58,7 +58,7 @@ async def test_successor_is_registered_under_a_repealed_act_and_pays_no_fee(inst
     await chain.cancel_refusal("2026-05-13 11:00")
     await chain.play({"do": "check", "at": "2026-05-14 10:00", "outcome": "admitted"})
     successor = await installation.load_case("intake", chain.application)
-    assert (find_fee_status(successor), list(list_questions(successor))) == (None, [])
+    assert (find_fee_status(successor), list(list_questions_to_agencies(successor))) == (None, [])
 
     late = {"do": "register", "at": "2026-05-14 11:00"}
     with pytest.raises(Answered, match="not-in-force"):

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
-from shared.case.policies import POLICIES_SUBJECT
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.documents.sample_scan import make_scan_pdf
 from shared.procedure.editions import PublishedEdition
 from tests.journeys.installation import Installation
@@ -17,7 +17,7 @@ REASONS = "Сіз басқа ауданда тіркелгенсіз."
 async def switch_hearing(installation: Installation, published: PublishedEdition, *, on: bool) -> None:
     path = f"/api/intake/v1/providers/{published.edition.procedure.provider.code}/policies/hearing"
     await installation.operator.command(path, {"on": on}, method="PUT")
-    await installation.wait_until_consistent(POLICIES_SUBJECT)
+    await installation.wait_until_consistent(SUBJECT_ID_OF_POLICY_EVENTS)
 
 
 @dataclass

@@ -13,7 +13,13 @@ from services.commission.entitlement.api import OfficialOrAuditorCaller
 from services.commission.entitlement.available_commands import offer_budget_commands
 from services.commission.entitlement.budget import YearlyBudget
 from shared.case.loading import load_case
-from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.case.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CasePart,
+    CaseScope,
+    can_read_case_part,
+    require_may_read_case_part,
+)
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.refusal import NotFound
@@ -30,12 +36,12 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX)
 async def get_verdict(
     application: UUID,
     request: Request,
-    caller: Annotated[Caller, Depends(allow_roles(*READERS[CasePart.SITTINGS]))],
+    caller: Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.SITTINGS]))],
     language: RequestLanguage,
 ) -> VerdictResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_reader(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))
     verdict = await build_verdict_response(work, case, language)
     await log_data_access(request, caller, [application])
     return verdict
@@ -44,12 +50,14 @@ async def get_verdict(
 @router.get("/budgets", tags=["budgets"], summary="The budgets of my providers; for an operator, which are set")
 async def list_budgets(
     request: Request,
-    caller: Annotated[Caller, Depends(allow_roles(*READERS[CasePart.PAYMENTS], Role.OPERATOR))],
+    caller: Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.PAYMENTS], Role.OPERATOR))],
     language: RequestLanguage,
 ) -> list[ProviderBudgetsResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     holders = (await load_granting_providers(work)).values()
-    readable = {holder.code for holder in holders if can_read(caller, CasePart.PAYMENTS, CaseScope(holder.code))}
+    readable = {
+        holder.code for holder in holders if can_read_case_part(caller, CasePart.PAYMENTS, CaseScope(holder.code))
+    }
     listed = [holder for holder in holders if holder.code in readable or caller.has_role(Role.OPERATOR)]
     await work.prefetch_events((), [YearlyBudget.create_id(h.code, year) for h in listed for year in h.years])
     return [await build_provider_budgets_response(work, h, language, with_amounts=h.code in readable) for h in listed]
@@ -59,7 +67,7 @@ async def list_budgets(
 async def list_budget_commands(
     provider: str, request: Request, caller: OfficialOrAuditorCaller
 ) -> list[AvailableCommandResponse]:
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
     holder = (await load_granting_providers(await begin_unit_of_work_for_reading(request, caller))).get(provider)
     if holder is None:
         raise NotFound

@@ -16,9 +16,9 @@ from services.commission.award.calls import record_shares_in_call_budgets
 from services.commission.award.shares import load_grant_shares
 from services.commission.entitlement.budget import NO_GRANT, GrantShare, YearlyBudget
 from services.commission.entitlement.updates import save_budget
-from shared.case.award import is_sum_granted
+from shared.case.award import is_money_grant_in_force
 from shared.case.case import Case
-from shared.case.held_grant import require_vote_not_worse
+from shared.case.held_grant import require_vote_not_worse_than_before
 from shared.case.sum_ceiling import require_sum_within_ceiling
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import ApplicationDecided
@@ -35,7 +35,7 @@ async def record_grants_in_budgets(work: UnitOfWork, cases: Iterable[Case]) -> N
     shares = await load_grant_shares(work, cases)
     for case, share in shares.items():
         if not any(done.step.kind in PROTOCOL_STEP_KINDS for done in case.progress.done):
-            require_vote_not_worse(case)
+            require_vote_not_worse_than_before(case)
             if share.sum:
                 await require_sum_within_ceiling(work, case.edition, case.applied_at, Decimal(case.awarded), "")
     await _record_shares_in_budgets(work, shares)
@@ -43,7 +43,7 @@ async def record_grants_in_budgets(work: UnitOfWork, cases: Iterable[Case]) -> N
 
 async def release_money_if_no_longer_granted(work: UnitOfWork, case: Case) -> None:
     """Release the case's sum in the budgets if the sum is no longer granted. For an ended case, this raises no refusal."""
-    if not is_sum_granted(case):
+    if not is_money_grant_in_force(case):
         await _record_shares_in_budgets(work, await load_grant_shares(work, [case]))
 
 

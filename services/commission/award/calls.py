@@ -15,7 +15,7 @@ from services.commission.award.call_budget import CallBudget
 from services.commission.award.shares import find_applications_with_reserved_sums, load_grant_shares
 from services.commission.entitlement.budget import GrantShare
 from shared.case.case import Case
-from shared.case.competition import find_call
+from shared.case.competition import find_call_for_applications
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
@@ -90,7 +90,7 @@ async def load_cases_of_call(work: UnitOfWork, current: CurrentCall) -> list[Cas
     subjects = [row["subject"] for row in rows]
     await work.prefetch_events(subjects)
     cases = [await load_case(work, subject) for subject in subjects]
-    return [case for case in cases if (call := find_call(case)) and call.code == current.call.code]
+    return [case for case in cases if (call := find_call_for_applications(case)) and call.code == current.call.code]
 
 
 async def load_call_budget(work: UnitOfWork, current: CurrentCall, changing: Container[UUID] = ()) -> CallBudget:
@@ -125,7 +125,7 @@ async def record_shares_in_call_budgets(work: UnitOfWork, shares: Mapping[Case, 
     """
     shares_by_call: dict[CallKey, dict[UUID, GrantShare]] = {}
     for case, share in shares.items():
-        if case.procedure.awards_sum and (call := find_call(case)):
+        if case.procedure.awards_sum and (call := find_call_for_applications(case)):
             shares_by_call.setdefault(CallKey(case.registered.procedure, call.code), {})[case.application] = share
     for key, call_shares in shares_by_call.items():
         current = await load_current_call(work, key)

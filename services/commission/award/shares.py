@@ -5,10 +5,10 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.commission.entitlement.budget import NO_GRANT, GrantShare
-from shared.case.award import is_protocol_final, is_sum_granted
+from shared.case.award import is_money_grant_in_force, is_sitting_protocol_final
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.successors import get_contract_sum, is_closed_for_successor
+from shared.case.successors import get_contract_sum, is_closed_after_successful_complaint
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -20,12 +20,12 @@ async def load_grant_shares(work: UnitOfWork, cases: Iterable[Case]) -> dict[Cas
     """
     shares = {}
     for case in cases:
-        if is_closed_for_successor(case):
+        if is_closed_after_successful_complaint(case):
             continue
-        shares[case] = share = _build_share(case) if is_sum_granted(case) else NO_GRANT
+        shares[case] = share = _build_share(case) if is_money_grant_in_force(case) else NO_GRANT
         if case.registered.held and (earlier_id := case.registered.anew_of):
             earlier = await load_case(work, earlier_id)
-            if is_closed_for_successor(earlier):
+            if is_closed_after_successful_complaint(earlier):
                 shares[earlier] = NO_GRANT if share.sum or case.progress.ended else _build_share(earlier)
     return shares
 
@@ -35,7 +35,7 @@ def find_applications_with_reserved_sums(shares: Mapping[Case, GrantShare]) -> s
 
     These are cases that were closed after a successful complaint, and their successor cases if they take no larger sum.
     """
-    kept = {case.application: _build_share(case).sum for case in shares if is_closed_for_successor(case)}
+    kept = {case.application: _build_share(case).sum for case in shares if is_closed_after_successful_complaint(case)}
     return {*kept} | {
         case.application
         for case, share in shares.items()
@@ -44,4 +44,4 @@ def find_applications_with_reserved_sums(shares: Mapping[Case, GrantShare]) -> s
 
 
 def _build_share(case: Case) -> GrantShare:
-    return GrantShare(Decimal(get_contract_sum(case)), is_protocol_final(case)) if case.awarded else NO_GRANT
+    return GrantShare(Decimal(get_contract_sum(case)), is_sitting_protocol_final(case)) if case.awarded else NO_GRANT

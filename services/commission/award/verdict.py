@@ -5,8 +5,8 @@ from decimal import Decimal
 
 from services.commission.award.schemas import VerdictResponse
 from services.commission.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
-from shared.case.award import is_protocol_final
-from shared.case.benefit_texts import describe_benefit, describe_benefit_proposal, get_benefit_unit
+from shared.case.award import is_sitting_protocol_final
+from shared.case.benefit_texts import describe_benefit, describe_benefit_proposal, get_benefit_amount_unit
 from shared.case.case import Case
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -37,7 +37,7 @@ async def build_verdict_response(work: UnitOfWork, case: Case, language: Languag
             "points": vote.points,
             "place": vote.place,
             "reasons": vote.reasons.text,
-            "is_final": is_protocol_final(case),
+            "is_final": is_sitting_protocol_final(case),
             **values,
         }
     )
@@ -50,7 +50,7 @@ async def _describe_supported_benefit(
     benefit = await _find_benefit_in_tenge(work, case, gives, proposed)
     if benefit is None or not benefit.payments or definition.valid:
         texts = describe_benefit_proposal(
-            definition.title.text_by_language, get_benefit_unit(definition), proposed.count
+            definition.title.text_by_language, get_benefit_amount_unit(definition), proposed.count
         )
         return {"benefit": texts[language]}
     words = {name: text[language] for name, text in describe_benefit(case.procedure, benefit).items()}

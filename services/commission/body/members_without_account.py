@@ -11,7 +11,7 @@ from services.commission.body.commands import AppointMemberWithoutAccount
 from services.commission.body.domain import DecidingBody
 from services.commission.body.refusals import MemberHasAccount, MemberNumberRequired, MemberSeatedByName
 from services.commission.duties import are_duties_separated
-from shared.case.officials import load_official_numbers
+from shared.case.officials import load_iins_of_officials
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -33,7 +33,7 @@ async def seat_member_without_account(
         if acting.identity.has_number(command.iin):
             raise SelfGrantForbidden().attach_to_field("/iin")
     accounts = _get_seat_holders(body, command.since) - set(body.without_account)
-    numbers = await load_official_numbers(work, accounts)
+    numbers = await load_iins_of_officials(work, accounts)
     if _find_same_person(body, accounts, numbers, command.name, command.iin):
         raise MemberHasAccount
     numbers = body.get_iins_of_members_without_account()
@@ -55,7 +55,7 @@ async def require_not_member_without_account(
     A second appointment would make that person count twice in a quorum.
     """
     if members := _get_seat_holders(body, since).intersection(body.without_account):
-        number = (await load_official_numbers(work, [account])).get(account)
+        number = (await load_iins_of_officials(work, [account])).get(account)
         if _find_same_person(body, members, body.get_iins_of_members_without_account(), name, number):
             raise MemberSeatedByName
 

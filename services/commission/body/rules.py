@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from pydantic import BaseModel, ConfigDict
 
 from shared.case.case import Case
-from shared.case.competition import find_call
+from shared.case.competition import find_call_for_applications
 from shared.identity.roles import Role
 
 
@@ -111,7 +111,7 @@ def get_sitting_rules(case: Case) -> SittingRules:
 def get_competition_rules(case: Case) -> CompetitionRules | None:
     """Return the rules for ranking the case by points, or None if the commission decides the case by vote."""
     scores = case.procedure.scores
-    if scores is None or (call := find_call(case)) is None:
+    if scores is None or (call := find_call_for_applications(case)) is None:
         return None
     return CompetitionRules(
         procedure=case.registered.procedure,

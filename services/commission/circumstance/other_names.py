@@ -12,7 +12,7 @@ from services.commission.entitlement.payee import get_applicant_name
 from services.commission.entitlement.recipient import BenefitRecipient
 from services.commission.people.granting import get_people_removed_from_list
 from shared.case.case import Case
-from shared.case.payment_status import get_benefit_stop_reason_titles
+from shared.case.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.contracts.people import ListedPerson, PeopleProposed, part_of
 from shared.identity.names import digest_name_words
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -51,7 +51,7 @@ async def describe_people_reported_under_other_names(
         if recipient and (reasons := recipient.list_reasons_under_other_names(words)):
             doubted.append((person, recipient, reasons))
     await forget_reasons_of_erased_recipients(work, [recipient for _, recipient, _ in doubted])
-    titles = get_benefit_stop_reason_titles(case, language)
+    titles = get_titles_of_reasons_to_stop_benefit(case, language)
     lines = [
         f"{person.name} ({person.number}): {titles[reason.ground]} ({reason.since:%d.%m.%Y})"
         for person, recipient, reasons in doubted

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from services.commission.circumstance.refusals import OwnBenefit
 from services.commission.entitlement.recipient import BenefitRecipient
 from shared.case.loading import load_case
-from shared.case.parties import CallerIdentity, is_caller_party
+from shared.case.parties import CallerIdentity, is_caller_party_to_case
 from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -26,5 +26,5 @@ async def require_no_own_benefit(
     recipients = list(filter(None, [await work.find_aggregate(BenefitRecipient, stream) for stream in streams]))
     applications = {a for r in recipients for a in (*r.applications, *(entry.application for entry in r.lists))}
     for application in applications:
-        if await is_caller_party(work, identity, await load_case(work, application)):
+        if await is_caller_party_to_case(work, identity, await load_case(work, application)):
             raise OwnBenefit

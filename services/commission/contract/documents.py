@@ -6,7 +6,7 @@ from typing import Any
 
 from services.commission.contract.domain import GrantContract
 from shared.case.case import Case
-from shared.case.competition import find_lot
+from shared.case.competition import find_competition_lot
 from shared.case.representation import get_representative_name, list_representatives
 from shared.documents.published import LegalActDocumentSettings
 from shared.documents.rendering import PdfDocument
@@ -47,7 +47,7 @@ def build_contract_document(
         "service": to_bilingual_text(get_display_names(case.edition).service),
         "project": case.corrected_fields.get("project.title") or case.registered.project.title,
         "sum": format_amount_in_words(amount) if case.procedure.asks_for_amount else None,
-        "lot": find_lot(case),
+        "lot": find_competition_lot(case),
         "protocol": protocol_number,
         "body": to_bilingual_text(case.procedure.deciding_body.title),
         "parties": [

@@ -25,15 +25,15 @@ from services.commission.contract.requisites import (
 )
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
-from shared.case.hearing_guard import require_no_correction_heard
+from shared.case.hearing_guard import require_no_open_hearing_on_decision
 from shared.case.loading import load_case
 from shared.case.representation import (
     can_act_for_applicant,
     get_representative,
     require_can_act_for_applicant,
-    require_case_in_scope,
+    require_case_within_login_scope,
 )
-from shared.case.successors import find_awaited_cancellation, get_contract_sum
+from shared.case.successors import find_pending_decision_cancellation, get_contract_sum
 from shared.contracts.canonical import canonical, digest_of
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, DocumentToStore, StoredDocument, build_document_location
@@ -175,7 +175,7 @@ async def sign_contract(
         acting.set_actor_role(work, role, provider=provider)
     represents = command.party == APPLICANT_PARTY_CODE and _is_acting_as_representative(work, acting, case)
     await _require_complete_before_first_signature(work, case, contract)
-    await require_no_correction_heard(work, case, case.get_current_step(SIGN_CONTRACT_STEP).code)
+    await require_no_open_hearing_on_decision(work, case, case.get_current_step(SIGN_CONTRACT_STEP).code)
     contract.sign_contract_as_party(command.party, acting.account, command.digest, at, represents=represents)
     is_new = bool(contract.pending_events)
     _save_contract(work, contract, case, at)
@@ -191,7 +191,7 @@ async def record_paper_signature(
     contract, case = await _load_contract_and_case(work, acting, application)
     _attribute_events_to_chancellery(work, acting, case)
     await _require_complete_before_first_signature(work, case, contract)
-    await require_no_correction_heard(work, case, case.get_current_step(SIGN_CONTRACT_STEP).code)
+    await require_no_open_hearing_on_decision(work, case, case.get_current_step(SIGN_CONTRACT_STEP).code)
     files_by_digest = await check_and_hash_scans(files, "/scan")
     first, *more = files_by_digest
     contract.record_paper_signature(acting.account, first, command.digest, at, tuple(more))
@@ -233,7 +233,7 @@ async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, 
     if contested and not case.progress.ended:
         raise ContractContested(number=contested[0].number)
     step = case.get_current_step(SIGN_CONTRACT_STEP).code
-    await require_no_correction_heard(work, case, step)
+    await require_no_open_hearing_on_decision(work, case, step)
     open_step = case.progress.get_open_step(step)
     deadline = case.calculate_deadline(open_step) if open_step else None
     reason = Personal(person=case.person, text=command.reason)
@@ -248,7 +248,11 @@ async def close_contract_if_decision_was_cancelled(work: UnitOfWork, case: Case)
 
     The intake service then registers a successor case, in which the application is decided again.
     """
-    if case.progress.ended or not case.is_this_service_responsible or not (decided := find_awaited_cancellation(case)):
+    if (
+        case.progress.ended
+        or not case.is_this_service_responsible
+        or not (decided := find_pending_decision_cancellation(case))
+    ):
         return
     if contract := await work.find_aggregate(GrantContract, contract_stream_id(case.application)):
         reason = decided.reasons or Personal(person=case.person, text="")
@@ -269,7 +273,7 @@ async def _load_contract_and_case(
     work: UnitOfWork, acting: ActorContext, application: UUID
 ) -> tuple[GrantContract, Case]:
     case = await load_case(work, application)
-    require_case_in_scope(case, acting.caller)
+    require_case_within_login_scope(case, acting.caller)
     contract = await work.load_aggregate(GrantContract, contract_stream_id(application))
     acting.require_current_version(contract)
     return contract, case

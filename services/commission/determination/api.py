@@ -19,7 +19,7 @@ from services.commission.determination.domain import OfficialDecision
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document
@@ -42,7 +42,9 @@ from shared.web.hearing_routes import AnnounceRefusal
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
 OfficialCommandRequest = Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)]
-DecisionReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.DECISION], Role.APPLICANT))]
+DecisionReaderCaller = Annotated[
+    Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.DECISION], Role.APPLICANT))
+]
 
 
 @router.post("/grant", name="grant", status_code=201, summary="Grant what was applied for")
@@ -102,7 +104,7 @@ async def download_decision(application: UUID, request: Request, caller: Decisio
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
-        require_reader(caller, CasePart.DECISION, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.DECISION, CaseScope.from_case(case))
         await log_data_access(request, caller, [application])
     elif not is_visible_to_applicant(case):
         raise NotFound

@@ -28,12 +28,12 @@ from shared.case.benefit_texts import (
     describe_benefit,
     describe_benefit_option,
     describe_benefit_proposal,
-    get_benefit_unit,
+    get_benefit_amount_unit,
 )
 from shared.case.case import Case
-from shared.case.payment_status import get_benefit_stop_reason_titles
+from shared.case.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.case.refusal_grounds import get_refusal_ground_titles
-from shared.case.successors import calculate_added_sum
+from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.contracts.commission import ApplicationDetermined, Proposed
 from shared.contracts.intake import ApplicationAdmitted
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -112,7 +112,10 @@ def _add_budget_command(
     offers: list[CandidateCommand], case: Case, year: int, summary: dict[str, object]
 ) -> list[CandidateCommand]:
     """Add the command that sets the yearly budget to `offers`. It comes first if the budget is too small for the grant."""
-    left, needed = summary.get("left"), Decimal(calculate_added_sum(case, str(summary.get("total", 0))))
+    left, needed = (
+        summary.get("left"),
+        Decimal(calculate_increase_over_earlier_grants(case, str(summary.get("total", 0)))),
+    )
     set_budget = CandidateCommand(
         "set-budget",
         entitlements.set_budget,
@@ -210,7 +213,7 @@ async def _describe_benefit_to_confirm(
     people = admitted.people if admitted and case.procedure.people else None
     summary: dict[str, object] = {
         "what": describe_benefit_proposal(
-            definition.title.text_by_language, get_benefit_unit(definition), proposed_benefit.count
+            definition.title.text_by_language, get_benefit_amount_unit(definition), proposed_benefit.count
         )[language],
         "for_day": people and day,
         "recipients": people,
@@ -232,7 +235,7 @@ async def _describe_reasons_to_stop_benefits(work: UnitOfWork, case: Case, langu
         return ()
     recipient, titles = (
         (await load_recipients(work, case.registered.provider, [mark]))[mark],
-        get_benefit_stop_reason_titles(case, language),
+        get_titles_of_reasons_to_stop_benefit(case, language),
     )
     return tuple(
         f"{titles[circumstance.ground]} ({circumstance.since:%d.%m.%Y})"

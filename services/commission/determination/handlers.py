@@ -40,7 +40,7 @@ from services.commission.people.granting import grant_benefit_to_recipient_list
 from services.commission.sitting.access import load_sitting
 from shared.case.carry_out import is_late_payment_escalated
 from shared.case.case import Case
-from shared.case.hearing_guard import load_is_hearing_required, require_applicant_heard
+from shared.case.hearing_guard import check_whether_hearing_required, require_applicant_heard
 from shared.case.held_grant import require_no_earlier_grant
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
@@ -112,7 +112,7 @@ async def refuse_application(
     require_no_earlier_grant(case)
     require_applicable_refusal_ground(case, command.ground, at)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
-    is_required = await load_is_hearing_required(work, case, at)
+    is_required = await check_whether_hearing_required(work, case, at)
     answers = require_applicant_heard(case, step.code, command.ground, at, command.answers, is_required=is_required)
     document = build_refusal_document(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens

@@ -22,7 +22,7 @@ from shared.case.benefit_texts import get_benefit_definition
 from shared.case.case import Case
 from shared.case.figures import load_entered_reference_amounts
 from shared.case.payment_status import list_payment_months
-from shared.case.successors import get_chain_applications, get_claim_year
+from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
@@ -59,7 +59,7 @@ async def load_active_yearly_claims(
     ]
     await work.prefetch_events((), streams)
     claims = [await work.find_aggregate(YearlyBenefitClaim, stream) for stream in streams]
-    inherited = get_chain_applications(case) - {case.application}
+    inherited = get_ids_of_case_and_predecessors(case) - {case.application}
     return [claim for claim in claims if claim and claim.is_held and claim.application not in inherited]
 
 
@@ -93,12 +93,13 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitD
     }
     application_ids |= await _find_recent_benefit_applications(work, case, definition) if definition.every else set()
     entitlements = [
-        await load_entitlement_with_case(work, key) for key in sorted(application_ids - get_chain_applications(case))
+        await load_entitlement_with_case(work, key)
+        for key in sorted(application_ids - get_ids_of_case_and_predecessors(case))
     ]
     return [
         EarlierGrant(
             earlier_case.registered.number,
-            get_claim_year(earlier_case, decided.happened_at),
+            get_year_that_grant_counts_for(earlier_case, decided.happened_at),
             entitlement.months_covered_by_benefit,
         )
         for earlier_case, entitlement in entitlements
@@ -147,7 +148,7 @@ async def calculate_benefit_of_case(
     free = list(takewhile(lambda m: covered.isdisjoint(add_months(m, n) for n in span), list_payment_months(benefit)))
     if gives.get_benefit(proposal.what).times:
         return benefit if len(free) == benefit.payments else ordinary
-    payments = sum(month.year <= get_claim_year(case, work.now) for month in free)
+    payments = sum(month.year <= get_year_that_grant_counts_for(case, work.now) for month in free)
     return benefit.model_copy(update={"payments": payments, "total": f"{Decimal(benefit.sum) * payments:.2f}"})
 
 

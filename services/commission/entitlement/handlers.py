@@ -31,8 +31,8 @@ from services.commission.entitlement.updates import (
 )
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
-from shared.case.held_grant import require_benefit_not_less
-from shared.case.successors import get_claim_year
+from shared.case.held_grant import require_benefit_not_less_than_before
+from shared.case.successors import get_year_that_grant_counts_for
 from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -68,14 +68,17 @@ async def grant_benefit(
     LessThanBefore, ShorterThanBefore, NoBudgetForYear, InsufficientBudget or ReferenceAmountNotSet.
     """
     day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
-    earlier_grants, claim_year = await find_earlier_grants(work, case, definition), get_claim_year(case, at)
+    earlier_grants, claim_year = (
+        await find_earlier_grants(work, case, definition),
+        get_year_that_grant_counts_for(case, at),
+    )
     starts_on = renewed.last_day + ONE_DAY if renewed else day
     benefit = await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on)
     benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
     _require_benefit_not_granted_yet(gives, benefit, earlier_grants, claim_year)
     if gives.once_a_year:
         await _require_no_yearly_claim(work, case, gives, benefit, claim_year)
-    require_benefit_not_less(case, benefit)
+    require_benefit_not_less_than_before(case, benefit)
     entitlement = await _reserve_and_save_entitlement(work, case, gives, benefit, at)
     if applicant := await link_application_to_beneficiaries(work, case, definition):
         await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
@@ -97,7 +100,9 @@ async def require_proposal_not_less(work: UnitOfWork, case: Case, gives: Benefit
     starts_on = max([case.calendar.to_local_date(work.now), *(right.last_day + ONE_DAY for right in rights)])
     earlier_grants = await find_earlier_grants(work, case, gives.get_benefit(proposal.what))
     with suppress(ReferenceAmountNotSet):
-        require_benefit_not_less(case, await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on))
+        require_benefit_not_less_than_before(
+            case, await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on)
+        )
 
 
 async def _reserve_and_save_entitlement(
@@ -143,7 +148,7 @@ async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: 
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.annul_grant()
     if gives.once_a_year:
-        definition, year = gives.get_benefit(entitlement.gives.what), get_claim_year(case, at)
+        definition, year = gives.get_benefit(entitlement.gives.what), get_year_that_grant_counts_for(case, at)
         for claim in await load_active_yearly_claims(work, case, definition, [year]):
             claim.release_benefit_claim()
             work.save_aggregate(claim)

@@ -33,7 +33,7 @@ from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.payment_status import is_granted_in_kind
 from shared.case.refusals import InvalidBankAccountNumber
-from shared.case.successors import find_grant_replacement
+from shared.case.successors import find_grant_replaced_event
 from shared.contracts.payment_details import PaymentDetails
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -68,7 +68,7 @@ async def set_payment_details(
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         await require_may_pay(work, case, acting.account)
-        if replacement := find_grant_replacement(case):
+        if replacement := find_grant_replaced_event(case):
             raise BenefitReplaced(number=replacement.number)
         payee, details = get_payee(case, entitlement), PaymentDetails(cash=True)
         if isinstance(command, SetBankAccount):

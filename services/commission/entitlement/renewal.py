@@ -9,7 +9,7 @@ from typing import NamedTuple
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.entitlement.updates import load_recipients
 from shared.case.case import Case
-from shared.case.successors import get_chain_applications
+from shared.case.successors import get_ids_of_case_and_predecessors
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -36,7 +36,7 @@ async def find_renewable_non_cash_benefits(work: UnitOfWork, case: Case) -> list
     holder = (await load_recipients(work, case.registered.provider, [mark]))[mark]
     entitlements = [
         await load_entitlement_with_case(work, application)
-        for application in holder.applications - get_chain_applications(case)
+        for application in holder.applications - get_ids_of_case_and_predecessors(case)
     ]
     active = [
         (earlier_case, entitlement)

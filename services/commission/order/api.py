@@ -20,7 +20,7 @@ from services.commission.order.domain import PaymentOutcomes
 from services.commission.order.lines import OrderLine, OrderLoader, PaymentOrder, find_lines_sent_back, load_outcomes
 from services.commission.order.pay_lists import load_pay_list_order
 from services.commission.order.recipient_lists import load_recipient_list_order
-from shared.case.read_access import CasePart, CaseScope, require_reader
+from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
 from shared.contracts.disclosures import DisclosedPerson
 from shared.contracts.payment_orders import ORDERS_PATH
 from shared.identity.roles import Role
@@ -120,7 +120,7 @@ async def _build_outcomes_page(
 ) -> schemas.OrderOutcomesResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, None)
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(order.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(order.provider))
     lines, next_cursor = await _load_page(order, cursor, limit)
     outcomes, sent_back = await load_outcomes(work, lines), await find_lines_sent_back(order, lines)
     counts = {row["outcome"]: row["count"] for row in await work.store.pool.fetch(COUNT_OUTCOMES_SQL, order.path)}
@@ -155,7 +155,7 @@ async def list_entitlement_outcomes(
 ) -> list[schemas.ReportedOutcomeResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, _ = await load_entitlement_with_case(work, entitlement)
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
     if (reported := await work.find_aggregate(PaymentOutcomes, PaymentOutcomes.create_id(entitlement))) is None:
         return []
     await log_data_access(request, caller, [case.application])

@@ -17,7 +17,7 @@ from services.commission.people.shares import find_or_build_listed_person_entitl
 from services.commission.people.unbanked import find_unbanked_people, load_payable_people
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.payment_orders import find_case_order
+from shared.case.payment_orders import find_payment_order_of_case
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import ListedPerson, PeopleProposed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -81,7 +81,7 @@ async def load_recipient_list_order(
     """
     payment = await work.load_aggregate(RecipientListPayment, RecipientListPayment.create_id(application))
     case = await load_case(work, application)
-    order, determined = find_case_order(case), case.get_latest_event(ApplicationDetermined)
+    order, determined = find_payment_order_of_case(case), case.get_latest_event(ApplicationDetermined)
     if not (order and payment.paid_at and determined and determined.gives):
         raise NotFound
     if procedures is not None and case.registered.procedure not in procedures:

@@ -25,7 +25,13 @@ from services.commission.payment.schemas import (
     build_payments_response,
 )
 from services.commission.people.bank_table import BankTableLine, build_bank_table_response
-from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.case.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CasePart,
+    CaseScope,
+    can_read_case_part,
+    require_may_read_case_part,
+)
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
@@ -48,11 +54,14 @@ async def list_my_paying_providers(
     readable: Annotated[bool, Query(description="List every provider that I may read, as an auditor needs")] = False,
 ) -> list[PayerTotalsResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    my_offices = {grant.provider for grant in caller.grants if grant.role in READERS[CasePart.PAYMENTS]}
+    my_offices = {
+        grant.provider for grant in caller.grants if grant.role in READER_ROLES_BY_CASE_PART[CasePart.PAYMENTS]
+    }
     my_payers = [
         payer
         for payer in (await load_payers(work)).values()
-        if payer.code in my_offices or (readable and can_read(caller, CasePart.PAYMENTS, CaseScope(payer.code)))
+        if payer.code in my_offices
+        or (readable and can_read_case_part(caller, CasePart.PAYMENTS, CaseScope(payer.code)))
     ]
     return [await build_payer_response(work, payer, language) for payer in my_payers]
 
@@ -66,7 +75,7 @@ async def list_my_paying_providers(
 async def get_payments_overview(
     provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> PaymentsOverviewResponse:
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     return await build_payments_response(work, await load_payer(work, provider), language, caller)
 
@@ -86,7 +95,7 @@ async def list_entitlements(
     cursor: str | None = None,
     limit: Annotated[int, Query(ge=1, le=200)] = 50,
 ) -> Page[EntitlementResponse]:
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
     work, skip = (
         await begin_unit_of_work_for_reading(request, caller),
         decode_cursor(cursor, tuple[CursorOffset])[0] if cursor else 0,
@@ -107,7 +116,7 @@ async def get_entitlement(
 ) -> EntitlementResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
     await log_data_access(request, caller, [case.application])
     return build_entitlement_response(case, loaded_entitlement, case.calendar.to_local_date(work.now), language, caller)
 
@@ -137,7 +146,7 @@ async def create_pay_list(
 async def download_pay_list(
     provider: str, number: int, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
-    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     pay_list = await work.load_aggregate(
         IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number)

@@ -21,7 +21,7 @@ from services.commission.payment.confirmation_commands import (
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payment.handlers import find_cases_payable_to_returned_accounts
 from services.commission.payment.schemas import build_payer_response
-from shared.case.read_access import CasePart, CaseScope, require_reader
+from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_request import begin_unit_of_work_for_reading
@@ -36,7 +36,7 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies
 async def list_payment_commands(
     provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> list[AvailableCommandResponse]:
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
     returned_cases = await find_cases_payable_to_returned_accounts(work, provider, payer.today)
@@ -57,7 +57,7 @@ async def list_entitlement_commands(
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
     offers = offer_entitlement_commands(case, loaded_entitlement, case.calendar.to_local_date(work.now), language)
     commands = await add_confirmation_commands(
         work, caller, case.registered.provider, offers, lambda queued: queued.entitlement == entitlement, language
@@ -71,5 +71,5 @@ async def list_confirmation_commands(
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     queued = await load_confirmation_request(work, confirmation)
-    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
     return await filter_available_commands(request, await offer_confirm_and_reject_commands(work, queued, language))

@@ -17,7 +17,7 @@ from services.commission.payment.confirmation_schemas import (
     build_confirmation_response,
     build_list_item,
 )
-from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse
@@ -32,7 +32,7 @@ from shared.web.language import RequestLanguage
 MAX_LISTED_REQUESTS = 200
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["confirmations"])
-AccountReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.BANK_ACCOUNTS]))]
+AccountReaderCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.BANK_ACCOUNTS]))]
 SecondOfficialRequest = Annotated[CommandRequest, command_request_for_roles(*confirming.CONFIRMING_ROLES)]
 
 
@@ -40,7 +40,7 @@ SecondOfficialRequest = Annotated[CommandRequest, command_request_for_roles(*con
 async def list_confirmation_requests(
     provider: str, request: Request, caller: AccountReaderCaller, language: RequestLanguage
 ) -> ConfirmationQueueResponse:
-    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     zone, queue = (await load_payer(work, provider)).zone, await load_confirmation_queue(work, provider)
     ids = [*list(queue.waiting)[:MAX_LISTED_REQUESTS], *queue.rejected]
@@ -64,7 +64,7 @@ async def get_confirmation_request(
 ) -> ConfirmationResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     queued = await load_confirmation_request(work, confirmation)
-    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
     response = await build_confirmation_response(work, queued, page, language)
     applications = {response.application, *(line.application for line in response.lines)}
     await log_data_access(request, caller, filter(None, applications))

@@ -21,7 +21,7 @@ from services.commission.payment.handlers import load_queued_pay_list_payments, 
 from services.commission.people.commands import PayListedRecipients
 from services.commission.people.handlers import pay_approved_recipient_list
 from shared.case.loading import load_case
-from shared.case.parties import require_caller_not_party
+from shared.case.parties import require_caller_not_party_to_case
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.identity.roles import Role
@@ -83,7 +83,7 @@ async def _load_request_for_official(work: UnitOfWork, acting: ActorContext, req
     request = await load_confirmation_request(work, request_id)
     work.actor = build_event_actor(acting.caller, *CONFIRMING_ROLES, provider=request.proposal.provider)
     if application := request.proposal.application:
-        await require_caller_not_party(work, acting.identity, await load_case(work, application))
+        await require_caller_not_party_to_case(work, acting.identity, await load_case(work, application))
     return request
 
 

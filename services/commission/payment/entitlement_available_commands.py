@@ -9,7 +9,7 @@ from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.refusals import ReturnAlreadyRecorded
 from shared.case.case import Case
-from shared.case.payment_status import get_benefit_stop_reason_titles, is_granted_in_kind
+from shared.case.payment_status import get_titles_of_reasons_to_stop_benefit, is_granted_in_kind
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -19,7 +19,7 @@ def offer_entitlement_commands(
 ) -> Iterator[CandidateCommand]:
     if get_payee(case, entitlement).is_personal_data_erased:
         return
-    path_params, grounds = {"entitlement": entitlement.key}, get_benefit_stop_reason_titles(case, language)
+    path_params, grounds = {"entitlement": entitlement.key}, get_titles_of_reasons_to_stop_benefit(case, language)
     due = {"total": f"{entitlement.calculate_sum_for_months(entitlement.get_months_due_for_payment(today)):.2f}"}
     if is_granted_in_kind(case):
         yield CandidateCommand("hand-over", api.record_benefit_payment, path_params, summary_values=due)

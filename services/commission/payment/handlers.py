@@ -32,7 +32,7 @@ from services.commission.payment import projections
 from services.commission.payment.commands import MAX_PAY_LIST_LINES, CreateBankPayList
 from services.commission.payment.domain import IssuedPayList, PayListLine, PayListRegister
 from shared.case.case import Case
-from shared.case.parties import is_caller_party, require_caller_not_party
+from shared.case.parties import is_caller_party_to_case, require_caller_not_party_to_case
 from shared.case.refusals import OfficialBarredFromCase
 from shared.contracts.payment_orders import PayListDrawn, build_pay_list_order_path
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -158,7 +158,7 @@ async def _load_entitlements_to_pay(
         keys = await projections.query_entitlement_keys(work.store, provider, today, "payable", wanted, seen)
         for case, entitlement in await load_entitlements_with_cases(work, keys):
             try:
-                await require_caller_not_party(work, acting.identity, case)
+                await require_caller_not_party_to_case(work, acting.identity, case)
                 await require_may_pay(work, case, acting.account)
                 payable.append((case, entitlement))
             except OfficialBarredFromCase as bar:
@@ -180,7 +180,7 @@ async def notify_recipients_who_cannot_be_paid(work: UnitOfWork, acting: ActorCo
     keys = await projections.query_unnotified_held_entitlements(work.store, provider, today, MAX_PAY_LIST_LINES)
     for case, entitlement in await load_entitlements_with_cases(work, keys):
         is_erased = get_payee(case, entitlement).is_personal_data_erased
-        if not (is_erased or await is_caller_party(work, acting.identity, case)):
+        if not (is_erased or await is_caller_party_to_case(work, acting.identity, case)):
             await tell_recipient_if_payment_is_held(work, case, entitlement)
     return provider
 

@@ -10,13 +10,13 @@ from typing import Any, Literal
 from uuid import UUID
 
 from services.commission.entitlement.returned_accounts import JOIN_REGISTRATION_SQL, PAYEE_PSEUDONYM_SQL
-from shared.case.complaints import is_debt_disputed
+from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.payment_details import get_payment_details
 from shared.case.payment_status import (
     calculate_payment_status,
     calculate_unpaid_sums,
     get_granted_benefit,
-    get_latest_changes_by_list_recipient,
+    get_latest_payment_change_per_recipient,
     is_granted_in_kind,
 )
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
@@ -102,7 +102,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
         {"entitlement": s.entitlement, "provider": s.provider, "number": s.number, "goods": s.goods}
         | {"person": s.person, "is_disputed": False, "sums": [Decimal(s.sum)] * len(s.standing.due)}
         | _build_status_columns(s.standing, s.happened_at, s.payment)
-        for s in get_latest_changes_by_list_recipient(rows, context.keys).values()
+        for s in get_latest_payment_change_per_recipient(rows, context.keys).values()
         if context.keys.has_key(s.person)
     ]
     if any(row.type == ApplicationDetermined.name() for row in rows):
@@ -113,7 +113,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
                 "provider": case.registered.provider,
                 "number": case.registered.number,
                 "person": case.person,
-                "is_disputed": is_debt_disputed(case),
+                "is_disputed": is_overpayment_debt_disputed(case),
             }
             status, unpaid = calculate_payment_status(case, gives), calculate_unpaid_sums(case, gives)
             status_columns = _build_status_columns(

@@ -16,10 +16,14 @@ from services.commission.payment.handlers import load_pay_list_register
 from shared.case.benefit_texts import describe_benefit
 from shared.case.carry_out import PaymentDueResponse, describe_payment_deadline
 from shared.case.case import Case
-from shared.case.complaints import is_debt_disputed
+from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.payment_details import PaymentHoldReason
-from shared.case.payment_status import calculate_debt, get_benefit_stop_reason_titles, is_granted_in_kind
-from shared.case.read_access import CasePart, CaseScope, can_read
+from shared.case.payment_status import (
+    calculate_overpayment_debt,
+    get_titles_of_reasons_to_stop_benefit,
+    is_granted_in_kind,
+)
+from shared.case.read_access import CasePart, CaseScope, can_read_case_part
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -135,7 +139,7 @@ async def build_payments_response(
     return PaymentsOverviewResponse(
         **dict(await build_payer_response(work, payer, language)),
         budgets={budget.year: build_budget_response(budget) for budget in budgets if budget},
-        accounts_withheld=not can_read(reader, CasePart.BANK_ACCOUNTS, CaseScope(payer.code)),
+        accounts_withheld=not can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseScope(payer.code)),
         pay_lists=[
             BankPayListResponse(number=b.number, people=b.people, sum=b.sum, at=b.at.astimezone(payer.zone))
             for b in pay_lists
@@ -151,7 +155,7 @@ def build_entitlement_response(
         entitlement.payment_status,
         entitlement.get_months_due_for_payment(today),
     )
-    shows_account = can_read(reader, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
+    shows_account = can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
     benefit_texts = {} if payee.is_personal_data_erased else describe_benefit(case.procedure, entitlement.gives)
     pay_by = describe_payment_deadline(case, lambda reasons: [r.render(language, case.calendar.zone) for r in reasons])
     return EntitlementResponse(
@@ -172,9 +176,9 @@ def build_entitlement_response(
         months=list(months),
         pay_by=PaymentDueResponse.model_validate(pay_by) if pay_by else None,
         paid=sorted(entitlement.paid_months),
-        stopped=status.ground and get_benefit_stop_reason_titles(case, language)[status.ground],
+        stopped=status.ground and get_titles_of_reasons_to_stop_benefit(case, language)[status.ground],
         since=status.since,
         next=min(status.due, default=None),
-        disputed=is_debt_disputed(case),
-        **calculate_debt(status, entitlement.paid_sums),
+        disputed=is_overpayment_debt_disputed(case),
+        **calculate_overpayment_debt(status, entitlement.paid_sums),
     )

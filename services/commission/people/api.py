@@ -14,7 +14,7 @@ from services.commission.people.pay_list import load_paid_list_batches
 from services.commission.people.progress import GrantingProgressResponse, load_granting_progress
 from services.commission.people.schemas import UnbankedPeopleResponse, build_unbanked_people_response
 from shared.case.loading import load_case
-from shared.case.read_access import CasePart, CaseScope, require_reader
+from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import CommandAcceptedResponse
@@ -62,7 +62,7 @@ async def download_pay_list(
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
     await log_data_access(request, caller, [application])
     return build_bank_table_response(await load_paid_list_batches(work, case), language, f"pay-list-{application}.xlsx")
 
@@ -73,7 +73,7 @@ async def get_granting_progress(
 ) -> GrantingProgressResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
     return await load_granting_progress(work, case)
 
 
@@ -83,6 +83,6 @@ async def list_unbanked_people(
 ) -> UnbankedPeopleResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
     await log_data_access(request, caller, [application])
     return await build_unbanked_people_response(work, case, page)

@@ -11,7 +11,13 @@ from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.result.refusals import ResultDocumentsNotReady
 from services.commission.sitting.domain import Sitting
 from shared.case.case import Case
-from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.case.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CasePart,
+    CaseScope,
+    can_read_case_part,
+    require_may_read_case_part,
+)
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.common import CaseFact
 from shared.identity.roles import Role
@@ -30,7 +36,7 @@ For a particular case, the step in its procedure names the one role that does so
 
 ResultDocumentCommandRequest = Annotated[CommandRequest, command_request_for_roles(*RESULT_DOCUMENT_ROLES)]
 ResultDocumentReaderCaller = Annotated[
-    Caller, Depends(allow_roles(*READERS[CasePart.RESULT_DOCUMENTS], Role.APPLICANT))
+    Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.RESULT_DOCUMENTS], Role.APPLICANT))
 ]
 
 
@@ -69,6 +75,6 @@ async def require_result_document_access(work: UnitOfWork, caller: Caller, case:
     CallerLacksRoleInCommissionOrCouncil.
     """
     scope = CaseScope(case.registered.provider)
-    require_reader(caller, CasePart.RESULT_DOCUMENTS, scope)
-    if not can_read(caller, CasePart.SITTINGS, scope):  # Only the role of secretary opened the documents.
+    require_may_read_case_part(caller, CasePart.RESULT_DOCUMENTS, scope)
+    if not can_read_case_part(caller, CasePart.SITTINGS, scope):  # Only the role of secretary opened the documents.
         await require_secretary(work, caller.account, case)

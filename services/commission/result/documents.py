@@ -15,9 +15,9 @@ from services.commission.result.signed_texts import (
     select_result_documents,
 )
 from shared.case.case import Case
-from shared.case.complaint_period import DECIDING_DOCUMENT_KINDS
+from shared.case.complaint_period import DOCUMENT_KINDS_THAT_STATE_DECISION
 from shared.case.refusal_grounds import find_refusal_ground
-from shared.case.remedies import describe_complaint_in_document, describe_remedies, find_refusal
+from shared.case.remedies import describe_how_to_complain_in_document, describe_remedies_against_refusal, find_refusal
 from shared.documents.hearing import add_recorded_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
 from shared.documents.published import LegalActDocumentSettings, load_document_settings
@@ -87,7 +87,7 @@ async def is_complaint_explained(
     at: datetime,
 ) -> bool:
     """Return whether the result document that states the decision also tells the applicant how to complain."""
-    kind = next((kind for kind in terms.papers if kind in DECIDING_DOCUMENT_KINDS), None)
+    kind = next((kind for kind in terms.papers if kind in DOCUMENT_KINDS_THAT_STATE_DECISION), None)
     return kind is not None and await issuer.explains_complaint(
         work, _build_document(requisites.case, requisites.settings, kind, terms, reasons, at, issuer.specimens)
     )
@@ -156,16 +156,16 @@ def _build_document(
         "signed": signed,
     }
     document = PdfDocument(kind, case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
-    return add_recorded_answers_to_refusal(document, case) if kind in DECIDING_DOCUMENT_KINDS else document
+    return add_recorded_answers_to_refusal(document, case) if kind in DOCUMENT_KINDS_THAT_STATE_DECISION else document
 
 
 def _describe_ground_and_remedies(case: Case, at: datetime) -> dict[str, Any]:
     refusal, vote = find_refusal(case), case.standing_vote
     ground = refusal and find_refusal_ground(case.procedure, refusal.ground, case.calendar.to_local_date(refusal.at))
-    remedies = describe_remedies(case, refusal) if refusal else {}
+    remedies = describe_remedies_against_refusal(case, refusal) if refusal else {}
     return {
         "ground": to_bilingual_text(ground.title) if ground else None,
-        "remedies": remedies | describe_complaint_in_document(case, vote.happened_at if vote else at, at) or None,
+        "remedies": remedies | describe_how_to_complain_in_document(case, vote.happened_at if vote else at, at) or None,
     }
 
 

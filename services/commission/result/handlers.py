@@ -24,7 +24,7 @@ from services.commission.result.signed_texts import (
     hash_texts,
 )
 from shared.case.case import Case
-from shared.case.hearing_guard import require_no_correction_heard
+from shared.case.hearing_guard import require_no_open_hearing_on_decision
 from shared.case.loading import load_case
 from shared.case.successors import get_contract_sum
 from shared.contracts.commission import ApplicationDecided, ProtocolDrawn
@@ -115,7 +115,7 @@ async def _begin_result_document_step(
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(kind)
     case.require_open_step(step.code, acting.caller, at, work.now)
-    await require_no_correction_heard(work, case, step.code)
+    await require_no_open_hearing_on_decision(work, case, step.code)
     if step.role == Role.SECRETARY:
         await require_secretary(work, acting.account, case)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)

@@ -13,7 +13,7 @@ from services.commission.sitting.domain import Sitting
 from shared.case.assignment import is_account_allowed_by_case_assignment
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.parties import require_caller_not_party
+from shared.case.parties import require_caller_not_party_to_case
 from shared.case.refusals import CaseAssignedToAnotherExecutor
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
@@ -108,7 +108,7 @@ async def require_may_schedule_cases(
     The deputy of an absent executor may do so too.
     """
     for case in cases:
-        await require_caller_not_party(work, acting.identity, case)
+        await require_caller_not_party_to_case(work, acting.identity, case)
         await acting.set_event_actor_for_procedure_step(work, case, case.get_current_step("convene"), at)
 
 

@@ -14,7 +14,7 @@ from services.commission.sitting.grounds import does_commission_make_final_decis
 from services.commission.sitting.protocol_text import PROTOCOL_FILE_KEY
 from services.commission.sitting.state import AgendaItem, ProtocolSignatureOrRefusal, SittingProtocol
 from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
-from shared.case.benefit_texts import describe_benefit_proposal, get_benefit_definition, get_benefit_unit
+from shared.case.benefit_texts import describe_benefit_proposal, get_benefit_amount_unit, get_benefit_definition
 from shared.case.case import Case
 from shared.case.refusal_grounds import find_refusal_ground
 from shared.contracts.commission import Proposed
@@ -168,7 +168,7 @@ def _describe_proposed_benefit(case: Case, proposed_benefit: Proposed | None, in
         return load_display_names("sitting-record")["nothing-proposed"].model_dump(include={"kk", "ru"})
     definition = get_benefit_definition(case.procedure, proposed_benefit)
     texts = describe_benefit_proposal(
-        definition.title.text_by_language, get_benefit_unit(definition), proposed_benefit.count
+        definition.title.text_by_language, get_benefit_amount_unit(definition), proposed_benefit.count
     )
     tenge = convert_to_tenge(proposed_benefit.count, "mci", index) if definition.mci else None
     wording = load_display_names("sitting-record")["in-tenge"].model_dump()

@@ -45,7 +45,7 @@ from services.commission.sitting.hearing import is_final_once_drafted, require_a
 from services.commission.sitting.proposal import apply_proposal
 from services.commission.sitting.protocol_text import build_protocol_text
 from shared.case.loading import load_case
-from shared.case.parties import require_caller_not_party
+from shared.case.parties import require_caller_not_party_to_case
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS, answer_withdrawal_requests
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.issuing import DocumentIssuer
@@ -172,7 +172,7 @@ async def draft_protocol(
     if sitting.protocol is None:
         cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
         for case in cases:  # before the documents are stored, where a dry run ends
-            await require_caller_not_party(work, acting.identity, case)
+            await require_caller_not_party_to_case(work, acting.identity, case)
         if any(map(is_final_once_drafted, cases)):
             await require_applicants_heard(work, sitting, cases, at)
         excluded = get_protocol_exclusions(await find_conflicts(work, sitting, cases))

@@ -19,10 +19,10 @@ from services.commission.sitting.refusals import (
     ItemsWithUnansweredObjections,
 )
 from services.commission.sitting.state import AgendaItem
-from shared.case.award import is_protocol_final
+from shared.case.award import is_sitting_protocol_final
 from shared.case.case import Case
-from shared.case.hearing import Hearing, find_hearing
-from shared.case.hearing_guard import build_refusal_intent, load_is_hearing_required
+from shared.case.hearing import Hearing, find_latest_hearing
+from shared.case.hearing_guard import build_intended_refusal_event, check_whether_hearing_required
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.hearing import ObjectionAnswer
 from shared.documents.hearing import (
@@ -65,7 +65,7 @@ async def announce_refusals(
         item = sitting.items[case.application]
         if item.ground and await does_item_need_hearing(work, item, case, at) and find_hearing_of_vote(case) is None:
             step, reasons = case.get_current_step("decide").code, (item.reasons and item.reasons.text) or ""
-            intent = build_refusal_intent(case, step, item.ground, reasons, work.now, sitting=sitting.sitting)
+            intent = build_intended_refusal_event(case, step, item.ground, reasons, work.now, sitting=sitting.sitting)
             document = build_preliminary_decision(case, intent, None, issuer.specimens)
             announcements.append((case, intent))
             documents.append(DocumentToStore(case.person, document, build_preliminary_decision_location(case, step)))
@@ -78,7 +78,7 @@ async def does_item_need_hearing(work: UnitOfWork, item: AgendaItem, case: Case,
     """Return whether the agenda item is a refusal that may become final at `at` only after the applicant's hearing."""
     if not (item.is_refused and does_commission_make_final_decision(case)):
         return False
-    return not is_protocol_final(case) and await load_is_hearing_required(work, case, at)
+    return not is_sitting_protocol_final(case) and await check_whether_hearing_required(work, case, at)
 
 
 def is_final_once_drafted(case: Case) -> bool:
@@ -92,7 +92,7 @@ def find_hearing_of_vote(case: Case) -> Hearing | None:
     A different refusal ground, vote count, score or place in a ranking counts as a change. We assume that reworded
     reasons do not.
     """
-    hearing, vote = find_hearing(case), case.standing_vote
+    hearing, vote = find_latest_hearing(case), case.standing_vote
     if hearing is None or vote is None or not hearing.is_open or hearing.intent.sitting != vote.sitting:
         return None
     events = sorted(case.events.values(), key=lambda event: event.version)
@@ -107,14 +107,18 @@ async def find_blocked_refusal(work: UnitOfWork, item: AgendaItem, case: Case, a
     """Return what keeps the refusal of this agenda item from becoming final at the time `at`, or None if nothing does."""
     number, hearing = case.registered.number, find_hearing_of_vote(case)
     # An earlier release announced refusals without a ground. Naming one would restart a hearing that has begun.
-    if hearing is None and await is_refusal_ground_missing(work, item, case, at) and not is_protocol_final(case):
+    if (
+        hearing is None
+        and await is_refusal_ground_missing(work, item, case, at)
+        and not is_sitting_protocol_final(case)
+    ):
         return BlockedRefusal(number, "ground")
     if not await does_item_need_hearing(work, item, case, at):
         return None
     if hearing is None:
         return BlockedRefusal(number, "announcement")
-    if at < hearing.heard_at:
-        return BlockedRefusal(number, "period", hearing.heard_at)
+    if at < hearing.earliest_refusal_time:
+        return BlockedRefusal(number, "period", hearing.earliest_refusal_time)
     is_answered = all(objection.id in item.answers for objection in hearing.objections)
     return None if is_answered else BlockedRefusal(number, "answer")
 
@@ -149,6 +153,6 @@ def list_objection_answers(sitting: Sitting, item: AgendaItem, case: Case) -> tu
 
     The result is empty while the sitting's protocol is not final.
     """
-    hearing = find_hearing(case) if sitting.drafted_protocol.is_final or is_final_once_drafted(case) else None
+    hearing = find_latest_hearing(case) if sitting.drafted_protocol.is_final or is_final_once_drafted(case) else None
     objections = hearing.objections if hearing and hearing.is_open else ()
     return tuple(ObjectionAnswer(objection=o.id, text=item.answers.get(o.id)) for o in objections)

@@ -7,7 +7,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.commission.sitting.hearing import HearingObstacle, find_blocked_refusal
 from services.commission.sitting.state import AgendaItem
 from shared.case.case import Case
-from shared.case.hearing import Hearing, find_hearing
+from shared.case.hearing import Hearing, find_latest_hearing
 from shared.case.refusal_grounds import find_refusal_ground
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -47,7 +47,7 @@ class RefusedItemResponse(BaseModel):
 async def load_refused_item_response(
     work: UnitOfWork, sitting: UUID, item: AgendaItem, case: Case, language: Language
 ) -> RefusedItemResponse:
-    ground, hearing = find_refusal_ground(case.procedure, item.ground), find_hearing(case)
+    ground, hearing = find_refusal_ground(case.procedure, item.ground), find_latest_hearing(case)
     held = await find_blocked_refusal(work, item, case, work.now)
     if hearing and (hearing.intent.sitting != sitting or hearing.state not in ("open", "refused")):
         hearing = None

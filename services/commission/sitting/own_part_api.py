@@ -15,9 +15,15 @@ from services.commission.sitting.documents import build_protocol_part_document
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_api import build_printable_protocol_or_annex
 from shared.case.case import Case
-from shared.case.hearing import list_announcements
+from shared.case.hearing import list_refusal_announcements
 from shared.case.loading import load_case
-from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.case.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CasePart,
+    CaseScope,
+    can_read_case_part,
+    require_may_read_case_part,
+)
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDecided
 from shared.documents.issuing import build_document_location
@@ -31,7 +37,9 @@ from shared.web.command_request import begin_unit_of_work_for_reading, log_data_
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf, serve_pdf
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/applications/{application}/sittings/{sitting}", tags=["papers"])
-ProtocolPartReaderCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *READERS[CasePart.SITTINGS]))]
+ProtocolPartReaderCaller = Annotated[
+    Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.SITTINGS]))
+]
 
 
 @router.get("/protocol/paper", summary="The part of the protocol about this application", **PDF_ROUTE_OPTIONS)
@@ -72,11 +80,11 @@ async def list_protocol_parts_about_case(work: UnitOfWork, case: Case, caller: C
 async def _load_for_reader(
     request: Request, caller: Caller, application: UUID, sitting: UUID
 ) -> tuple[UnitOfWork, Case, Sitting]:
-    """Load the case and the sitting, and log an official's access. Raises NotFound or as `require_reader` does."""
+    """Load the case and the sitting, and log an official's access. Raises NotFound or as `require_may_read_case_part` does."""
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
-        require_reader(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))
+        require_may_read_case_part(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))
         await log_data_access(request, caller, [application])
     case.require_not_erased()
     found = next((s for s in await _load_disclosed_sittings(work, case, caller) if s.sitting == sitting), None)
@@ -94,11 +102,11 @@ async def _load_disclosed_sittings(work: UnitOfWork, case: Case, caller: Caller)
     has_right = can_act_for_applicant(case, caller, work.now) and find_hearing_rule(
         case.calendar.to_local_date(work.now)
     )
-    if not (has_right or can_read(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))):
+    if not (has_right or can_read_case_part(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))):
         return []
     events = sorted(case.events.values(), key=lambda event: event.version)
     last_votes = {event.body.sitting: event for event in events if isinstance(event.body, ApplicationDecided)}
-    announcements = [event for event, _ in list_announcements(case)]
+    announcements = [event for event, _ in list_refusal_announcements(case)]
     sittings = []
     for sitting_id, vote in last_votes.items():
         sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting_id))

@@ -22,9 +22,9 @@ from services.commission.sitting.grounds import is_refusal_ground_required, list
 from services.commission.sitting.schemas import SittingResponse, load_sitting_response
 from services.commission.sitting.state import AgendaItem
 from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
-from shared.case.benefit_texts import get_benefit_unit
+from shared.case.benefit_texts import get_benefit_amount_unit
 from shared.case.case import Case
-from shared.case.successors import get_chain_applications, get_claim_year
+from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
 from shared.contracts.commission import ApplicationDetermined
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitDefinition
@@ -115,7 +115,7 @@ def _awaits_money_from_budget(case: Case) -> bool:
 
 
 def _build_option(benefit: BenefitDefinition, index: Decimal | None, language: Language) -> BenefitOption:
-    unit = get_benefit_unit(benefit)
+    unit = get_benefit_amount_unit(benefit)
     return BenefitOption(
         what=benefit.code,
         title=getattr(benefit.title, language),
@@ -138,7 +138,7 @@ async def _list_help_given_in_year(
         for key in recipients[mark].applications | recipients[mark].households
     }
     found = []
-    for key in keys - get_chain_applications(case):
+    for key in keys - get_ids_of_case_and_predecessors(case):
         earlier, entitlement = await load_entitlement_with_case(work, key)
         gives, decided = earlier.procedure.gives, earlier.get_latest_event(ApplicationDetermined)
         benefit = (
@@ -150,8 +150,8 @@ async def _list_help_given_in_year(
             continue
         day, rules = earlier.calendar.to_local_date(decided.happened_at), case.procedure.gives
         is_barred = rules and rules.once_a_year and earlier.procedure.code == case.procedure.code
-        if get_claim_year(earlier, decided.happened_at) == (
-            get_claim_year(case, work.now) if case.registered.anew_of else year
+        if get_year_that_grant_counts_for(earlier, decided.happened_at) == (
+            get_year_that_grant_counts_for(case, work.now) if case.registered.anew_of else year
         ):
             title = getattr(benefit.title, language)
             found.append(HelpGivenThisYear(title=title, day=day, bars=benefit.code if is_barred else None))

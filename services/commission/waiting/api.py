@@ -19,7 +19,7 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.tasks import SittingTask, iter_pending_tasks
 from services.commission.waiting.schemas import PendingCommissionTask, build_task_response
 from shared.case.loading import load_case
-from shared.case.representation import is_case_in_scope
+from shared.case.representation import is_case_within_login_scope
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -59,7 +59,8 @@ async def list_my_tasks(
             language,
         )
         for party, e in await query_unsigned_contracts(work.store, caller)
-        if caller.counter_scope is None or is_case_in_scope(await load_case(work, e.application), caller.counter_scope)
+        if caller.counter_scope is None
+        or is_case_within_login_scope(await load_case(work, e.application), caller.counter_scope)
     ]
     at_sittings = await _list_tasks_at_sittings(work, caller)
     applications = {application for _, task in at_sittings for application in task.applications}

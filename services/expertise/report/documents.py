@@ -6,7 +6,7 @@ from typing import Any
 
 from shared.case.case import Case
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
-from shared.case.reports import get_attachment_title, number_attachments
+from shared.case.reports import get_attachment_title, pair_attachments_with_title_codes
 from shared.contracts.expertise import Income, ReportAttachment
 from shared.contracts.personal import Personal
 from shared.documents.rendering import PdfDocument
@@ -53,7 +53,7 @@ def build_report_document(
         "findings": findings,
         "attachments": [
             {"title": get_attachment_title(code), "digest": file.digest}
-            for file, code in number_attachments(attachments)
+            for file, code in pair_attachments_with_title_codes(attachments)
         ],
         "members": _build_members_template_values(case, step, members) if members else None,
         "income": income and _format_income_details(income),

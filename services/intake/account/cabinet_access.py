@@ -4,7 +4,7 @@ Other services need to know this, so that they send no notice to a cabinet that 
 """
 
 from services.intake.account.domain import APPLICANT_ROLE_GRANT, Account
-from shared.case.notice_channels import load_cabinet_access
+from shared.case.notice_channels import load_account_online_access
 from shared.contracts.intake import CabinetAccessChanged
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -27,7 +27,7 @@ async def publish_cabinet_access(work: UnitOfWork, account: Account) -> None:
     """Publish `CabinetAccessChanged` if the holder can log in to the cabinet and that access is new or has changed."""
     if not (account.is_in_use and APPLICANT_ROLE_GRANT in account.access_token_grants):
         return
-    known = await load_cabinet_access(work, account.account)
+    known = await load_account_online_access(work, account.account)
     if known is None or known.counter_scope != account.counter_scope:
         event = CabinetAccessChanged(happened_at=work.now, counter_scope=account.counter_scope)
         work.record_integration_event(str(account.account), event)

@@ -13,11 +13,11 @@ from services.intake.account.domain import Account
 from services.intake.account.notices import save_account
 from services.intake.account.password_codes import PASSWORD_CODE_LIFETIME, CounterRequest, IdentifiedBy
 from services.intake.account.refusals import IdentityNotCheckedByClerk, UnknownAccount
-from shared.case.annulment import require_not_disowned
+from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
-from shared.case.representation import get_representative, get_representative_name, iter_reading_offices
+from shared.case.representation import get_representative, get_representative_name, iter_offices_that_may_read_case
 from shared.contracts.intake import PasswordCodeGiven
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
@@ -50,7 +50,7 @@ async def is_account_used_outside_office(work: UnitOfWork, account: Account, off
     cases = [await load_case(work, application) for application in account.related_application_ids]
     vouching_offices = set(account.counter_scope.offices if account.counter_scope else ())
     return bool(vouching_offices - {office, *map(get_counter_office, cases)}) or any(
-        office not in iter_reading_offices(case) for case in cases
+        office not in iter_offices_that_may_read_case(case) for case in cases
     )
 
 
@@ -101,7 +101,7 @@ async def issue_password_code_at_counter(
     applicant, provider = case.registered.applicant.account, case.registered.provider
     acting.caller.require_service_provider_role(Role.CHANCELLERY, provider=provider)
     acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
-    require_not_disowned(case)
+    require_no_annulment_request(case)
     if not command.identity_seen:
         raise IdentityNotCheckedByClerk
     representative = get_representative(case) if command.representative else None

@@ -6,7 +6,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account import accounts
 from services.intake.account.schemas import DisclosuresPage
 from shared.case.loading import load_case
-from shared.case.representation import is_case_in_scope
+from shared.case.representation import is_case_within_login_scope
 from shared.contracts.topics import READERS
 from shared.identity.digests import derive_holder_id
 from shared.pagination import Cursor, PageSize
@@ -33,7 +33,7 @@ async def list_my_disclosures(
     applications = [*account.list_part_by_application, *account.applications][-MAX_APPLICATIONS:]
     if scope := caller.counter_scope:
         await work.prefetch_events(map(str, applications))
-        applications = [a for a in applications if is_case_in_scope(await load_case(work, a), scope)]
+        applications = [a for a in applications if is_case_within_login_scope(await load_case(work, a), scope)]
     holder_id = derive_holder_id(account.holder)
     page = await build_personal_data_access_page(work, caller.account, applications, language, cursor, limit, holder_id)
     signed = sign_application_ids(request.app.state.secret, caller, applications)

@@ -25,7 +25,7 @@ from shared.case.payment_status import (
     ZERO_TENGE,
     calculate_payment_status,
     get_granted_benefit,
-    get_latest_changes_by_list_recipient,
+    get_latest_payment_change_per_recipient,
 )
 from shared.contracts.intake import ApplicantErased
 from shared.contracts.money import Standing
@@ -79,7 +79,7 @@ async def close_account(work: UnitOfWork, account: UUID) -> str:
 async def _has_active_benefit(work: UnitOfWork, case: Case, account: Account) -> bool:
     if part := account.list_part_by_application.get(case.application):
         rows = await work.load_events(part_of(case.application, part))
-        share = get_latest_changes_by_list_recipient(rows, work.key_ring).get(account.account)
+        share = get_latest_payment_change_per_recipient(rows, work.key_ring).get(account.account)
         return share is not None and _has_unsettled_payments(share.standing)
     if (gives := get_granted_benefit(case)) is None:
         return False

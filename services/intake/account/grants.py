@@ -9,7 +9,7 @@ from services.intake.account.domain import Account
 from services.intake.account.refusals import RoleOnlyForAgencies, RoleRequiresServiceProvider, RoleRequiresStateBody
 from shared.case.loading import load_regulation_edition_contents
 from shared.case.policies import Policy, SelfGrantForbidden, load_policies
-from shared.case.providers import UnknownServiceProvider, load_deciding_body_kinds
+from shared.case.providers import UnknownServiceProvider, load_kinds_of_deciding_bodies
 from shared.identity.number import InvalidIdentificationNumber, parse_bin
 from shared.identity.roles import AGENCY_ROLES, AccountRoleGrant, Role
 from shared.identity.tokens import Caller
@@ -71,7 +71,7 @@ async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, 
             raise invalid_number.attach_to_field(field) from None
     if grant.role in ROLES_REQUIRING_PROVIDER | COMMISSION_OR_COUNCIL_ROLES and grant.provider is not None:
         try:
-            await load_deciding_body_kinds(store, grant.provider)
+            await load_kinds_of_deciding_bodies(store, grant.provider)
         except UnknownServiceProvider as unknown_provider:
             raise unknown_provider.attach_to_field(field) from None
 
@@ -93,6 +93,6 @@ async def require_no_self_grant(
         if (
             policies.is_on(Policy.SEPARATE_DUTIES, scope)
             if scope and scope in providers
-            else policies.is_on_anywhere(Policy.SEPARATE_DUTIES)
+            else policies.is_on_for_any_provider(Policy.SEPARATE_DUTIES)
         ):
             raise SelfGrantForbidden

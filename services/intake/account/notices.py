@@ -11,7 +11,7 @@ from services.intake.account import accounts
 from services.intake.account.cabinet_access import EVENTS_THAT_CHANGE_CABINET_ACCESS, publish_cabinet_access
 from services.intake.account.domain import Account
 from services.intake.account.password_codes import IdentifiedBy
-from shared.case.contacts import list_contacts_in_force
+from shared.case.contacts import list_trusted_contact_details
 from shared.case.loading import load_case
 from shared.contracts.counter_scope import CounterScope
 from shared.contracts.intake import AccountChanged, AccountChangeKind
@@ -98,7 +98,7 @@ async def _find_known_email_addresses(work: UnitOfWork, account: Account, rows: 
     If the third is missing, the addresses in all of the holder's applications are added, because a clerk could have
     entered a false address in any one of them.
     """
-    contacts = list_contacts_in_force(work, rows)
+    contacts = list_trusted_contact_details(work, rows)
     by_holder = [entry for entry in contacts if entry.by_holder]
     own = [entry for entry in by_holder if entry.contact.counter_scope is None]
     addresses = [entry.contact.email.text for entry in (*own[-1:], *by_holder[-1:], *contacts[-1:])]

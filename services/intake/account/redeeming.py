@@ -22,10 +22,10 @@ from services.intake.account.refusals import (
     PasswordCodeNotAccepted,
 )
 from services.intake.numbers import find_application_by_number
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.representation import is_case_in_scope, is_filed_by_representative
+from shared.case.representation import is_case_within_login_scope, is_filed_by_representative
 from shared.contracts.counter_scope import CounterScope
 from shared.identity.digests import derive_one_time_code, is_same_one_time_code
 from shared.identity.guessable import reject_guessable_password
@@ -76,10 +76,10 @@ def is_registration_code_usable(account: Account, case: Case) -> bool:
         account.erased
         or is_filed_by_representative(case)
         or case.application in account.used_receipts
-        or is_disowned(case)
+        or is_annulment_pending_or_done(case)
     ):
         return False
-    return not (account.claimed and is_case_in_scope(case, account.counter_scope))
+    return not (account.claimed and is_case_within_login_scope(case, account.counter_scope))
 
 
 def list_issued_codes(work: UnitOfWork, account: Account) -> list[OneTimePasswordSetupCode]:
@@ -101,7 +101,7 @@ def _find_issued_code(work: UnitOfWork, secret: bytes, account: Account, text: s
 
 
 async def _redeem_registration_code(work: UnitOfWork, account: Account, case: Case, password: str) -> str:
-    if is_filed_by_representative(case) or is_disowned(case):
+    if is_filed_by_representative(case) or is_annulment_pending_or_done(case):
         raise InvalidAccountActivationCode
     office = get_counter_office(case)
     if account.claimed:

@@ -44,7 +44,7 @@ from services.intake.edition.editions import (
 from services.intake.edition.refusals import LegalActNotInForce
 from services.intake.numbers import list_providers_that_issued_numbers
 from services.intake.policy.handlers import record_policy_changes
-from shared.case.figures import make_reference_amounts_event_subject
+from shared.case.figures import build_subject_id_for_reference_amounts
 from shared.case.loading import load_regulation_edition_contents
 from shared.case.policies import Policy
 from shared.contracts.intake import ActPapersPublished, FigureSet
@@ -350,7 +350,9 @@ async def set_reference_amount(
         e for e in await load_regulation_edition_contents(work.store) if e.act.code == act
     ):
         raise NotFound
-    await work.prepare_to_record_events(make_reference_amounts_event_subject(act))
+    await work.prepare_to_record_events(build_subject_id_for_reference_amounts(act))
     fields = command.model_dump() | {"tenge": f"{command.tenge:.2f}"}
-    work.record_integration_event(make_reference_amounts_event_subject(act), FigureSet(happened_at=work.now, **fields))
+    work.record_integration_event(
+        build_subject_id_for_reference_amounts(act), FigureSet(happened_at=work.now, **fields)
+    )
     return act

@@ -7,7 +7,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.case import Case
 from shared.case.fee import FeeState, find_fee_status
-from shared.case.questions import accepts_agency_answers, list_questions
+from shared.case.questions import accepts_agency_answers, list_questions_to_agencies
 from shared.contracts.questions import AnswerCode, QuestionAnswered, QuestionCode
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -66,7 +66,7 @@ def build_question_responses(case: Case, language: Language) -> list[CaseQuestio
             waiting=not question.answers and accepts_agency_answers(case),
             answers=[_build_answer_response(case, answer, language) for answer in question.answers],
         )
-        for question in ([] if case.is_erased else list_questions(case))
+        for question in ([] if case.is_erased else list_questions_to_agencies(case))
     ]
 
 

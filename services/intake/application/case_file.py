@@ -8,10 +8,10 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.application.queries_api import collect_case_scan_digests
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
-from shared.case.corrections import list_removed_digests
+from shared.case.corrections import list_digests_of_removed_files
 from shared.case.events import get_event_time_sort_key
-from shared.case.hearing import list_hearing_scans
-from shared.case.read_access import CasePart, CaseScope, can_read
+from shared.case.hearing import list_hearing_file_digests
+from shared.case.read_access import CasePart, CaseScope, can_read_case_part
 from shared.case.reports import collect_reports, get_attachment_title, list_report_attachments
 from shared.case.representation import can_act_for_applicant
 from shared.case.timeline import list_filed_application_documents
@@ -43,12 +43,12 @@ def add_correspondence_and_scan_links(
     ]
     if case.is_erased:
         return links
-    may_read = can_act_for_applicant(case, caller, now) or can_read(
+    may_read = can_act_for_applicant(case, caller, now) or can_read_case_part(
         caller, CasePart.CONVERSATION, CaseScope.from_case(case)
     )
     if may_read and any(isinstance(event.body, CORRESPONDENCE_EVENT_TYPES) for event in case.events.values()):
         links.append(build_document_link("correspondence", f"{url}/correspondence/paper", language))
-    unlisted = collect_case_scan_digests(case) - list_removed_digests(case)
+    unlisted = collect_case_scan_digests(case) - list_digests_of_removed_files(case)
     for title, digests in (*_iter_titled_scans(case, language), (_get_title("other-scan", language), sorted(unlisted))):
         files = [digest for digest in dict.fromkeys(digests) if digest in unlisted]
         unlisted.difference_update(files)
@@ -96,7 +96,7 @@ def _iter_titled_scans(case: Case, language: Language) -> Iterator[tuple[str, Se
     for report in collect_reports(case).values():
         for file, code in list_report_attachments(case, report):
             yield get_attachment_title(code)[language], (file.digest,)
-    yield _get_title("hearing-scan", language), list_hearing_scans(case)
+    yield _get_title("hearing-scan", language), list_hearing_file_digests(case)
     for complaint in list_complaints(case):
         yield f"{_get_title('complaint-scan', language)} {complaint.number}", complaint.registered.scans
         for decision in complaint.decisions:

@@ -6,7 +6,7 @@ from pydantic import BaseModel, Field
 
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
-from shared.case.grievances import list_contestable_acts
+from shared.case.grievances import list_contestable_decisions
 from shared.contracts.complaints import ComplaintSubject
 
 
@@ -19,6 +19,6 @@ class ComplaintsSummaryResponse(BaseModel):
 
 def build_complaints_summary(case: Case) -> ComplaintsSummaryResponse | None:
     """Return the case's number of complaints and the last days to complain, or None if it has neither."""
-    acts, registered = list_contestable_acts(case), len(list_complaints(case))
+    acts, registered = list_contestable_decisions(case), len(list_complaints(case))
     last_days = {act.about: case.calendar.to_local_date(act.complain_by) for act in acts if act.complain_by}
     return ComplaintsSummaryResponse(registered=registered, last_days=last_days) if registered or last_days else None

@@ -11,7 +11,7 @@ from services.intake.application.receipt import OneTimeCodeOnReceipt
 from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE, StoredFormAnswers
 from services.intake.application.submission import PAPER_CHANNEL
 from shared.case.case import Case
-from shared.case.total_deadline import get_current_total_deadline
+from shared.case.total_deadline import get_overall_case_deadline
 from shared.contracts.intake import Document
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
@@ -138,7 +138,7 @@ def _build_receipt_deadline_rows(case: Case) -> list[dict[str, Any]]:
             )
         )
     if total:
-        deadlines.append((None, get_current_total_deadline(case)[0], total.paragraph))
+        deadlines.append((None, get_overall_case_deadline(case)[0], total.paragraph))
     return [
         {"what": title, "due": format_case_datetime(case, due), "paragraph": paragraph or "–"}
         for title, due, paragraph in deadlines

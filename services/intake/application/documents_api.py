@@ -23,8 +23,8 @@ from services.intake.application.queries_api import (
 from services.intake.application.receipt import OneTimeCodeOnReceipt
 from services.intake.application.submission import PORTAL_CHANNEL
 from shared.case.case import Case
-from shared.case.read_access import CasePart, CaseScope, require_read_access, require_reader
-from shared.case.remedies import describe_remedies, find_refusal
+from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part, require_read_access
+from shared.case.remedies import describe_remedies_against_refusal, find_refusal
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.intake import ApplicationRefused, ApplicationRegistered
 from shared.documents.decisions import build_refusal_document
@@ -158,7 +158,7 @@ async def download_refusal_document(request: Request, application: UUID, caller:
 async def download_correspondence(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_with_access_check(request, application, caller)
     if not can_act_for_applicant(case, caller, await get_service_node(request).clock.now()):
-        require_reader(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
     return await serve_pdf(request, build_correspondence_document(case, is_demo_installation(request)), None)
 
 
@@ -199,7 +199,7 @@ async def _load_refusal_document(work: UnitOfWork, case: Case, specimen: bool) -
     # A refusal for an unpaid fee has no signer. Its PDF is rendered each time, so an older refusal must keep its old text.
     values = {**document.values, "signers": (), "signed": ()}
     if not refused.explains_complaint and (refusal := find_refusal(case)):
-        values["remedies"] = describe_remedies(case, refusal)
+        values["remedies"] = describe_remedies_against_refusal(case, refusal)
     return replace(document, values=values)
 
 

@@ -6,9 +6,9 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.case import Case
 from shared.case.complaint_period import calculate_complaint_deadline, find_contestable_decision
-from shared.case.remedies import describe_complaint, describe_remedies, find_refusal
+from shared.case.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
 from shared.case.reports import ReportAttachmentResponse, collect_reports, get_attachment_title, list_report_attachments
-from shared.case.successors import find_cancellation
+from shared.case.successors import find_decision_cancelled_event
 from shared.documents.complaint_notes import load_and_add_higher_body
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -68,11 +68,13 @@ async def load_remedies_response(work: UnitOfWork, case: Case, language: Languag
     ended = case.progress.ended
     if ended is None or ended.outcome != "refused" or (refusal := find_refusal(case)) is None:
         return None
-    if find_cancellation(case):
+    if find_decision_cancelled_event(case):
         return None
     decision = find_contestable_decision(case)
     deadline = calculate_complaint_deadline(case, decision) if decision else None
-    texts = describe_remedies(case, refusal) | (describe_complaint(case, decision) if decision else {})
+    texts = describe_remedies_against_refusal(case, refusal) | (
+        describe_how_to_complain(case, decision) if decision else {}
+    )
     texts.pop("last_day", None)
     return RemediesResponse(
         **{name: text[language] for name, text in (await load_and_add_higher_body(work, case.edition, texts)).items()},

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from services.intake.application.domain import Application
 from services.intake.application.registration import StoredApplicationRegistration, StoredFiledDocument
 from shared.case.case import Case, encode_deadline_reasons
-from shared.case.total_deadline import calculate_total_deadline
+from shared.case.total_deadline import calculate_overall_case_deadline
 from shared.contracts.common import PublicFact
 from shared.contracts.conversation import DocumentRemoved
 from shared.contracts.intake import (
@@ -135,7 +135,7 @@ def build_representative_named_event(event: Application.ApplicantRepresentativeS
 
 def build_application_registered_event(registration: StoredApplicationRegistration, case: Case) -> AnyRegistered:
     """Build the registration's integration event, with the completed step and the deadline of the whole service."""
-    total = calculate_total_deadline(case, registration.moments["receipt"])
+    total = calculate_overall_case_deadline(case, registration.moments["receipt"])
     step = case.get_current_step("register")
     taken_by = (registration.received_by or PROVIDER_OFFICE_CODE).partition("/")[0]
     completed_step = case.build_step_completion_data(

@@ -17,11 +17,18 @@ from services.intake.application.receipt import ApplicationReceiptResponse, OneT
 from services.intake.application.refusals import ScanRemoved
 from services.intake.application.schemas import ApplicationResponse, build_application_response
 from shared.case.case import Case
-from shared.case.complaints import list_complaint_scans
-from shared.case.corrections import EVENTS_WITH_DOCUMENTS, list_removed_digests
-from shared.case.hearing import list_hearing_scans
+from shared.case.complaints import list_complaint_file_digests
+from shared.case.corrections import EVENT_TYPES_WITH_DOCUMENTS, list_digests_of_removed_files
+from shared.case.hearing import list_hearing_file_digests
 from shared.case.loading import load_case
-from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_read_access, require_reader
+from shared.case.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CasePart,
+    CaseScope,
+    can_read_case_part,
+    require_may_read_case_part,
+    require_read_access,
+)
 from shared.case.reports import collect_reports
 from shared.case.representation import can_act_for_applicant, get_representative
 from shared.contracts.common import CaseFact
@@ -41,8 +48,12 @@ from shared.web.openapi import describe_file_response
 from shared.web.operations.events import FactShown, list_events_by_subject_id
 from shared.web.read_your_writes import ReadYourWrites
 
-CallerAllowedToReadCases = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *READERS[CasePart.FILE]))]
-CallerAllowedToReadEvents = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.EVENTS], Role.OPERATOR))]
+CallerAllowedToReadCases = Annotated[
+    Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.FILE]))
+]
+CallerAllowedToReadEvents = Annotated[
+    Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.EVENTS], Role.OPERATOR))
+]
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
@@ -83,7 +94,7 @@ async def get_receipt(
 )
 async def download_scan(request: Request, application: UUID, digest: str, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_with_access_check(request, application, caller)
-    if digest in list_removed_digests(case):
+    if digest in list_digests_of_removed_files(case):
         raise ScanRemoved
     if digest not in collect_case_scan_digests(case):
         raise NotFound
@@ -98,9 +109,9 @@ async def list_application_events(
     case = await read_case(request, application)
     scope = CaseScope(case.registered.provider)
     if not caller.has_role(Role.OPERATOR):
-        require_reader(caller, CasePart.EVENTS, scope)
+        require_may_read_case_part(caller, CasePart.EVENTS, scope)
     return await list_events_by_subject_id(
-        request, caller, str(application), language, whole=can_read(caller, CasePart.EVENTS, scope)
+        request, caller, str(application), language, whole=can_read_case_part(caller, CasePart.EVENTS, scope)
     )
 
 
@@ -121,9 +132,11 @@ def collect_case_scan_digests(case: Case) -> set[str]:
     sent = case.get_latest_event(MaterialsSent)
     scanned = sent.digests if sent else ()
     attached = [file.digest for report in collect_reports(case).values() for file in report.attachments]
-    attached += list_complaint_scans(case)
-    corrected = [d for f in case.events.values() if isinstance(f.body, EVENTS_WITH_DOCUMENTS) for d in f.body.documents]
-    attached += list_hearing_scans(case)
+    attached += list_complaint_file_digests(case)
+    corrected = [
+        d for f in case.events.values() if isinstance(f.body, EVENT_TYPES_WITH_DOCUMENTS) for d in f.body.documents
+    ]
+    attached += list_hearing_file_digests(case)
     return {digest for d in (*case.registered.documents, *corrected) for digest in d.digests} | {*scanned, *attached}
 
 

@@ -41,9 +41,9 @@ from shared.case.case import Case
 from shared.case.date_plausibility import require_plausible_date
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
-from shared.case.parties import require_caller_not_party
+from shared.case.parties import require_caller_not_party_to_case
 from shared.case.refusals import StatedTimeInFuture
-from shared.case.successors import find_cancellation
+from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.personal import Personal
 from shared.identity.tokens import Caller
@@ -59,7 +59,7 @@ async def register_application(
 ) -> str:
     """Register an application at the counter and return its id."""
     case, draft = await prepare_registration(work, secret, command, acting.caller)
-    await require_caller_not_party(work, acting.identity, case)  # before a number is used up
+    await require_caller_not_party_to_case(work, acting.identity, case)  # before a number is used up
     if command.same_person is False:
         people = {"applicant": command.applicant, "representative": command.representative}
         relatives = {f"household/{index}": relative for index, relative in enumerate(command.household)}
@@ -202,7 +202,7 @@ async def _load_reusable_document_package(work: UnitOfWork, package_key: str) ->
     if aggregate:
         earlier = await load_case(work, aggregate.application)
         aggregate.require_previous_case_ended(ended=earlier.progress.ended is not None)
-        while cancellation := find_cancellation(earlier):
+        while cancellation := find_decision_cancelled_event(earlier):
             earlier = await load_case(work, cancellation.successor)
         if earlier.progress.ended is None:
             raise SameDocumentsAlreadyFiled(number=earlier.registered.number)

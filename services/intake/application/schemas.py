@@ -22,7 +22,7 @@ from services.intake.application.findings import (
 from services.intake.application.registration import CorrectableRegistrationFields
 from shared.case.address import get_applicant_address
 from shared.case.case import Case, decode_deadline_reasons
-from shared.case.checklist import ChecklistResponse, build_checklist_response, collect_checklist
+from shared.case.checklist import ChecklistResponse, build_checklist_response, collect_checklist_answers
 from shared.case.limits import list_time_limits
 from shared.case.outcome_deadlines import StepOutcomeDeadline, build_outcome_deadlines
 from shared.case.progress import OpenStep
@@ -34,9 +34,9 @@ from shared.case.timeline import (
     build_action_timeline,
     list_case_deadlines,
     list_filed_application_documents,
-    localize_names,
+    localize_names_in_entry,
 )
-from shared.case.total_deadline import get_current_total_deadline
+from shared.case.total_deadline import get_overall_case_deadline
 from shared.contracts.common import Because
 from shared.contracts.intake import Document, RegistrationCorrected
 from shared.contracts.schema_names import published_as
@@ -178,19 +178,19 @@ def build_application_response(
         address=get_applicant_address(case),
         representative=_build_representative(case),
         project=get_corrected_form_answers(case),
-        documents=[ApplicationDocumentResponse.model_validate(localize_names(d, language)) for d in documents],
+        documents=[ApplicationDocumentResponse.model_validate(localize_names_in_entry(d, language)) for d in documents],
         received_at=registered.moments["receipt"],
         registered_at=registered.happened_at,
-        total_due=_to_local_time(case, get_current_total_deadline(case)[0]),
+        total_due=_to_local_time(case, get_overall_case_deadline(case)[0]),
         state=progress.ended.outcome if progress.ended else "running",
         custodian=progress.custodian,
-        way=[Stop.model_validate(localize_names(stop, language)) for stop in build_action_timeline(case)],
+        way=[Stop.model_validate(localize_names_in_entry(stop, language)) for stop in build_action_timeline(case)],
         path=CasePath.model_validate(describe_case_path(case)),
-        deadlines=[CaseDeadline.model_validate(localize_names(deadline, language)) for deadline in deadlines],
+        deadlines=[CaseDeadline.model_validate(localize_names_in_entry(deadline, language)) for deadline in deadlines],
         open=[_build_open_step_response(case, open_step, language) for open_step in progress.open_steps],
         corrections=[_build_correction_response(c) for c in list_registration_corrections(case)],
         reports=build_report_responses(case, language),
-        checklist=build_checklist_response(collect_checklist(case), language),
+        checklist=build_checklist_response(collect_checklist_answers(case), language),
         remedies=remedies,
         complaints=build_complaints_summary(case),
         fee=build_fee_response(case),

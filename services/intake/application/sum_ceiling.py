@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import datetime
 from decimal import Decimal
 
-from shared.case.sum_ceiling import load_sum_ceiling, require_sum_within_ceiling
+from shared.case.sum_ceiling import load_max_requestable_sum, require_sum_within_ceiling
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
 from shared.procedure.asks import RequestedSumCeiling
@@ -37,7 +37,7 @@ async def show_sum_ceiling_in_forms(
     if (asks := edition.procedure.asks) is None:
         return list(offers)
     try:
-        most = await load_sum_ceiling(work, edition, at)
+        most = await load_max_requestable_sum(work, edition, at)
     except ReferenceAmountNotSet:
         most = None
     hint = _describe_ceiling(asks, most, language)

@@ -11,7 +11,7 @@ from services.intake.application.queries_api import read_case
 from services.intake.complaint import commands, documents, handlers
 from services.intake.complaint.schemas import ComplaintsResponse, build_complaints_response
 from shared.case.case import Case
-from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -23,7 +23,9 @@ from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
 HeadCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.HEAD)]
-ComplaintReader = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *READERS[CasePart.CONVERSATION]))]
+ComplaintReader = Annotated[
+    Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))
+]
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}/complaints", tags=["complaints"])
 
@@ -123,6 +125,6 @@ async def _load_case_for_reader(request: Request, application: UUID, caller: Cal
     """Load the case if the caller may read its complaints, and write an official's access to the access log."""
     case = await read_case(request, application)
     if not can_act_for_applicant(case, caller, await get_service_node(request).clock.now()):
-        require_reader(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
         await log_data_access(request, caller, [application])
     return case

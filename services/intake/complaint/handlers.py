@@ -15,11 +15,11 @@ from services.intake.complaint.domain import (
 )
 from services.intake.complaint.subjects import choose_grievance, require_retractable_decision
 from services.intake.successor.handlers import cancel_decision
-from shared.case.annulment import require_not_disowned
+from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
 from shared.case.loading import load_case
-from shared.case.successors import find_cancellation
+from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.documents.published import load_document_settings
@@ -167,7 +167,7 @@ async def _record_decision_and_store_notice(
     """
     complaint.decide(decision, at, case.calendar)
     work.save_aggregate(complaint)
-    if decision.outcome == "cancelled" and complaint.about == "decision" and not find_cancellation(case):
+    if decision.outcome == "cancelled" and complaint.about == "decision" and not find_decision_cancelled_event(case):
         reason = decision.reasons.text if decision.reasons else None
         await cancel_decision(work, case, reason=reason, complaint=complaint.complaint, at=at)
     notice = await documents.load_decision_notice(
@@ -213,7 +213,7 @@ async def _find_higher_body_name(work: UnitOfWork, case: Case) -> str | None:
 def _require_case_takes_complaints(case: Case) -> None:
     if case.is_erased:
         raise refusals.ComplaintInErasedCase
-    require_not_disowned(case)
+    require_no_annulment_request(case)
 
 
 def _get_complaint_rule(case: Case, received_at: datetime) -> ComplaintRule:

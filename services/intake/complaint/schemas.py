@@ -13,7 +13,7 @@ from shared.case.complaints import (
     CaseComplaint,
     ComplaintState,
     describe_complaint_decision,
-    is_resumption_awaited,
+    is_benefit_resumption_awaited,
     list_complaints,
 )
 from shared.contracts.complaints import ComplaintDecided, ComplaintDecider, ComplaintOutcome, ComplaintSubject
@@ -98,7 +98,7 @@ def _build_complaint(case: Case, complaint: CaseComplaint, language: Language) -
             )
             for ordinal, decision in complaint.decisions_by_ordinal.items()
         ],
-        awaits_resumption=is_resumption_awaited(case, complaint),
+        awaits_resumption=is_benefit_resumption_awaited(case, complaint),
         receipt=None if case.is_erased else build_complaint_receipt_url(case, complaint),
     )
 

@@ -10,8 +10,8 @@ from uuid import UUID
 from services.intake.complaint import refusals
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
-from shared.case.grievances import Grievance, list_contestable_acts
-from shared.case.limits import TOTAL_LIMIT_CODE, list_time_limits
+from shared.case.grievances import Grievance, list_contestable_decisions
+from shared.case.limits import OVERALL_TIME_LIMIT_CODE, list_time_limits
 from shared.contracts.complaints import ComplaintSubject
 from shared.identity.roles import Role
 
@@ -21,7 +21,7 @@ MAX_ONLINE_COMPLAINTS_PER_CASE = 10
 
 def list_grievances(case: Case, at: datetime) -> list[Grievance]:
     """Return what a complaint that was received at this time can be about."""
-    acts = [act for act in list_contestable_acts(case) if act.contested and case.events[act.contested].at <= at]
+    acts = [act for act in list_contestable_decisions(case) if act.contested and case.events[act.contested].at <= at]
     return acts or ([Grievance("silence")] if _is_answer_overdue(case, at) else [])
 
 
@@ -83,7 +83,7 @@ def _is_answer_overdue(case: Case, at: datetime) -> bool:
         return False
     limits = list_time_limits(case)
     final: Collection[str] = {
-        TOTAL_LIMIT_CODE,
+        OVERALL_TIME_LIMIT_CODE,
         *(case.get_step_action(step.code).code for step in case.get_steps_of_kind("determine")),
     }
     counted = [limit for limit in limits if limit.action in final] or ([] if case.procedure.total else limits)

@@ -4,7 +4,11 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from shared.case.case import Case
-from shared.case.representation import can_act_for_applicant, iter_reading_offices, require_can_act_for_applicant
+from shared.case.representation import (
+    can_act_for_applicant,
+    iter_offices_that_may_read_case,
+    require_can_act_for_applicant,
+)
 from shared.contracts.conversation import MessageSender
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
@@ -33,5 +37,7 @@ def authorize_involved_official(
 ) -> None:
     """Check that the caller works for the provider or another office involved in the case, and set them as the actor."""
     held_at = {grant.provider for grant in caller.grants if grant.role in roles}
-    office = next((office for office in iter_reading_offices(case) if office in held_at), case.registered.provider)
+    office = next(
+        (office for office in iter_offices_that_may_read_case(case) if office in held_at), case.registered.provider
+    )
     work.actor = build_event_actor(caller, *roles, provider=office)

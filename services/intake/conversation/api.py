@@ -16,9 +16,9 @@ from services.intake.conversation.schemas import (
     ConversationPresenter,
     ConversationResponse,
 )
-from shared.case.officials import load_officials
-from shared.case.parties import CallerIdentity, require_caller_not_party
-from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
+from shared.case.officials import load_names_of_officials
+from shared.case.parties import CallerIdentity, require_caller_not_party_to_case
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.conversation import DocumentRemoved, DocumentReplaced, MessagePosted
 from shared.identity.roles import OFFICIAL_ROLES, Role
@@ -36,8 +36,10 @@ from shared.web.language import RequestLanguage
 ApplicantOrOfficialCommandRequest = Annotated[
     CommandRequest, command_request_for_roles(*OFFICIAL_ROLES, Role.APPLICANT)
 ]
-MessageReader = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *READERS[CasePart.CONVERSATION]))]
-NoteReader = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.CONVERSATION]))]
+MessageReader = Annotated[
+    Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))
+]
+NoteReader = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))]
 CONVERSATION_EVENT_TYPES = (MessagePosted, DocumentReplaced, DocumentRemoved)
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["conversation"])
@@ -70,11 +72,11 @@ async def list_case_messages(
     case, work = await read_case(request, application), await begin_unit_of_work_for_reading(request, caller)
     if can_act_for_applicant(case, caller, work.now):
         return ConversationPresenter(case, None, language).build_response()
-    require_reader(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
+    require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
     entries = [event for event in case.events.values() if isinstance(event.body, CONVERSATION_EVENT_TYPES)]
     if entries:
         await log_data_access(request, caller, [application])
-    officials = await load_officials(work, {event.author for event in entries if event.author})
+    officials = await load_names_of_officials(work, {event.author for event in entries if event.author})
     return ConversationPresenter(case, {a: o.name for a, o in officials.items()}, language).build_response()
 
 
@@ -82,13 +84,13 @@ async def list_case_messages(
 async def list_case_notes(request: Request, application: UUID, caller: NoteReader) -> CaseNotesResponse:
     """List the officials' private notes on a case. An official who is a party to the case is refused."""
     case, work = await read_case(request, application), await begin_unit_of_work_for_reading(request, caller)
-    require_reader(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
-    await require_caller_not_party(work, CallerIdentity(caller, request.app.state.secret), case)
+    require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
+    await require_caller_not_party_to_case(work, CallerIdentity(caller, request.app.state.secret), case)
     conversation = await work.find_aggregate(Conversation, Conversation.create_id(application))
     notes = conversation.notes if conversation else []
     if notes:
         await log_data_access(request, caller, [application])
-    authors, zone = await load_officials(work, {note.author for note in notes}), case.calendar.zone
+    authors, zone = await load_names_of_officials(work, {note.author for note in notes}), case.calendar.zone
     return CaseNotesResponse(
         items=[
             CaseNoteResponse(id=n.id, author=authors[n.author].name, text=n.text.text, at=n.at.astimezone(zone))

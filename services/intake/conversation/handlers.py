@@ -10,7 +10,7 @@ from services.intake.application.schemas import get_case_version
 from services.intake.conversation.access import authorize_involved_official, authorize_sender
 from services.intake.conversation.commands import AddNote, PostMessage, ReplaceDocuments
 from services.intake.conversation.domain import Conversation
-from shared.case.annulment import require_not_disowned
+from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
 from shared.case.conversation import list_requested_documents
 from shared.case.loading import load_case
@@ -25,7 +25,7 @@ async def post_message(work: UnitOfWork, acting: ActorContext, application: UUID
     case, conversation = await _load_case_and_conversation(work, acting, application)
     sender = authorize_sender(work, acting.caller, case, OFFICIAL_ROLES)
     case.require_not_erased()
-    require_not_disowned(case)
+    require_no_annulment_request(case)
     conversation.post_message(sender, Personal(person=case.person, text=command.text), command.document, work.now)
     if command.document and command.document not in (codes := list_replaceable_documents(case)):
         raise UnknownDocuments(known=submission.document_titles(codes, case.edition)).attach_to_field("/document")
@@ -40,7 +40,7 @@ async def replace_documents(
     case, conversation = await _load_case_and_conversation(work, acting, application)
     is_online = authorize_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
     case.require_not_erased()
-    require_not_disowned(case)
+    require_no_annulment_request(case)
     conversation.require_documents_requested([d.code for d in command.documents], list_requested_documents(case))
     if is_online and (on_paper := [d.code for d in command.documents if not d.digest]):
         raise DocumentsNotUploaded(codes=submission.document_titles(on_paper, case.edition))

@@ -7,8 +7,8 @@ from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
 from services.intake.application.schemas import PersonalText, get_corrected_registration_fields
 from shared.case.case import Case
-from shared.case.conversation import is_unanswered, list_messages, list_requested_documents
-from shared.case.corrections import iter_document_versions, list_removed_digests
+from shared.case.conversation import is_applicant_message_unanswered, list_case_messages, list_requested_documents
+from shared.case.corrections import iter_document_versions, list_digests_of_removed_files
 from shared.case.events import CaseEvent
 from shared.case.representation import get_representative_name, list_representatives
 from shared.contracts.conversation import DocumentRemoved, DocumentReplaced, MessagePosted, MessageSender
@@ -76,19 +76,19 @@ class ConversationPresenter:
         self._representatives: dict[UUID | None, str | None] = {
             r.account: get_representative_name(case, r) for r in list_representatives(case) if r and r.account
         }
-        self._removed_digests = list_removed_digests(case)
+        self._removed_digests = list_digests_of_removed_files(case)
 
     def build_response(self) -> ConversationResponse:
         case, fields = self._case, get_corrected_registration_fields(self._case)
         return ConversationResponse(
-            items=[self._build_message(event, body) for event, body in list_messages(case)],
+            items=[self._build_message(event, body) for event, body in list_case_messages(case)],
             changes=[
                 self._build_change(event, before.get(code), after[code])
                 for event, before, after in iter_document_versions(case)
                 for code in _list_changed_documents(event, before)
             ],
             requested=list_requested_documents(case),
-            unanswered=is_unanswered(case),
+            unanswered=is_applicant_message_unanswered(case),
             language=fields["applicant.language"] or None,
         )
 

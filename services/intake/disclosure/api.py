@@ -24,10 +24,10 @@ from services.intake.disclosure.filing import (
 from services.intake.disclosure.lookup import find_benefit_periods
 from services.intake.disclosure.people import load_people_page
 from services.intake.disclosure.schemas import FilingResponse, GivenBenefitResponse, LookupResponse, NamedPersonResponse
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.questions import has_open_question
+from shared.case.questions import has_open_question_for_agency
 from shared.case.refusals import UnknownApplication
 from shared.contracts.disclosures import DisclosedPerson
 from shared.documents.issuing import build_document_location
@@ -59,7 +59,7 @@ async def list_case_people(
     """
     require_right(agency, AgencyRight.PEOPLE, AgencyRight.ANSWERS)
     work, case = await _load_agency_case(request, agency, application)
-    if not has_open_question(case, agency.name, agency.settings.questions):
+    if not has_open_question_for_agency(case, agency.name, agency.settings.questions):
         require_right(agency, AgencyRight.PEOPLE)
     people, next_cursor = await load_people_page(work, case, cursor, limit)
     await _record_access_to_case_people(request, agency, case, [person.id for person in people])
@@ -165,7 +165,7 @@ async def _load_agency_case(request: Request, agency: Agency, application: UUID)
 async def _load_disclosable_application(request: Request, agency: Agency, application: UUID) -> tuple[UnitOfWork, Case]:
     require_right(agency, AgencyRight.APPLICATIONS)
     work, case = await _load_agency_case(request, agency, application)
-    if case.is_erased or is_disowned(case):
+    if case.is_erased or is_annulment_pending_or_done(case):
         raise NotFound
     return work, case
 

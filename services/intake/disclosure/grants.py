@@ -7,14 +7,14 @@ from uuid import UUID
 
 from services.intake.register.rows import get_register_outcome
 from shared.calendar.deadline import add_months
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.payment_status import (
     calculate_payment_status,
     get_granted_benefit,
-    get_latest_changes_by_list_recipient,
+    get_latest_payment_change_per_recipient,
 )
-from shared.case.successors import find_grant_replacement
+from shared.case.successors import find_grant_replaced_event
 from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
 from shared.contracts.people import PeopleGranted, part_of
@@ -64,9 +64,9 @@ def get_applicant_grant(case: Case) -> Grant | None:
     case that replaced the benefit, return None, because the new case covers the same months.
     """
     ended = case.progress.ended
-    if ended is None or get_register_outcome(case) != "granted" or case.is_erased or is_disowned(case):
+    if ended is None or get_register_outcome(case) != "granted" or case.is_erased or is_annulment_pending_or_done(case):
         return None
-    if find_grant_replacement(case):
+    if find_grant_replaced_event(case):
         return None
     if case.procedure.gives:
         gives = get_granted_benefit(case)
@@ -83,13 +83,13 @@ async def load_list_grants(
     People who received nothing are left out. Return None if the batch has not been granted yet. The caller must have
     loaded the people's encryption keys.
     """
-    if get_register_outcome(case) in ("refused", "withdrawn") or is_disowned(case):
+    if get_register_outcome(case) in ("refused", "withdrawn") or is_annulment_pending_or_done(case):
         return {}
     rows = await work.store.read_streams([f"commission:{part_of(case.application, part)}"])
     batch = next((work.parse_event(PeopleGranted, row) for row in rows if row.type == PeopleGranted.name()), None)
     if batch is None:
         return None
-    changes = get_latest_changes_by_list_recipient(rows, work.key_ring)
+    changes = get_latest_payment_change_per_recipient(rows, work.key_ring)
     return {
         person: Grant.from_benefit(batch.gives, changes[person].standing if person in changes else None)
         for person in batch.granted

@@ -7,7 +7,7 @@ from pydantic import Field
 
 from services.intake.disclosure.schemas import NamedPersonResponse
 from services.intake.people.domain import RECIPIENTS_PER_BATCH
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.contracts.people import PeopleListed, PeopleProposed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -32,7 +32,7 @@ async def load_people_page(
     A case that was registered under the wrong IIN is about nobody.
     """
     start = decode_cursor(cursor, tuple[ListPosition])[0] if cursor else 0
-    if is_disowned(case):
+    if is_annulment_pending_or_done(case):
         return [], None
     if not case.procedure.people:
         return [] if case.is_erased or start else [CasePerson(case.person, get_applicant_number_and_name(case))], None

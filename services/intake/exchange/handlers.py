@@ -13,7 +13,7 @@ from services.intake.exchange.id_token import IdTokenClaims
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.representation import is_represented_by
+from shared.case.representation import is_applicant_represented_by
 from shared.contracts.disclosures import DisclosedPerson
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
@@ -80,7 +80,9 @@ async def _load_represented_cases(work: UnitOfWork, account: Account) -> list[Ca
     """Return the cases in which the holder may now act for another applicant, unless that applicant was erased."""
     await work.prefetch_events(map(str, account.represented_applications))
     cases = [await load_case(work, application) for application in account.represented_applications]
-    return [case for case in cases if is_represented_by(case, account.account, work.now) and not case.is_erased]
+    return [
+        case for case in cases if is_applicant_represented_by(case, account.account, work.now) and not case.is_erased
+    ]
 
 
 async def _log_access_once_a_day(pool: DbPool, portal: Agency, subjects: list[UUID], route: str) -> None:

@@ -14,8 +14,8 @@ from services.intake.register.rows import get_granted_sum, get_register_outcome
 from shared.case.case import Case
 from shared.case.completed_steps import CompletedAction, list_completed_actions
 from shared.case.events import CaseEvent, get_event_time_sort_key
-from shared.case.payment_orders import find_case_order
-from shared.case.questions import build_answer_path
+from shared.case.payment_orders import find_payment_order_of_case
+from shared.case.questions import build_url_path_for_agency_answer
 from shared.contracts import agency_events as feed
 from shared.contracts.commission import ContractSigned, GrantStopped, PaymentSentBack
 from shared.contracts.common import PublicFact
@@ -127,7 +127,10 @@ class CaseFeedEntryBuilder:
             case EscalationWithdrawn():
                 yield self._build_entry(cause, at, feed.TermClearedData, action=body.action, due=body.due)
             case QuestionAsked():
-                fields = {"question": body.question, "answer": build_answer_path(self.case.subject, cause)}
+                fields = {
+                    "question": body.question,
+                    "answer": build_url_path_for_agency_answer(self.case.subject, cause),
+                }
                 fee = {"amount": body.amount} if body.amount else {}
                 scope = format_question_scope(procedure, body.question)
                 yield self._build_entry(cause, at, feed.QuestionAskedData, scope, **fields, **fee)
@@ -143,7 +146,7 @@ class CaseFeedEntryBuilder:
         if after.end != before.end and (ended := after.case.progress.ended):
             result = _describe_result(after.case) | _build_predecessor_case_field(after.case)
             yield self._build_entry(ended.ending_event.id, ended.at, feed.CaseEndedData, **result)
-        if isinstance(event.body, ContractSigned | ListPaid) and (order := find_case_order(after.case)):
+        if isinstance(event.body, ContractSigned | ListPaid) and (order := find_payment_order_of_case(after.case)):
             fields: dict[str, Any] = {"order": order.path, "lines": order.lines, "sum": order.sum}
             yield self._build_entry(event.id, event.at, feed.PaymentOrderedData, **fields)
 

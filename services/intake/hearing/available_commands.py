@@ -7,7 +7,7 @@ from typing import Any
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.hearing import api
 from shared.case.case import Case
-from shared.case.hearing import find_hearing
+from shared.case.hearing import find_latest_hearing
 from shared.case.representation import can_act_for_applicant
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
@@ -20,11 +20,11 @@ from shared.web.available_commands.offer import CandidateCommand
 def list_hearing_reply_commands(
     case: Case, caller: Caller, now: datetime, language: Language
 ) -> Iterator[CandidateCommand]:
-    hearing = find_hearing(case)
+    hearing = find_latest_hearing(case)
     if hearing is None or not hearing.is_open:
         return
     path_params, announcement = {"application": case.application}, {"announcement": str(hearing.announcement.id)}
-    can_waive = now < hearing.heard_at
+    can_waive = now < hearing.earliest_refusal_time
     if can_act_for_applicant(case, caller, now):
         scans = _build_scans_schema(case, language, is_required=False)
         yield CandidateCommand("object", api.object_to_refusal, path_params, {"at": None}, schema=scans)

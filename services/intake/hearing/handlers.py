@@ -7,10 +7,10 @@ from services.intake.application.handlers import authorize_procedure_step, load_
 from services.intake.conversation.access import authorize_sender
 from services.intake.hearing import refusals
 from services.intake.hearing.commands import HearingReply, ObjectToRefusal, WaiveHearing
-from shared.case.annulment import require_not_disowned
+from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.hearing import MAX_OBJECTIONS, Hearing
-from shared.case.hearing_guard import build_refusal_intent, find_hearing_of_refusal, require_open_hearing
+from shared.case.hearing import MAX_OBJECTIONS_TO_REFUSAL, Hearing
+from shared.case.hearing_guard import build_intended_refusal_event, find_hearing_of_refusal, require_open_hearing
 from shared.case.hearing_refusals import AnnouncementReplaced
 from shared.case.refusals import StepTimeBeforePrerequisite
 from shared.contracts.hearing import ApplicantObjected, HearingChannel, HearingWaived
@@ -47,7 +47,7 @@ async def announce_refusal_by_system(
     """
     step = case.get_current_step("check").code
     if find_hearing_of_refusal(case, step) is None:
-        intent = build_refusal_intent(case, step, ground, reasons, work.now)
+        intent = build_intended_refusal_event(case, step, ground, reasons, work.now)
         document = build_preliminary_decision(case, intent, None, issuer.specimens)
         location = build_preliminary_decision_location(case, step)
         record_announcement(work, case, intent, await issuer.store_document(work, case.person, document, location))
@@ -67,7 +67,7 @@ async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application:
     earlier = [o.body for o in hearing.objections if o.body.announcement == objected.announcement]
     if any((body.text, body.scans) == (objected.text, objected.scans) for body in earlier):
         return case.subject
-    if len(earlier) >= MAX_OBJECTIONS_PER_ANNOUNCEMENT or len(hearing.objections) >= MAX_OBJECTIONS:
+    if len(earlier) >= MAX_OBJECTIONS_PER_ANNOUNCEMENT or len(hearing.objections) >= MAX_OBJECTIONS_TO_REFUSAL:
         raise refusals.TooManyObjections
     await _require_scans(work, case, channel, objected.scans)
     if not (command.text or command.scans):
@@ -100,7 +100,7 @@ def _authorize_reply(
     Return the hearing, the channel through which the reply came, and the time of the reply.
     """
     is_online = authorize_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
-    require_not_disowned(case)
+    require_no_annulment_request(case)
     hearing = require_open_hearing(case)
     announced_at = hearing.intent.happened_at
     if is_online or command.at is None:  # the announcing service's clock may be a little ahead

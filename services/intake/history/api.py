@@ -9,7 +9,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.application.queries_api import read_case
 from services.intake.history.queries import load_person_history
 from services.intake.history.schemas import PersonHistoryResponse
-from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
@@ -17,7 +17,7 @@ from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-HistoryReader = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.EARLIER_HELP]))]
+HistoryReader = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.EARLIER_HELP]))]
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
@@ -35,7 +35,7 @@ async def get_person_history(
     The provider's officials and auditors may read the list, but a settlement's offices may not.
     """
     case = await read_case(request, application)
-    require_reader(caller, CasePart.EARLIER_HELP, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.EARLIER_HELP, CaseScope(case.registered.provider))
     history = await load_person_history(await get_service_node(request).begin_unit_of_work(), case, language)
     await log_data_access(request, caller, [application, *(item.id for item in history.items if not item.by_list)])
     return history

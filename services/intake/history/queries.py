@@ -7,12 +7,16 @@ from uuid import UUID
 from services.intake.account.accounts import load_account_by_current_or_former_id
 from services.intake.history.schemas import EarlierCaseResponse, PersonHistoryResponse
 from services.intake.register.rows import get_granted_sum, get_register_outcome
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.benefit_texts import get_benefit_definition
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.payment_status import get_latest_changes_by_list_recipient
-from shared.case.successors import calculate_added_sum, find_cancellation, get_claim_year
+from shared.case.payment_status import get_latest_payment_change_per_recipient
+from shared.case.successors import (
+    calculate_increase_over_earlier_grants,
+    find_decision_cancelled_event,
+    get_year_that_grant_counts_for,
+)
 from shared.contracts.commission import ApplicationDetermined, Giving
 from shared.contracts.people import PeopleGranted, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -27,7 +31,9 @@ async def load_person_history(work: UnitOfWork, case: Case, language: Language) 
     IIN, because it would be a stranger's history. The cases are found through the applicant's account, so the history
     is complete even while the register's read model is being rebuilt.
     """
-    items = [] if case.is_erased or is_disowned(case) else await _list_other_cases(work, case, language)
+    items = (
+        [] if case.is_erased or is_annulment_pending_or_done(case) else await _list_other_cases(work, case, language)
+    )
     this_year = [item for item in items if item.this_year]
     return PersonHistoryResponse(
         items=sorted(items, key=lambda item: (item.received_at, item.number), reverse=True),
@@ -42,7 +48,7 @@ async def _list_other_cases(work: UnitOfWork, case: Case, language: Language) ->
     await work.prefetch_events(map(str, ids))
     year, items = case.calendar.to_local_date(work.now).year, []
     for other in [await load_case(work, key) for key in dict.fromkeys(ids)]:
-        if other.registered.provider != case.registered.provider or is_disowned(other):
+        if other.registered.provider != case.registered.provider or is_annulment_pending_or_done(other):
             continue
         if part := account.list_part_by_application.get(other.application):
             if grant := await _find_grant_through_recipient_list(work, other, part, case.person):
@@ -57,7 +63,7 @@ async def _find_grant_through_recipient_list(
 ) -> PeopleGranted | None:
     """Return the event that granted a benefit to this person on a list of recipients, unless the benefit was later stopped."""
     rows = await work.store.read_streams([f"commission:{part_of(case.application, part)}"])
-    change = get_latest_changes_by_list_recipient(rows, work.key_ring).get(person)
+    change = get_latest_payment_change_per_recipient(rows, work.key_ring).get(person)
     if change and change.standing.ground:
         return None
     grants = (work.parse_event(PeopleGranted, row) for row in rows if row.type == PeopleGranted.name())
@@ -75,10 +81,12 @@ def _describe_application(case: Case, year: int, language: Language) -> EarlierC
         by_list=False,
         outcome=outcome,
         benefit=_get_benefit_title(case, determination.gives, language) if determination else None,
-        sum=calculate_added_sum(case, granted) if is_granted and (granted := get_granted_sum(case)) else None,
-        this_year=decided_at is not None and get_claim_year(case, decided_at) == year,
+        sum=calculate_increase_over_earlier_grants(case, granted)
+        if is_granted and (granted := get_granted_sum(case))
+        else None,
+        this_year=decided_at is not None and get_year_that_grant_counts_for(case, decided_at) == year,
         anew_of=case.registered.predecessors[-1].number if case.registered.predecessors else None,
-        successor=cancellation.number if (cancellation := find_cancellation(case)) else None,
+        successor=cancellation.number if (cancellation := find_decision_cancelled_event(case)) else None,
     )
 
 

@@ -1,7 +1,7 @@
 """Who may read the record of an incomplete package: its applicant, the offices concerned, and auditors."""
 
 from services.intake.incomplete.domain import IncompletePackageRecord
-from shared.case.read_access import CasePart, CaseScope, can_read
+from shared.case.read_access import CasePart, CaseScope, can_read_case_part
 from shared.identity.tokens import Caller
 
 
@@ -16,4 +16,4 @@ def is_own_record(caller: Caller, record: IncompletePackageRecord) -> bool:
 
 
 def can_read_as_official(caller: Caller, record: IncompletePackageRecord) -> bool:
-    return can_read(caller, CasePart.SUMMARY, CaseScope(record.provider, offices=[record.office]))
+    return can_read_case_part(caller, CasePart.SUMMARY, CaseScope(record.provider, offices=[record.office]))

@@ -18,7 +18,7 @@ from services.intake.incomplete.queries import (
     load_incomplete_package,
 )
 from services.intake.incomplete.schemas import IncompletePackageResponse, build_incomplete_package_response
-from shared.case.read_access import CasePart, list_readable_offices, list_register_roles
+from shared.case.read_access import CasePart, list_offices_with_readable_cases, list_roles_reading_all_office_cases
 from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.identity.roles import Role
@@ -38,7 +38,7 @@ from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_
 from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, READ_ONLY_POST, DocumentFinder
 from shared.web.language import RequestLanguage
 
-OFFICE_READER_ROLES = list_register_roles(CasePart.SUMMARY)
+OFFICE_READER_ROLES = list_roles_reading_all_office_cases(CasePart.SUMMARY)
 OfficeReader = Annotated[Caller, Depends(allow_roles(*OFFICE_READER_ROLES))]
 RecordReader = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *OFFICE_READER_ROLES))]
 
@@ -110,7 +110,7 @@ async def _list_packages_for_official(
 ) -> Page[IncompletePackageResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     found, next_cursor = await fetch_incomplete_packages_page(
-        work, person, list_readable_offices(caller, CasePart.SUMMARY), cursor
+        work, person, list_offices_with_readable_cases(caller, CasePart.SUMMARY), cursor
     )
     await log_data_access(request, caller, {one.record.person for one in found if not one.record.is_erased})
     return Page(items=[build_incomplete_package_response(one, language) for one in found], next=next_cursor)

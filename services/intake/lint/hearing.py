@@ -10,8 +10,8 @@ from datetime import date, timedelta
 from services.intake.lint.action_path import ProcedureDurationCalculator
 from services.intake.lint.finding import ProcedureLintInput
 from shared.calendar.term import Term
-from shared.case.hearing_periods import NOMINAL_DAYS_BY_UNIT, find_applicable_hearing_rule
-from shared.case.refusing_steps import list_refusing_steps
+from shared.case.hearing_periods import APPROXIMATE_DAYS_BY_TIME_UNIT, find_applicable_hearing_rule
+from shared.case.refusing_steps import list_steps_that_finalise_refusal
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.procedure.checks import RegulationFault
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, TimeLimitStartPoint
@@ -28,7 +28,7 @@ def find_time_limits_without_room_for_hearing(text: ProcedureLintInput) -> Itera
     rule = find_applicable_hearing_rule(procedure, until - timedelta(days=1) if until else date.max)
     if rule is None:
         return
-    for step in list_refusing_steps(procedure):
+    for step in list_steps_that_finalise_refusal(procedure):
         action, left = text.get_action_for_step(step.code), _count_days_left_for_hearing(procedure, step)
         if left is not None and left < _count_whole_days(rule.before):
             message = translate_message(
@@ -68,4 +68,4 @@ def _get_refusal_time_limit(action: PrescribedAction, step: ProcedureStep) -> Te
 
 
 def _count_whole_days(term: Term) -> int:
-    return int(term.count * NOMINAL_DAYS_BY_UNIT[term.unit])
+    return int(term.count * APPROXIMATE_DAYS_BY_TIME_UNIT[term.unit])

@@ -14,7 +14,7 @@ from services.intake.application.submission import PORTAL_CHANNEL
 from services.intake.mistake.access import authorize_correcting_official
 from services.intake.mistake.commands import AnnulRegistration
 from services.intake.mistake.refusals import AnnulmentTooLate, OnlineApplicationNotAnnullable
-from shared.case.annulment import is_annulled, require_not_disowned
+from shared.case.annulment import is_annulled, require_no_annulment_request
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, find_event_that_blocks_annulment
@@ -33,7 +33,7 @@ async def annul_registration(
     case = await load_current_case(work, acting, application_id)
     authorize_correcting_official(work, acting.caller, case)
     case.require_case_not_ended()
-    require_not_disowned(case)
+    require_no_annulment_request(case)
     if case.registered.channel == PORTAL_CHANNEL:
         raise OnlineApplicationNotAnnullable
     if cutoff := find_event_that_blocks_annulment(case):

@@ -15,12 +15,16 @@ from services.intake.edition.editions import load_edition_in_force
 from services.intake.edition.refusals import LegalActNotInForce
 from services.intake.mistake import api
 from shared.case.address import get_applicant_address
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
-from shared.case.corrections import get_current_application_documents, iter_document_versions, list_removed_digests
-from shared.case.hearing import list_hearing_scans
+from shared.case.corrections import (
+    get_current_application_documents,
+    iter_document_versions,
+    list_digests_of_removed_files,
+)
+from shared.case.hearing import list_hearing_file_digests
 from shared.case.payment_details import get_payment_details
-from shared.case.read_access import CasePart, CaseScope, can_read
+from shared.case.read_access import CasePart, CaseScope, can_read_case_part
 from shared.case.reports import collect_reports, get_attachment_title, list_report_attachments
 from shared.case.representation import get_representative, get_representative_name
 from shared.case.timeline import list_filed_application_documents
@@ -38,7 +42,7 @@ async def list_mistake_commands(
     if case.is_erased:
         return []
     offers = list(_iter_scan_removal_commands(case, language))
-    if not is_disowned(case):
+    if not is_annulment_pending_or_done(case):
         return [*offers, CandidateCommand("annul-registration", api.annul_registration, {"application": case.subject})]
     with suppress(LegalActNotInForce):
         offers += (
@@ -86,9 +90,9 @@ def _describe_removable_files(case: Case, language: Language) -> dict[str, str]:
     for report in collect_reports(case).values():
         for file, title_code in list_report_attachments(case, report):
             titles.setdefault(file.digest, get_attachment_title(title_code)[language])
-    for number, digest in enumerate(list_hearing_scans(case), 1):
+    for number, digest in enumerate(list_hearing_file_digests(case), 1):
         titles.setdefault(digest, load_display_names("hearing")["file"].render(language, {"number": str(number)}))
-    removed = list_removed_digests(case)
+    removed = list_digests_of_removed_files(case)
     return {digest: title for digest, title in titles.items() if digest not in removed}
 
 
@@ -120,7 +124,9 @@ async def _build_register_again_command(
 def _collect_registration_values(case: Case, caller: Caller) -> dict[str, Any]:
     registered, fields = case.registered, get_corrected_registration_fields(case)
     payment, representative = get_payment_details(case), get_representative(case)
-    shows_cash = payment and payment.cash and can_read(caller, CasePart.WAY_OF_PAYMENT, CaseScope.from_case(case))
+    shows_cash = (
+        payment and payment.cash and can_read_case_part(caller, CasePart.WAY_OF_PAYMENT, CaseScope.from_case(case))
+    )
     contacts = {name: fields[f"applicant.{name}"] for name in ("name", "phone", "email", "language")}
     return {
         "applicant": {"kind": registered.applicant.kind, **contacts},

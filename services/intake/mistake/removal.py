@@ -11,7 +11,7 @@ from services.intake.draft.scan_cleanup import is_scan_used_by_draft
 from services.intake.mistake.access import authorize_correcting_official
 from services.intake.mistake.commands import RemoveWrongScan
 from services.intake.mistake.refusals import SignedFormNotRemovable
-from shared.case.corrections import list_removed_digests
+from shared.case.corrections import list_digests_of_removed_files
 from shared.case.loading import load_case
 from shared.contracts.conversation import DocumentRemoved
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -28,7 +28,7 @@ async def remove_wrong_scan(
     case = await load_current_case(work, acting, application_id)
     authorize_correcting_official(work, acting.caller, case)
     case.require_not_erased()
-    if digest in list_removed_digests(case):
+    if digest in list_digests_of_removed_files(case):
         raise ScanRemoved
     if digest not in collect_case_scan_digests(case):
         raise NotFound
@@ -47,5 +47,5 @@ async def when_scan_is_removed_then_delete_unused_file(work: UnitOfWork, row: Ev
         return
     account = await accounts.load_account_by_current_or_former_id(work, case.person)
     cases = [case, *[await load_case(work, application) for application in account.applications]]
-    if not any(digest in collect_case_scan_digests(c) - list_removed_digests(c) for c in cases):
+    if not any(digest in collect_case_scan_digests(c) - list_digests_of_removed_files(c) for c in cases):
         await documents.delete_document(work.store.pool, case.person, digest)

@@ -3,7 +3,7 @@
 from services.intake.office.commands import OfficeTextInput, SetOfficeDetails
 from services.intake.office.directory import load_office
 from services.intake.office.refusals import ServiceOfAnotherOffice
-from shared.case.offices import build_office_subject, load_office_details
+from shared.case.offices import build_subject_id_for_office, load_office_details
 from shared.contracts.offices import OfficeDetailsSet, TranslatedText
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -34,7 +34,7 @@ async def set_office_details(work: UnitOfWork, acting: ActorContext, code: str, 
         eligibility=eligibility,
     )
     if current is None or details != current.model_copy(update={"happened_at": work.now}):
-        work.record_integration_event(build_office_subject(code), details)
+        work.record_integration_event(build_subject_id_for_office(code), details)
     return code
 
 

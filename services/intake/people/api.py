@@ -26,7 +26,7 @@ from services.intake.people.template import build_recipient_xlsx_template
 from services.intake.people.upload import RecipientListUpload
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.documents.published import load_document_settings
 from shared.identity.roles import Role
@@ -60,7 +60,9 @@ Each upload takes seconds of CPU time and space for its file.
 SettlementIndexQuery = Annotated[int | None, Query(ge=1, description="Position in the list's `units`, from 1")]
 PageNumber = Annotated[int, Query(ge=1)]
 
-CallerAllowedToReadRecipients = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.RECIPIENTS], Role.APPLICANT))]
+CallerAllowedToReadRecipients = Annotated[
+    Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.RECIPIENTS], Role.APPLICANT))
+]
 
 router = APIRouter(prefix=INTAKE_API_PREFIX + "/applications/{application}", tags=["people"])
 
@@ -221,6 +223,6 @@ async def _load_recipient_list_for_reader(
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
-        require_reader(caller, CasePart.RECIPIENTS, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.RECIPIENTS, CaseScope.from_case(case))
     await log_data_access(request, caller, [application])
     return work, case, await load_recipient_list_state(work, await handlers.load_recipient_list(work, application))

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.people import api
 from shared.case.case import Case
-from shared.case.payment_status import get_benefit_stop_reason_titles
+from shared.case.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.texts.languages import Language
 from shared.web import table_uploads
 from shared.web.available_commands.offer import CandidateCommand
@@ -30,7 +30,7 @@ def list_recipient_list_commands(case: Case, language: Language) -> Iterator[Can
             "same_people": table_uploads.CONFIRMED_IINS_FIELD_SCHEMA,
         },
     )
-    grounds = {"ground": get_benefit_stop_reason_titles(case, language)}
+    grounds = {"ground": get_titles_of_reasons_to_stop_benefit(case, language)}
     yield CandidateCommand(
         "strike-person",
         api.exclude_person_from_recipient_list,

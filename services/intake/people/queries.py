@@ -13,7 +13,7 @@ from services.intake.people.domain import (
     RecipientListBatch,
     RecipientListEntry,
 )
-from shared.case.payment_status import get_latest_changes_by_list_recipient
+from shared.case.payment_status import get_latest_payment_change_per_recipient
 from shared.contracts.money import ShareChanged
 from shared.contracts.people import PeopleGranted, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -82,7 +82,7 @@ async def load_recipient_list_state(work: UnitOfWork, people_list: BenefitRecipi
     )
     exclusions |= {
         p: BenefitExclusionReason(s.part, s.standing.ground)
-        for p, s in get_latest_changes_by_list_recipient(rows, keys).items()
+        for p, s in get_latest_payment_change_per_recipient(rows, keys).items()
         if s.standing.ground is not None
     }
     return RecipientListState(

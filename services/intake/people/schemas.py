@@ -9,7 +9,7 @@ from pydantic import BaseModel, Field
 from services.intake.people.domain import RecipientListEntry
 from services.intake.people.queries import PAGE_SIZE, RecipientListState
 from shared.case.case import Case
-from shared.case.payment_status import get_benefit_stop_reason_titles
+from shared.case.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 
@@ -50,7 +50,7 @@ def build_recipient_page_response(
     case: Case, state: RecipientListState, people: list[RecipientListEntry], page: int, total: int, language: Language
 ) -> BenefitRecipientPageResponse:
     """Build one page of a list of benefit recipients. `total` is the number of matching people on all pages."""
-    grounds = get_benefit_stop_reason_titles(case, language)
+    grounds = get_titles_of_reasons_to_stop_benefit(case, language)
 
     def build_recipient_response(entry: RecipientListEntry) -> PersonShown:
         exclusion = state.exclusions.get(entry.person)

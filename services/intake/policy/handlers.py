@@ -6,7 +6,7 @@ from uuid import UUID
 from services.intake.account.accounts import list_role_holders
 from services.intake.policy.commands import SwitchPolicy
 from shared.case.loading import load_regulation_edition_contents
-from shared.case.policies import POLICIES_SUBJECT, Policy, load_policies
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS, Policy, load_policies
 from shared.case.providers import UnknownServiceProvider
 from shared.contracts.intake import PolicySet
 from shared.identity.roles import AccountRoleGrant, Role
@@ -34,7 +34,7 @@ async def record_policy_changes(
             if current.is_on(policy, provider) != on:
                 notify = () if on else await _list_accounts_to_warn(work, provider)
                 event = PolicySet(happened_at=work.now, provider=provider, policy=policy, on=on, notify=notify)
-                work.record_integration_event(POLICIES_SUBJECT, event)
+                work.record_integration_event(SUBJECT_ID_OF_POLICY_EVENTS, event)
                 kind = SecurityEntryKind.POLICY_ON if on else SecurityEntryKind.POLICY_OFF
                 work.record_security_entry(kind, provider=provider, policy=policy)
 

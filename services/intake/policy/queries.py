@@ -7,8 +7,8 @@ from pydantic_core import from_json
 
 from services.intake.policy.schemas import PolicySwitchedOffResponse, ProviderPolicyResponse
 from shared.case.loading import load_regulation_edition_contents
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_officials
-from shared.case.policies import POLICIES_SUBJECT, Policy, load_policies
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS, Policy, load_policies
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
@@ -45,11 +45,11 @@ async def list_provider_policies(work: UnitOfWork, language: Language) -> list[P
 async def _load_last_switch_offs(work: UnitOfWork) -> dict[tuple[str, str], PolicySwitchedOffResponse]:
     """Return when and by whom each policy was last switched off, by provider and policy."""
     result = {}
-    for row in sorted(await work.load_events(POLICIES_SUBJECT), key=lambda row: row.version):
+    for row in sorted(await work.load_events(SUBJECT_ID_OF_POLICY_EVENTS), key=lambda row: row.version):
         if (event := work.parse_event(PolicySet, row)).on:
             continue
         account = from_json(row.meta).get("account")
-        operator = (await load_officials(work, [UUID(account)]))[UUID(account)] if account else None
+        operator = (await load_names_of_officials(work, [UUID(account)]))[UUID(account)] if account else None
         result[event.provider, event.policy] = PolicySwitchedOffResponse(
             at=row.at,
             by=operator if operator and operator.name != UNKNOWN_NAME_PLACEHOLDER else None,

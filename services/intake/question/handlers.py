@@ -15,11 +15,11 @@ from services.intake.application.handlers import authorize_official, load_curren
 from services.intake.hearing.handlers import announce_refusal_by_system
 from services.intake.question import refusals, rules
 from services.intake.question.commands import AnswerQuestion, AskQuestion
-from shared.case.annulment import require_not_disowned
+from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.hearing_guard import load_is_hearing_required
+from shared.case.hearing_guard import check_whether_hearing_required
 from shared.case.loading import load_case
-from shared.case.questions import CaseQuestion, accepts_agency_answers, list_questions
+from shared.case.questions import QuestionToAgency, accepts_agency_answers, list_questions_to_agencies
 from shared.case.refusals import UnknownApplication
 from shared.contracts.questions import FEE_QUESTION, QuestionAnswered, QuestionAsked
 from shared.documents.complaint_notes import is_complaint_note_printed
@@ -39,7 +39,7 @@ async def ask_question(work: UnitOfWork, acting: ActorContext, application: UUID
     case, code = await load_current_case(work, acting, application), command.question
     await authorize_official(work, acting.caller, case, Role.EXECUTOR, work.now)
     case.require_case_not_ended()
-    require_not_disowned(case)
+    require_no_annulment_request(case)
     if code not in rules.list_applicable_questions(case):
         raise refusals.QuestionDoesNotApply
     if not rules.select_answering_agencies(await list_agencies(work), case, code):
@@ -71,7 +71,7 @@ def record_answer(
     question = _get_question(case, asked)
     if question.asked.question not in agency.settings.questions:
         raise refusals.QuestionIsForOtherAgencies
-    earlier = question.get_answer_of(agency.name)
+    earlier = question.get_answer_of_agency(agency.name)
     if earlier and earlier.answer == command.answer:
         return None
     if not accepts_agency_answers(case):
@@ -108,8 +108,8 @@ async def _load_case_of_agency(work: UnitOfWork, agency: Agency, application: UU
     return case
 
 
-def _get_question(case: Case, asked: UUID) -> CaseQuestion:
-    question = next((question for question in list_questions(case) if question.id == asked), None)
+def _get_question(case: Case, asked: UUID) -> QuestionToAgency:
+    question = next((question for question in list_questions_to_agencies(case) if question.id == asked), None)
     if question is None:
         raise refusals.UnknownQuestion
     return question
@@ -130,7 +130,7 @@ async def _refuse_if_unpaid(work: UnitOfWork, case: Case, answered: QuestionAnsw
     language = choose_locale(case.corrected_fields.get("applicant.language") or case.registered.applicant.language)
     reasons = load_display_names("answers")["fee-refusal"].render(language, values)
     work.actor = replace(SYSTEM_ACTOR, provider=case.registered.provider)
-    if await load_is_hearing_required(work, case, work.now):
+    if await check_whether_hearing_required(work, case, work.now):
         await announce_refusal_by_system(work, issuer, case, fee.ground, reasons)
         return
     application = await work.load_aggregate(Application, Application.create_id(case.application))

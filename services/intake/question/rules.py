@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from services.intake.agency.domain import Agency
 from shared.case.case import Case
 from shared.case.fee import find_fee_status
-from shared.case.questions import CaseQuestion, list_questions
+from shared.case.questions import QuestionToAgency, list_questions_to_agencies
 from shared.contracts.intake import ApplicationAdmitted
 from shared.contracts.questions import FEE_QUESTION, QuestionCode
 
@@ -33,10 +33,12 @@ def select_answering_agencies(agencies: Iterable[Agency], case: Case, question: 
 
 
 def is_waiting_for_answer(case: Case, code: QuestionCode) -> bool:
-    return any(question.asked.question == code and not question.answers for question in list_questions(case))
+    return any(
+        question.asked.question == code and not question.answers for question in list_questions_to_agencies(case)
+    )
 
 
-def must_refuse_for_unpaid_fee(case: Case, question: CaseQuestion, gateways: Iterable[Agency]) -> bool:
+def must_refuse_for_unpaid_fee(case: Case, question: QuestionToAgency, gateways: Iterable[Agency]) -> bool:
     """Return whether the application must be refused because the payment gateways report its fee as unpaid.
 
     Every gateway must have answered `no`, because the applicant may have paid through any one of them. Even then, the
@@ -50,7 +52,7 @@ def must_refuse_for_unpaid_fee(case: Case, question: CaseQuestion, gateways: Ite
     fee, status = case.procedure.fee, find_fee_status(case)
     if not (fee and status and status.state == "unpaid" and question.asked.amount):
         return False
-    answers = [question.get_answer_of(gateway.name) for gateway in gateways]
+    answers = [question.get_answer_of_agency(gateway.name) for gateway in gateways]
     return (
         all(answer and answer.answer == "no" for answer in answers)
         and case.registered.channel in fee.refuses

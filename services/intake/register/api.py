@@ -32,7 +32,7 @@ from services.intake.register.schemas import (
     build_register_rows,
 )
 from services.intake.search.conditions import build_search_condition
-from shared.case.read_access import CasePart, list_readable_offices, list_register_roles
+from shared.case.read_access import CasePart, list_offices_with_readable_cases, list_roles_reading_all_office_cases
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
@@ -70,7 +70,7 @@ async def list_register(
 )
 async def search_register(
     request: Request,
-    caller: Annotated[Caller, Depends(allow_roles(*list_register_roles(CasePart.SUMMARY)))],
+    caller: Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.SUMMARY)))],
     language: RequestLanguage,
     asked: SearchRegister,
 ) -> RegisterPage:
@@ -142,7 +142,7 @@ def _choose_sort(caller: Caller, asked: SortedRegisterFilters) -> RegisterSort:
 
     The order of the rows would otherwise reveal something about the hidden names.
     """
-    reads_all_names = list_readable_offices(caller, CasePart.SUMMARY) == list_readable_offices(
+    reads_all_names = list_offices_with_readable_cases(caller, CasePart.SUMMARY) == list_offices_with_readable_cases(
         caller, CasePart.PROGRESS
     )
     return "received" if asked.sort == "applicant" and not reads_all_names else asked.sort

@@ -7,8 +7,8 @@ from services.intake.register.rows import build_name_sort_key
 from services.intake.register.schemas import RegisterChoices
 from services.intake.search.projections import list_providers
 from shared.case.loading import load_regulation_edition_contents
-from shared.case.officials import load_officials
-from shared.case.read_access import CasePart, list_readable_offices
+from shared.case.officials import load_names_of_officials
+from shared.case.read_access import CasePart, list_offices_with_readable_cases
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
@@ -21,7 +21,9 @@ async def build_register_choices(work: UnitOfWork, caller: Caller, language: Lan
     names = {edition.code: get_display_names(edition) for edition in editions}
     providers = {e.procedure.provider.code: getattr(names[e.code].provider, language) for e in editions}
     accounts = await list_executors(work.store, list(providers))
-    executors = sorted((await load_officials(work, accounts)).values(), key=lambda one: build_name_sort_key(one.name))
+    executors = sorted(
+        (await load_names_of_officials(work, accounts)).values(), key=lambda one: build_name_sort_key(one.name)
+    )
     units = {code: getattr(title, language) for e in editions for code, title in e.act.units.items()}
     # Regions give their services the same names.
     name_parts = ("short", "provider") if len(providers) > 1 else ("short",)
@@ -42,7 +44,7 @@ async def _load_readable_editions(work: UnitOfWork, caller: Caller) -> list[Regu
 
     A caller who may read every office, such as an auditor, gets the editions of all providers that have cases.
     """
-    offices = list_readable_offices(caller, CasePart.PROGRESS)
+    offices = list_offices_with_readable_cases(caller, CasePart.PROGRESS)
     wanted = set(await list_providers(work.store) if offices is None else offices)
     return [
         edition

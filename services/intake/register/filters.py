@@ -15,7 +15,7 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationInfo, field_validat
 from services.intake.register.refusals import PeriodReversed
 from services.intake.search.commands import FilterText
 from services.intake.search.projections import list_providers
-from shared.case.read_access import CasePart, list_readable_offices, list_register_roles
+from shared.case.read_access import CasePart, list_offices_with_readable_cases, list_roles_reading_all_office_cases
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.access import allow_roles
@@ -25,7 +25,7 @@ NO_VALUE = "none"
 """The filter value that selects cases without an executor, a settlement or an open step."""
 
 RegisterOutcome = Literal["running", "granted", "refused", "withdrawn"]
-RegisterReader = Annotated[Caller, Depends(allow_roles(*list_register_roles(CasePart.PROGRESS)))]
+RegisterReader = Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.PROGRESS)))]
 
 
 class PeriodAndServiceFilters(BaseModel):
@@ -140,7 +140,7 @@ async def format_readable_cases_sql(
 
     For an official of one provider, the condition is a plain `provider = $n`, so that PostgreSQL can use the indexes.
     """
-    if (offices := list_readable_offices(caller, part)) is None:
+    if (offices := list_offices_with_readable_cases(caller, part)) is None:
         return "true"
     providers = await list_providers(work.store)
     alternatives = [f"provider = {predicate.bind(office)}" for office in offices if office in providers]

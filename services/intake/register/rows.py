@@ -19,10 +19,10 @@ from shared.case.assignment import get_involved_offices, get_responsible_executo
 from shared.case.benefit_calculation import calculate_benefit
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
-from shared.case.conversation import is_unanswered
-from shared.case.hearing import find_hearing
+from shared.case.conversation import is_applicant_message_unanswered
+from shared.case.hearing import find_latest_hearing
 from shared.case.limits import list_time_limits
-from shared.case.successors import calculate_added_sum, find_cancellation
+from shared.case.successors import calculate_increase_over_earlier_grants, find_decision_cancelled_event
 from shared.contracts.commission import ApplicationDecided, ApplicationDetermined
 from shared.kernel.projections.projection import ReadModelRows
 from shared.kernel.store.event_store import EventRow
@@ -36,7 +36,7 @@ _ALPHABETICAL_CODE_POINTS = {ord(letter): 0x400 + place for place, letter in enu
 
 def build_register_rows(subject: str, rows: list[EventRow], context: RegisterContext) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
-    if is_annulled(case) or find_cancellation(case):
+    if is_annulled(case) or find_decision_cancelled_event(case):
         return []
     registered, steps, chain = (
         case.registered,
@@ -56,7 +56,7 @@ def build_register_rows(subject: str, rows: list[EventRow], context: RegisterCon
             "channel": registered.channel,
             "step": steps[0][1] if steps else None,
             "proposed": None if case.progress.ended else _calculate_proposed_sum(case, context),
-            "unanswered": is_unanswered(case),
+            "unanswered": is_applicant_message_unanswered(case),
             "name_key": build_name_sort_key(
                 case.corrected_fields.get("applicant.name", registered.applicant.name.text)
             ),
@@ -84,10 +84,10 @@ def _build_result_columns(chain: Sequence[Case]) -> dict[str, str | None]:
 
 def _build_hearing_complaint_and_successor_columns(chain: Sequence[Case]) -> dict[str, Any]:
     *earlier, case = chain
-    hearing = find_hearing(case)
+    hearing = find_latest_hearing(case)
     return {
-        "refuse_from": hearing.heard_at if hearing and hearing.is_open else None,
-        "heard": hearing is not None or any(map(find_hearing, earlier)),
+        "refuse_from": hearing.earliest_refusal_time if hearing and hearing.is_open else None,
+        "heard": hearing is not None or any(map(find_latest_hearing, earlier)),
         "has_open_complaint": any(complaint.is_open for complaint in list_complaints(case)),
         "earlier_cases": [cancelled.subject for cancelled in earlier] or None,
         "anew_of": earlier[-1].registered.number if earlier else None,
@@ -143,7 +143,7 @@ def _count_working_days(calendar: Calendar, after: date, last: date) -> int:
 
 def _build_deadline_columns(chain: Sequence[Case]) -> dict[str, Any]:
     """Return the deadline columns for all cases of one application. A deadline missed in an earlier case still counts."""
-    unkept = (limit for case in chain for limit in list_time_limits(case) if not limit.is_kept)
+    unkept = (limit for case in chain for limit in list_time_limits(case) if not limit.is_deadline_met)
     limits = sorted(unkept, key=lambda limit: limit.due)
     return {
         "due": next((limit.due for limit in limits if limit.is_running), None),
@@ -177,7 +177,7 @@ def _calculate_proposed_sum(case: Case, context: RegisterContext) -> str | None:
     if any(isinstance(event.body, ApplicationDetermined) for event in events):
         return None
     if not case.procedure.gives:
-        return (granted := _get_business_grant_sum(case)) and calculate_added_sum(case, granted)
+        return (granted := _get_business_grant_sum(case)) and calculate_increase_over_earlier_grants(case, granted)
     assert isinstance(vote.body, ApplicationDecided)
     if vote.body.gives is None:
         return None
@@ -187,4 +187,4 @@ def _calculate_proposed_sum(case: Case, context: RegisterContext) -> str | None:
         benefit = calculate_benefit(case.procedure.gives, vote.body.gives, received_on, voted_on, entered=entered)
     except ReferenceAmountNotSet:
         return None
-    return calculate_added_sum(case, benefit.total)
+    return calculate_increase_over_earlier_grants(case, benefit.total)

@@ -21,7 +21,7 @@ from services.intake.report.schemas import (
 )
 from shared.calendar.reason import BABEL_LOCALES
 from shared.case.loading import load_published_editions
-from shared.case.officials import load_officials
+from shared.case.officials import load_names_of_officials
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.procedure.act import RegulationEdition
@@ -53,7 +53,7 @@ async def build_report(work: UnitOfWork, groups: ReportGroups, language: Languag
     digests = {row["edition"] for row in (*rows, *(groups.complaints or ()))}
     editions = {p.digest: p.edition for p in await load_published_editions(work.store) if p.digest in digests}
     titles = _collect_titles(editions.values(), language)
-    officials = await load_officials(work, {row["executor"] for row in rows if row["executor"]})
+    officials = await load_names_of_officials(work, {row["executor"] for row in rows if row["executor"]})
     names = {str(account): official.name for account, official in officials.items()}
     names[NO_VALUE] = get_display_name_for_code("report", "no-executor", language)
     dated = groups.by_week_and_month

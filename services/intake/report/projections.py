@@ -11,7 +11,7 @@ from services.intake.register.filters import (
     format_late_sql,
     format_overdue_sql,
 )
-from shared.case.read_access import CasePart, list_readable_offices
+from shared.case.read_access import CasePart, list_offices_with_readable_cases
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
@@ -77,9 +77,11 @@ class ReportGroups(NamedTuple):
 async def query_report_groups(work: UnitOfWork, caller: Caller, filters: RegisterFilters) -> ReportGroups:
     """Group the cases that the register would list for this caller and these filters."""
     predicate = await build_register_predicate(work, caller, filters)
-    now, offices = predicate.bind(work.now), list_readable_offices(caller, CasePart.SUMMARY)
+    now, offices = predicate.bind(work.now), list_offices_with_readable_cases(caller, CasePart.SUMMARY)
     readable = "true"
-    if offices != list_readable_offices(caller, CasePart.PROGRESS):  # An operator counts cases but reads no sums.
+    if offices != list_offices_with_readable_cases(
+        caller, CasePart.PROGRESS
+    ):  # An operator counts cases but reads no sums.
         own_offices = f"{predicate.bind(offices)}::text[]"
         readable = f"bool_and(provider = any({own_offices}) or offices && {own_offices})"
     sql = REPORT_SQL_TEMPLATE.format(

@@ -15,7 +15,7 @@ from services.intake.search.schemas import (
     build_page_response,
 )
 from shared.calendar.today import end_of_day
-from shared.case.read_access import CasePart, list_readable_offices, list_register_roles
+from shared.case.read_access import CasePart, list_offices_with_readable_cases, list_roles_reading_all_office_cases
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page
@@ -25,7 +25,9 @@ from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-CallerAllowedToListApplications = Annotated[Caller, Depends(allow_roles(*list_register_roles(CasePart.PROGRESS)))]
+CallerAllowedToListApplications = Annotated[
+    Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.PROGRESS)))
+]
 
 router = APIRouter(
     prefix=f"{INTAKE_API_PREFIX}/applications",
@@ -71,7 +73,7 @@ async def count_applications(
 )
 async def search_applications(
     request: Request,
-    caller: Annotated[Caller, Depends(allow_roles(*list_register_roles(CasePart.SUMMARY)))],
+    caller: Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.SUMMARY)))],
     language: RequestLanguage,
     asked: SearchApplications,
 ) -> Page[ApplicationListItem]:
@@ -87,5 +89,5 @@ async def search_applications(
 
 async def _visible_offices(work: UnitOfWork, caller: Caller, part: CasePart) -> list[str]:
     """Return the offices in whose applications the caller may read `part`, such as the progress or the summary."""
-    providers = list_readable_offices(caller, part)
+    providers = list_offices_with_readable_cases(caller, part)
     return await projections.list_providers(work.store) if providers is None else providers

@@ -7,7 +7,7 @@ from typing import cast
 from pydantic_core import from_json
 
 from shared.case.case import Case
-from shared.case.figures import collect_reference_amounts, make_reference_amounts_event_subject
+from shared.case.figures import build_subject_id_for_reference_amounts, collect_reference_amounts
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.intake import AnyRegistered
@@ -60,6 +60,6 @@ async def _load_reference_amounts(
     acts = {p.edition.act.code for p in context.editions.values() if p.edition.procedure.gives}
     if not acts or all(row.type != ApplicationDecided.name() for row in rows):
         return {}
-    subjects = {act: make_reference_amounts_event_subject(act) for act in acts}
+    subjects = {act: build_subject_id_for_reference_amounts(act) for act in acts}
     entries = await store.read_integration_events_for_subjects(subjects.values())
     return {act: collect_reference_amounts(e for e in entries if e.subject == subjects[act]) for act in acts}

@@ -17,7 +17,7 @@ from shared.case.assignment import get_involved_offices, get_responsible_executo
 from shared.case.case import Case
 from shared.case.overdue import get_earliest_deadline
 from shared.case.projections import ProjectionContext, is_case_event
-from shared.case.total_deadline import get_current_total_deadline
+from shared.case.total_deadline import get_overall_case_deadline
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.web.codes import CASE_IN_PROGRESS_CODE, CASE_RUNNING_CODE
@@ -173,7 +173,7 @@ def build_application_rows(subject: str, rows: list[EventRow], context: Projecti
         "procedure": registered.procedure,
         "edition": case.digest,
         "received_at": registered.moments["receipt"],
-        "total_due": get_current_total_deadline(case)[0],
+        "total_due": get_overall_case_deadline(case)[0],
         "state": ended.outcome if ended else CASE_RUNNING_CODE,
         "status": ended.status if ended else CASE_IN_PROGRESS_CODE,
         "open": [o.step.code for o in case.progress.open_steps],

@@ -8,8 +8,8 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.search.projections import NO_DEADLINE, ApplicationCounts, SortOrder
 from shared.case.loading import load_regulation_editions
-from shared.case.officials import Official, load_officials
-from shared.case.read_access import CasePart, CaseScope, can_read
+from shared.case.officials import Official, load_names_of_officials
+from shared.case.read_access import CasePart, CaseScope, can_read_case_part
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -71,7 +71,7 @@ async def build_page_response(
     `with_names` adds the applicants' names.
     """
     edition_by_digest = await load_regulation_editions(work.store, {row["edition"] for row in rows})
-    officials = await load_officials(work, {UUID(row["executor"]) for row in rows if row["executor"]})
+    officials = await load_names_of_officials(work, {UUID(row["executor"]) for row in rows if row["executor"]})
     items = [
         _build_application_summary(row, edition_by_digest[row["edition"]], officials, language, work.now, reader)
         for row in rows[:limit]
@@ -104,7 +104,9 @@ def _build_application_summary(
         id=row["subject"],
         state_name=getattr(statuses[row["status"]], language) if row["status"] in statuses else row["state"],
         service=getattr(get_display_names(edition).short, language),
-        about=row["about"] if can_read(reader, CasePart.SUMMARY, CaseScope(row["provider"], [row["office"]])) else None,
+        about=row["about"]
+        if can_read_case_part(reader, CasePart.SUMMARY, CaseScope(row["provider"], [row["office"]]))
+        else None,
         doing=next_action and getattr(next_action, language),
         due=due and due.astimezone(edition.provider_calendar.zone),
         overdue=due is not None and due < now,

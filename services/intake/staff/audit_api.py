@@ -10,7 +10,7 @@ from services.intake.account import accounts
 from services.intake.staff.role_history import read_role_periods
 from services.intake.staff.schemas import RolePeriodResponse, build_official_role_response
 from shared.case.loading import load_regulation_edition_contents
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, Official, load_officials
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, Official, load_names_of_officials
 from shared.case.providers import build_provider_and_office_titles
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
@@ -26,7 +26,7 @@ async def list_names_of_officials(
     request: Request, _: AuditorCaller, account: Annotated[list[UUID], Query(max_length=MAX_ACCOUNTS_PER_REQUEST)]
 ) -> list[Official]:
     """Return the names of the officials who hold these accounts. Accounts of citizens and of erased people are left out."""
-    officials = await load_officials(await get_service_node(request).begin_unit_of_work(), set(account))
+    officials = await load_names_of_officials(await get_service_node(request).begin_unit_of_work(), set(account))
     return [official for official in officials.values() if official.name != UNKNOWN_NAME_PLACEHOLDER]
 
 

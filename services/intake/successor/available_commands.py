@@ -2,7 +2,7 @@
 
 from services.intake.successor import api
 from shared.case.case import Case
-from shared.case.successors import find_cancellation
+from shared.case.successors import find_decision_cancelled_event
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.available_commands.offer import CandidateCommand
@@ -10,7 +10,7 @@ from shared.web.available_commands.offer import CandidateCommand
 
 def list_successor_commands(case: Case, caller: Caller) -> list[CandidateCommand]:
     ended = case.progress.ended
-    if not (ended and ended.outcome == "refused" and caller.has_role(Role.HEAD)) or find_cancellation(case):
+    if not (ended and ended.outcome == "refused" and caller.has_role(Role.HEAD)) or find_decision_cancelled_event(case):
         return []
     return [
         CandidateCommand(

@@ -27,7 +27,7 @@ from shared.case.address import get_applicant_address
 from shared.case.case import Case
 from shared.case.payment_details import get_payment_details
 from shared.case.refusals import StepTimeBeforePrerequisite
-from shared.case.successors import find_awaited_cancellation, find_cancellation
+from shared.case.successors import find_decision_cancelled_event, find_pending_decision_cancellation
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
@@ -69,7 +69,7 @@ async def finish_awaited_cancellation(work: UnitOfWork, case: Case) -> None:
     ended = case.progress.ended
     if ended is None or ended.outcome == "withdrawn" or case.is_erased:
         return
-    if decided := find_awaited_cancellation(case):
+    if decided := find_pending_decision_cancellation(case):
         reason = decided.reasons.text if decided.reasons else None
         await _cancel_and_register_again(work, case, reason, decided.complaint, max(decided.happened_at, ended.at))
 
@@ -108,7 +108,7 @@ def _require_cancellable_decision(case: Case, *, on_complaint: bool) -> None:
         raise CaseNotEndedYet
     if ended.outcome == "withdrawn":
         raise NoDecisionToCancel
-    if cancellation := find_cancellation(case):
+    if cancellation := find_decision_cancelled_event(case):
         raise DecisionAlreadyCancelled(number=cancellation.number)
     if ended.outcome != "refused" and not on_complaint:
         raise GrantCancelledOnlyOnComplaint

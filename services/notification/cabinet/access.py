@@ -6,7 +6,13 @@ from fastapi import Depends
 from pydantic_core import from_json
 
 from services.notification.cabinet.projections import ApplicationStateRow
-from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.case.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CasePart,
+    CaseScope,
+    can_read_case_part,
+    require_may_read_case_part,
+)
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -14,8 +20,8 @@ from shared.web.access import allow_roles
 SIGN_CONTRACT_STEP_KIND = "sign-contract"
 
 ApplicantCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, Role.REPRESENTATIVE))]
-ProgressReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.PROGRESS]))]
-SummaryReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.SUMMARY]))]
+ProgressReaderCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.PROGRESS]))]
+SummaryReaderCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.SUMMARY]))]
 
 
 def choose_readable_case_part(caller: Caller, row: ApplicationStateRow) -> CasePart:
@@ -24,11 +30,11 @@ def choose_readable_case_part(caller: Caller, row: ApplicationStateRow) -> CaseP
     Raises CallerLacksRoleInGovernmentOffice.
     """
     scope = build_case_access_scope(row)
-    if can_read(caller, CasePart.WAY_OF_PAYMENT, scope):
+    if can_read_case_part(caller, CasePart.WAY_OF_PAYMENT, scope):
         return CasePart.WAY_OF_PAYMENT
-    if can_read(caller, CasePart.SUMMARY, scope):
+    if can_read_case_part(caller, CasePart.SUMMARY, scope):
         return CasePart.SUMMARY
-    require_reader(caller, CasePart.PROGRESS, scope)
+    require_may_read_case_part(caller, CasePart.PROGRESS, scope)
     return CasePart.PROGRESS
 
 

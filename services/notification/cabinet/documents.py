@@ -11,7 +11,7 @@ from shared.case.benefit_texts import TextByLanguage
 from shared.case.case import Case
 from shared.case.complaint_period import find_contestable_decision
 from shared.case.events import CaseEvent
-from shared.case.remedies import describe_complaint, describe_remedies, find_refusal
+from shared.case.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.result import ResultIssued
@@ -95,9 +95,9 @@ def describe_how_to_complain_or_reapply(case: Case, event_id: UUID) -> dict[str,
     if event is None or outcome not in DECISION_OUTCOMES:
         return None
     refusal, decision = find_refusal(case), find_contestable_decision(case)
-    texts = describe_remedies(case, refusal) if refusal and outcome == "refused" else {}
+    texts = describe_remedies_against_refusal(case, refusal) if refusal and outcome == "refused" else {}
     if decision and getattr(event.body, "explains_complaint", True):
-        texts |= describe_complaint(case, decision._replace(told_at=event.at))
+        texts |= describe_how_to_complain(case, decision._replace(told_at=event.at))
     return texts or None
 
 

@@ -9,8 +9,8 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.notification.cabinet.placeholders import build_display_name_placeholder
 from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.case import Case
-from shared.case.corrections import list_removed_digests
-from shared.case.hearing import HearingState, Objection, find_hearing
+from shared.case.corrections import list_digests_of_removed_files
+from shared.case.hearing import HearingState, Objection, find_latest_hearing
 from shared.contracts.common import CaseFact
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
 
@@ -47,9 +47,9 @@ class HearingResponse(BaseModel):
 
 def describe_hearing(case: Case) -> dict[str, Any] | None:
     """Return the case's hearing as JSON data for the read model, or None if no refusal was announced."""
-    if (hearing := find_hearing(case)) is None:
+    if (hearing := find_latest_hearing(case)) is None:
         return None
-    intent, waiver, removed = hearing.intent, hearing.waiver, list_removed_digests(case)
+    intent, waiver, removed = hearing.intent, hearing.waiver, list_digests_of_removed_files(case)
     return {
         "announcement": str(hearing.announcement.id),
         "state": hearing.state,

@@ -21,7 +21,7 @@ from services.notification.cabinet.mailbox import WebSocketOutgoingQueue, decode
 from services.notification.cabinet.progress_only import hide_unreadable_state_fields
 from services.notification.cabinet.projections import SERVICE_NAME, ApplicationStateRow
 from services.notification.cabinet.schemas import ApplicationStateResponse, render_application_state
-from shared.case.read_access import READERS, CasePart
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.node import ServiceNode
@@ -140,7 +140,7 @@ class SubscriptionAccess:
             raise NotFound
         if row.is_in_cabinet_of(caller, await node.clock.now()):
             return None, row.application, caller.account
-        if not any(caller.has_role(role) for role in READERS[CasePart.PROGRESS]):
+        if not any(caller.has_role(role) for role in READER_ROLES_BY_CASE_PART[CasePart.PROGRESS]):
             raise NotFound
         self.part = choose_readable_case_part(caller, row)
         if self.part is not CasePart.PROGRESS:

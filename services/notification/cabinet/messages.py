@@ -23,10 +23,10 @@ from services.notification.cabinet.payment_messages import (
 )
 from services.notification.cabinet.succession import select_succession_message
 from services.notification.cabinet.titles import get_action_title, get_benefit_stop_reason_title, join_document_titles
-from shared.case.annulment import is_about_annulment, is_disowned
-from shared.case.applicant_turns import StartedApplicantStep, iter_started_applicant_steps
+from shared.case.annulment import is_annulment_pending_or_done, is_event_about_annulment
+from shared.case.applicant_turns import StartedApplicantStep, iter_steps_started_for_applicant
 from shared.case.case import Case
-from shared.case.complaints import is_debt_disputed
+from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.fee import is_unpaid_fee_reported_after_admission
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
@@ -88,7 +88,7 @@ def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict
     A case that was registered under the wrong IIN has no messages, because they would go to the stranger who has that
     IIN.
     """
-    if is_disowned(case):
+    if is_annulment_pending_or_done(case):
         return []
     events = (f for f in case.events.values() if f not in case.progress.late_events)
     entries = [
@@ -98,7 +98,7 @@ def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict
     ]
     entries += [
         (turn.started_by, True, _build_document_request_message(case, turn))
-        for turn in iter_started_applicant_steps(case)
+        for turn in iter_steps_started_for_applicant(case)
     ]
     entries.sort(key=lambda entry: (get_event_time_sort_key(entry[0]), entry[1]))
     return [(trigger, message) for trigger, _, message in entries if message]
@@ -184,7 +184,7 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
                 "holder": body.holder.text or UNKNOWN_NAME_PLACEHOLDER,
             }
         case WithdrawalRequested() | ApplicationWithdrawn() | WithdrawalDeclined():
-            return None if is_about_annulment(case, body) else _build_withdrawal_message(case, body)
+            return None if is_event_about_annulment(case, body) else _build_withdrawal_message(case, body)
         case ActionEscalated() | EscalationWithdrawn():
             return _build_escalation_message(case, body)
     return (
@@ -374,7 +374,9 @@ def _build_benefit_stopped_message(case: Case, body: GrantStopped) -> tuple[str,
 
 def build_amount_owed_params(case: Case, amount: str) -> MessageTemplateParams:
     """Return the message parameter `owed`, the amount that the applicant must repay, unless it is zero, erased or disputed."""
-    return {"owed": format_money(amount)} if amount and Decimal(amount) and not is_debt_disputed(case) else {}
+    return (
+        {"owed": format_money(amount)} if amount and Decimal(amount) and not is_overpayment_debt_disputed(case) else {}
+    )
 
 
 def _build_expert_review_params(case: Case) -> MessageTemplateParams:

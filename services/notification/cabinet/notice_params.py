@@ -5,8 +5,8 @@ from typing import Any
 from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
-from shared.case.hearing import find_hearing
-from shared.case.remedies import describe_complaint_in_document
+from shared.case.hearing import find_latest_hearing
+from shared.case.remedies import describe_how_to_complain_in_document
 from shared.contracts.commission import (
     ApplicationDecided,
     ApplicationDetermined,
@@ -65,7 +65,7 @@ def _build_objection_answers_params(case: Case) -> dict[str, Any]:
 
     It is appended to every message about a refusal, even if the regulation defines its own text for that message.
     """
-    hearing, sentence = find_hearing(case), load_display_names("hearing")["our-answer"]
+    hearing, sentence = find_latest_hearing(case), load_display_names("hearing")["our-answer"]
     answers = [
         {"day": f"{case.calendar.to_local_date(objection.body.happened_at):%d.%m.%Y}", "answer": objection.answer_text}
         for objection in (hearing.objections if hearing else ())
@@ -82,7 +82,7 @@ def build_how_to_complain_params(case: Case, stop: GrantStopped) -> dict[str, An
     """
     if not stop.explains_complaint:
         return {}
-    texts = describe_complaint_in_document(case, stop.happened_at, stop.happened_at).values()
+    texts = describe_how_to_complain_in_document(case, stop.happened_at, stop.happened_at).values()
     return {"complaint_note": {language: " ".join(text[language] for text in texts) for language in LANGUAGES}}
 
 

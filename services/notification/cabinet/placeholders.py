@@ -23,7 +23,7 @@ from services.notification.cabinet.titles import (
 from shared.calendar.reason import DeadlineReason
 from shared.case.benefit_texts import describe_benefit
 from shared.case.reports import get_attachment_title
-from shared.case.timeline import TITLE_LOOKUP_BY_KIND
+from shared.case.timeline import TITLE_GETTER_BY_KIND_OF_CODE
 from shared.contracts.commission import Giving
 from shared.contracts.common import Because
 from shared.procedure.act import RegulationEdition
@@ -91,7 +91,7 @@ def _contradiction_to_json(contradiction: LegalTextContradiction) -> dict[str, A
 
 
 DISPLAY_NAME_RESOLVERS: Mapping[str, Callable[[RegulationEdition, str], Any]] = {
-    **TITLE_LOOKUP_BY_KIND,
+    **TITLE_GETTER_BY_KIND_OF_CODE,
     "provider": lambda edition, _: edition.procedure.provider.title.text_by_language,
     "procedure": lambda edition, _: edition.procedure.title.text_by_language,
     "short": lambda edition, _: get_display_names(edition).short.text_by_language,

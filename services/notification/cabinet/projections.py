@@ -14,11 +14,11 @@ from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.state import build_application_state
 from services.notification.deadline.refusal_schedule import build_refusal_hearing_schedule
 from shared.calendar.calendar import get_all_calendar_data_versions
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.assignment import get_responsible_executor
 from shared.case.loading import load_regulation_editions
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
-from shared.case.representation import get_power_of_attorney_end, get_representative
+from shared.case.representation import get_power_of_attorney_expiry, get_representative
 from shared.contracts.counter_scope import CounterScope
 from shared.identity.tokens import Caller
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -133,7 +133,7 @@ def build_application_read_model_row(subject: str, rows: list[EventRow], context
     Raise EventDependencyMissing if its registration event or its edition of the regulation has not arrived yet.
     """
     case = context.get_case(SERVICE_NAME, subject, rows)
-    newest, is_in_no_cabinet = max(rows, key=lambda r: r.global_position), is_disowned(case)
+    newest, is_in_no_cabinet = max(rows, key=lambda r: r.global_position), is_annulment_pending_or_done(case)
     representative = None if is_in_no_cabinet else get_representative(case)
     schedule = build_refusal_hearing_schedule(case)
     return [
@@ -142,7 +142,7 @@ def build_application_read_model_row(subject: str, rows: list[EventRow], context
             "person": case.person,
             "account": NO_OWNER_ACCOUNT_ID if is_in_no_cabinet else case.registered.applicant.account,
             "representative": representative and representative.account,
-            "represented_until": representative and get_power_of_attorney_end(case, representative),
+            "represented_until": representative and get_power_of_attorney_expiry(case, representative),
             "provider": case.registered.provider,
             "executor": get_responsible_executor(case, rows),
             "number": case.registered.number,

@@ -27,10 +27,10 @@ from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.annulment import is_annulled
 from shared.case.assignment import get_involved_offices
-from shared.case.award import get_announced_sum
+from shared.case.award import get_granted_sum_if_announced
 from shared.case.carry_out import describe_payment_deadline
 from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons
-from shared.case.complaints import is_debt_disputed
+from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.completed_steps import (
     CompletedAction,
     TimelineEntry,
@@ -41,16 +41,16 @@ from shared.case.corrections import find_unanswered_correction_request
 from shared.case.events import CaseEvent
 from shared.case.limits import find_decision_deadline, list_time_limits
 from shared.case.outcome_deadlines import serialize_outcome_deadlines
-from shared.case.overdue import was_completed_on_time
+from shared.case.overdue import was_reopened_step_completed_on_time
 from shared.case.payment_details import find_payment_hold_reason
-from shared.case.payment_status import calculate_debt, calculate_paid_sums, calculate_payment_status
+from shared.case.payment_status import calculate_overpayment_debt, calculate_paid_sums, calculate_payment_status
 from shared.case.progress import OpenStep
 from shared.case.reports import ReportHistory, collect_reports, list_report_attachments
 from shared.case.representation import get_representative, get_representative_name
 from shared.case.step_states import describe_case_path
 from shared.case.timeline import build_action_timeline, list_case_deadlines, list_filed_application_documents
-from shared.case.total_deadline import get_current_total_deadline
-from shared.case.withdrawal import list_unanswered_withdrawals
+from shared.case.total_deadline import get_overall_case_deadline
+from shared.case.withdrawal import list_unanswered_withdrawal_requests
 from shared.contracts.commission import (
     ApplicationDecided,
     ApplicationDetermined,
@@ -88,7 +88,7 @@ def build_application_state(case: Case) -> JsonObject:
         "path": describe_case_path(case),
         "documents": list_filed_application_documents(case, build_display_name_placeholder),
         "reports": build_case_reports_json(case),
-        "awarded": get_announced_sum(case),
+        "awarded": get_granted_sum_if_announced(case),
         "standing": describe_competition_result(case),
         "grant_payment": describe_grant_payment(case),
         "given": build_granted_benefit(case),
@@ -148,7 +148,7 @@ def _build_applicant_fields(case: Case) -> JsonObject:
 
 
 def _build_overall_deadline_fields(case: Case) -> JsonObject:
-    total, (due, because) = case.procedure.total, get_current_total_deadline(case)
+    total, (due, because) = case.procedure.total, get_overall_case_deadline(case)
     short_reasons = _build_short_explanation_placeholders(
         decode_deadline_reasons(because), total.paragraph if total else None
     )
@@ -190,7 +190,7 @@ def build_pending_withdrawal(case: Case) -> JsonObject | None:
 
     An answered request is not returned: the answer appears as a message or ends the case.
     """
-    requests = [] if case.progress.ended else list_unanswered_withdrawals(case)
+    requests = [] if case.progress.ended else list_unanswered_withdrawal_requests(case)
     return {"status": "asked", "asked_at": case.format_local_time(requests[0].at)} if requests else None
 
 
@@ -253,8 +253,8 @@ def build_granted_benefit(case: Case) -> JsonObject | None:
         "held": find_payment_hold_reason(case) if status.due and not determined.in_kind else None,
         "stopped": status.ground
         and {"title": build_display_name_placeholder("stop", status.ground), "since": str(status.since)},
-        "disputed": is_debt_disputed(case),
-        **calculate_debt(status, calculate_paid_sums(case, determined.gives)),
+        "disputed": is_overpayment_debt_disputed(case),
+        **calculate_overpayment_debt(status, calculate_paid_sums(case, determined.gives)),
     }
 
 
@@ -277,7 +277,7 @@ def build_recipient_list_summary(case: Case) -> JsonObject | None:
 
 def build_open_step_json(case: Case, opened: OpenStep) -> JsonObject:
     due = case.calculate_deadline(opened)
-    in_time = bool(due and was_completed_on_time(case, opened, due.at))
+    in_time = bool(due and was_reopened_step_completed_on_time(case, opened, due.at))
     return {
         **_build_step_identity_fields(opened.step.code, opened.action.code, case),
         "role": opened.step.role,

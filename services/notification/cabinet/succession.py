@@ -6,10 +6,14 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from shared.case.award import get_announced_sum
+from shared.case.award import get_granted_sum_if_announced
 from shared.case.case import Case
-from shared.case.held_grant import find_held_grant
-from shared.case.successors import calculate_added_sum, find_cancellation, find_grant_replacement
+from shared.case.held_grant import find_grant_held_by_applicant
+from shared.case.successors import (
+    calculate_increase_over_earlier_grants,
+    find_decision_cancelled_event,
+    find_grant_replaced_event,
+)
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.successors import DecisionCancelled
@@ -45,22 +49,24 @@ class SuccessionResponse(BaseModel):
 
 def describe_succession(case: Case) -> dict[str, Any] | None:
     """Return `SuccessionResponse` data for a case that replaces another or was replaced. Return None for any other case."""
-    cancellation, held = find_cancellation(case), case.registered.held
+    cancellation, held = find_decision_cancelled_event(case), case.registered.held
     if not (cancellation or case.registered.anew_of):
         return None
-    awarded = get_announced_sum(case)
+    awarded = get_granted_sum_if_announced(case)
     return {
         "predecessors": [{"id": str(p.application), "number": p.number} for p in case.registered.predecessors],
         "applied_at": case.format_local_time(case.applied_at),
         "least": held and held.sum,
-        "contract_sum": calculate_added_sum(case, awarded) if awarded and held and held.contracted else None,
+        "contract_sum": calculate_increase_over_earlier_grants(case, awarded)
+        if awarded and held and held.contracted
+        else None,
         "cancelled": cancellation
         and {
             "at": case.format_local_time(cancellation.happened_at),
             "successor": {"id": str(cancellation.successor), "number": cancellation.number},
             "after_complaint": cancellation.complaint is not None,
             "reason": cancellation.reason and cancellation.reason.text,
-            "is_replaced": find_grant_replacement(case) is not None,
+            "is_replaced": find_grant_replaced_event(case) is not None,
         },
     }
 
@@ -71,7 +77,7 @@ def select_succession_message(case: Case, body: CaseFact) -> tuple[str, Mapping[
         case DecisionCancelled(number=number, reason=reason):
             is_refusal = case.progress.ended is None or case.progress.ended.outcome == "refused"
             reasons = {"reasons": reason.text} if reason else {}
-            is_held = case.progress.ended and (case.procedure.people or find_held_grant(case))
+            is_held = case.progress.ended and (case.procedure.people or find_grant_held_by_applicant(case))
             kind = "refusal" if is_refusal else "grant" if is_held else "lapsed-grant"
             return f"{kind}-cancelled", {"successor": number, **reasons}
         case AnyRegistered(predecessors=[*_, earlier], held=held):

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from services.notification.cabinet.messages import build_message_content
 from services.notification.cabinet.renderer import LocalisedValueRenderer
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -52,7 +52,7 @@ def _describe_agenda_item(case: Case, language: Language) -> str:
     no sum. It also omits the title of a citizen's application, which may reveal a medical diagnosis.
     """
     parts = [case.registered.number, getattr(get_display_names(case.edition).short, language)]
-    if not (case.data_owner.is_private or case.is_erased or is_disowned(case)):
+    if not (case.data_owner.is_private or case.is_erased or is_annulment_pending_or_done(case)):
         title = case.corrected_fields.get("project.title") or case.registered.project.title
         parts.append(" ".join(title.split()))
     return " · ".join(parts)

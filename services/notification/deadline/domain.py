@@ -16,8 +16,8 @@ from services.notification.deadline.non_step_deadlines import (
 )
 from services.notification.deadline.rules import EscalationRules
 from shared.case.case import Case
-from shared.case.limits import TimeLimit, list_limits_beyond_open_steps, list_time_limits
-from shared.case.overdue import was_completed_on_time
+from shared.case.limits import TimeLimit, list_time_limits, list_time_limits_without_open_step
+from shared.case.overdue import was_reopened_step_completed_on_time
 from shared.case.progress import OpenStep
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
 from shared.procedure.kinds import DEADLINE_BESIDE_STEPS_CODES
@@ -81,7 +81,7 @@ def _find_new_step_escalations(case: Case, now: datetime, rules: EscalationRules
                 )
     if seen or not case.progress.open_steps:
         return
-    limit = find_time_limit_to_escalate(case, list_limits_beyond_open_steps(case, list_time_limits(case)))
+    limit = find_time_limit_to_escalate(case, list_time_limits_without_open_step(case, list_time_limits(case)))
     if limit and limit.due + rules.grace_period < now:
         step = case.progress.open_steps[0].step.code
         yield ActionEscalated(happened_at=now, action=limit.action, escalated_step=step, due=limit.due, to=rules.to)
@@ -113,7 +113,8 @@ def list_unescalated_deadlines(case: Case, opened: OpenStep) -> list[tuple[datet
     remaining = [
         (due, outcome)
         for due, outcome in _iter_step_deadlines(case, opened)
-        if not was_completed_on_time(case, opened, due) and not is_action_escalated(case, opened.action.code, due)
+        if not was_reopened_step_completed_on_time(case, opened, due)
+        and not is_action_escalated(case, opened.action.code, due)
     ]
     return sorted(remaining, key=lambda limit: limit[0])
 
@@ -159,7 +160,7 @@ def _get_reason_to_withdraw_escalation(
             return "done-in-time"
         return "term-moved" if stood.is_held or stood.due > escalation.due else None
     action_limits = [limit for limit in limits if limit.action == escalation.action]
-    if any(limit.due == escalation.due and not limit.is_kept for limit in action_limits):
+    if any(limit.due == escalation.due and not limit.is_deadline_met for limit in action_limits):
         return None
     if case.get_step_action(escalation.escalated_step).code == escalation.action:
         return _get_reason_to_withdraw_step_escalation(case, escalation)
@@ -189,7 +190,7 @@ def _get_reason_to_withdraw_step_escalation(
         if escalation.outcome
         else case.calculate_deadline(opened)
     )
-    in_time = was_completed_on_time(case, opened, escalation.due)
+    in_time = was_reopened_step_completed_on_time(case, opened, escalation.due)
     return (
         "done-in-time"
         if in_time

@@ -14,7 +14,7 @@ from uuid import UUID
 from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.case.carry_out import find_payment_deadline
 from shared.case.case import Case
-from shared.case.complaints import CaseComplaint, is_resumption_awaited, list_complaints
+from shared.case.complaints import CaseComplaint, is_benefit_resumption_awaited, list_complaints
 from shared.case.events import CaseEvent
 from shared.contracts.complaints import ComplaintDecisionRetracted, ComplaintExtended, ComplaintRegistered
 from shared.identity.roles import Role
@@ -79,7 +79,7 @@ def _iter_complaint_deadlines(case: Case, complaint: CaseComplaint) -> Iterator[
 
 def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> NonStepDeadline | None:
     """Return the deadline for resuming a stopped benefit after a successful complaint. Usually it is resumed automatically."""
-    if case.is_erased or not is_resumption_awaited(case, complaint):
+    if case.is_erased or not is_benefit_resumption_awaited(case, complaint):
         return None
     decided = complaint.decisions[-1]
     if (rule := find_carry_out_rule(case.calendar.to_local_date(decided.happened_at))) is None:

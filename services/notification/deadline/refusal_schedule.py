@@ -11,12 +11,12 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.hearing import find_hearing
-from shared.case.hearing_periods import calculate_last_day_to_announce
-from shared.case.limits import TOTAL_LIMIT_CODE, find_outcome_deadline, list_time_limits
+from shared.case.hearing import find_latest_hearing
+from shared.case.hearing_periods import calculate_last_day_to_announce_refusal
+from shared.case.limits import OVERALL_TIME_LIMIT_CODE, find_outcome_deadline, list_time_limits
 from shared.case.policies import Policy, PolicySettings
 from shared.case.progress import is_step_unreachable
-from shared.case.refusing_steps import list_refusing_steps
+from shared.case.refusing_steps import list_steps_that_finalise_refusal
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.procedure.format import ProcedureStep
@@ -45,10 +45,10 @@ def build_refusal_hearing_schedule(case: Case) -> dict[str, Any] | None:
     """Return the dates of the hearing before a refusal as JSON data, or None if the case needs no such hearing any more."""
     if case.progress.ended:
         return None
-    if (hearing := find_hearing(case)) and hearing.is_open:
+    if (hearing := find_latest_hearing(case)) and hearing.is_open:
         return {
             "object_until": case.format_local_time(hearing.object_until),
-            "refuse_from": case.format_local_time(hearing.heard_at),
+            "refuse_from": case.format_local_time(hearing.earliest_refusal_time),
             "objections": len(hearing.objections),
             "waived": hearing.waiver is not None,
         }
@@ -57,7 +57,7 @@ def build_refusal_hearing_schedule(case: Case) -> dict[str, Any] | None:
         return None
     step = _find_next_step_that_can_refuse(case)
     due = _find_refusal_deadline(case, step) if step else None
-    if due is None or (last_day := calculate_last_day_to_announce(case.procedure, case.calendar, due)) is None:
+    if due is None or (last_day := calculate_last_day_to_announce_refusal(case.procedure, case.calendar, due)) is None:
         return None
     return {"announce_by": last_day.isoformat(), "refusal_due": case.format_local_time(due)}
 
@@ -68,7 +68,7 @@ def _find_next_step_that_can_refuse(case: Case) -> ProcedureStep | None:
     is_vote_in_favour = bool(vote and vote.step and vote.step.outcome == "granted")
     steps = (
         step
-        for step in list_refusing_steps(case.procedure)
+        for step in list_steps_that_finalise_refusal(case.procedure)
         if not case.progress.get_step_completion_or_skip(step.code)
         and not is_step_unreachable(case.procedure, step, case.progress)
         and not (step.kind in PROTOCOL_STEP_KINDS and is_vote_in_favour)
@@ -82,13 +82,13 @@ def _find_refusal_deadline(case: Case, step: ProcedureStep) -> datetime | None:
     A time limit that has not started yet is ignored.
     """
     limits = list_time_limits(case) if case.procedure.total else []
-    totals = [limit.due for limit in limits if limit.action == TOTAL_LIMIT_CODE]
+    totals = [limit.due for limit in limits if limit.action == OVERALL_TIME_LIMIT_CODE]
     return min(filter(None, [find_outcome_deadline(case, step, "refused"), *totals]), default=None)
 
 
 def list_hearing_replies(case: Case) -> list[CaseEvent]:
     """Return the applicant's objections and waivers while a hearing is open. Each one marks the official's task as new again."""
-    hearing = find_hearing(case)
+    hearing = find_latest_hearing(case)
     events = case.events.values() if hearing and hearing.is_open else ()
     return [event for event in events if isinstance(event.body, ApplicantObjected | HearingWaived)]
 

@@ -10,7 +10,7 @@ from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.result_rules import get_result_mail_state
 from services.notification.mail.schemas import NoticeChannelsResponse
 from shared.case.case import Case
-from shared.case.notice_channels import can_reach_through_cabinet
+from shared.case.notice_channels import can_notify_applicant_online
 from shared.web.command_execution import get_service_node
 
 router = APIRouter(prefix="/api/cabinet/v1", tags=["cabinet"])
@@ -35,7 +35,7 @@ async def _find_notice_channels(request: Request, case: Case) -> NoticeChannelsR
     node = get_service_node(request)
     work = await node.begin_unit_of_work()
     return NoticeChannelsResponse(
-        cabinet=await can_reach_through_cabinet(work, case),
+        cabinet=await can_notify_applicant_online(work, case),
         email="mail" in node.loops and bool((await load_applicant_contact(work, case)).email),
         result_by_email=get_result_mail_state(case, work.now),
     )

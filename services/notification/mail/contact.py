@@ -5,8 +5,8 @@ from typing import NamedTuple, cast
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.contacts import list_contacts_in_force
-from shared.case.representation import is_case_in_scope
+from shared.case.contacts import list_trusted_contact_details
+from shared.case.representation import is_case_within_login_scope
 from shared.contracts.intake import ContactGiven, RegistrationCorrected
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -25,15 +25,15 @@ async def load_account_contact(work: UnitOfWork, account: UUID) -> ContactGiven 
     Details are skipped if they were entered with a password from an office's counter, because a clerk may know that
     password.
     """
-    contacts = list_contacts_in_force(work, await work.load_events(str(account)))
+    contacts = list_trusted_contact_details(work, await work.load_events(str(account)))
     return next((contact for contact, _ in reversed(contacts) if contact.counter_scope is None), None)
 
 
 async def _load_contact_entered_by_applicant(work: UnitOfWork, case: Case) -> ContactGiven | None:
     """Return the newest contact details that the applicant entered while logged in with access to this case."""
-    contacts = list_contacts_in_force(work, await work.load_events(str(case.registered.applicant.account)))
+    contacts = list_trusted_contact_details(work, await work.load_events(str(case.registered.applicant.account)))
     own = (contact for contact, by_holder in reversed(contacts) if by_holder)
-    return next((contact for contact in own if is_case_in_scope(case, contact.counter_scope)), None)
+    return next((contact for contact in own if is_case_within_login_scope(case, contact.counter_scope)), None)
 
 
 async def load_applicant_contact(

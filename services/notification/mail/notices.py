@@ -20,7 +20,7 @@ from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.case.case import Case
 from shared.case.events import get_event_time_sort_key
-from shared.case.hearing import find_hearing
+from shared.case.hearing import find_latest_hearing
 from shared.case.loading import load_case
 from shared.case.offices import load_office_details
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
@@ -135,7 +135,7 @@ def _build_document_links_paragraph(case: Case, language: Language) -> list[str]
             continue  # This determination may still be replaced, or already was.
         if isinstance(event.body, ApplicationDetermined | ApplicationRefused | ContractSigned | ResultIssued):
             codes |= {kind: code.text for kind, code in event.body.codes.items()}
-    if (hearing := find_hearing(case)) and hearing.is_open:
+    if (hearing := find_latest_hearing(case)) and hearing.is_open:
         codes |= {kind: code.text for kind, code in hearing.intent.codes.items()}
     base_url = get_public_base_url()
     links = [

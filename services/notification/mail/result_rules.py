@@ -4,10 +4,10 @@ from datetime import datetime
 from typing import Literal
 
 from services.notification.mail.rules import load_mail_retry_settings
-from shared.case.annulment import is_disowned
+from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.successors import find_awaited_cancellation, find_cancellation
+from shared.case.successors import find_decision_cancelled_event, find_pending_decision_cancellation
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import ApplicationRefused
@@ -57,7 +57,11 @@ def find_open_result_mail_request(case: Case) -> CaseEvent | None:
 
 def is_result_void(case: Case) -> bool:
     """Return whether a case's result must not be e-mailed: the decision is cancelled, data is erased, or the IIN was wrong."""
-    return case.is_erased or is_disowned(case) or bool(find_cancellation(case) or find_awaited_cancellation(case))
+    return (
+        case.is_erased
+        or is_annulment_pending_or_done(case)
+        or bool(find_decision_cancelled_event(case) or find_pending_decision_cancellation(case))
+    )
 
 
 def get_result_mail_state(case: Case, now: datetime) -> ResultMailState:

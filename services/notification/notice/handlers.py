@@ -12,10 +12,10 @@ from shared.case import refusals
 from shared.case.case import Case
 from shared.case.complaint_period import find_decision_event
 from shared.case.events import CaseEvent
-from shared.case.hearing_guard import require_no_correction_heard
+from shared.case.hearing_guard import require_no_open_hearing_on_decision
 from shared.case.loading import load_case
 from shared.case.progress import OpenStep
-from shared.case.remedies import describe_complaint_in_document
+from shared.case.remedies import describe_how_to_complain_in_document
 from shared.contracts.notification import ApplicantNotified
 from shared.documents.complaint_notes import is_complaint_note_printed
 from shared.documents.issuing import DocumentIssuer, build_document_location
@@ -47,7 +47,7 @@ async def notify_applicant(
         return str(existing_id)
     at = command.at.astimezone(UTC) if command.at else work.now
     opened = case.require_open_step(step.code, caller, at, work.now)
-    await require_no_correction_heard(work, case, step.code)
+    await require_no_open_hearing_on_decision(work, case, step.code)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
     new_id = await record_notice_to_applicant(work, case, opened, command.channel, at)
     document_id = (
@@ -96,7 +96,7 @@ async def _will_notice_say_how_to_complain(work: UnitOfWork, case: Case, at: dat
     A sample notice is checked, because the real one can be built only after its event has been recorded.
     """
     decided = find_decision_event(case)
-    remedies = describe_complaint_in_document(case, decided.at, at) if decided else {}
+    remedies = describe_how_to_complain_in_document(case, decided.at, at) if decided else {}
     if not remedies:
         return False
     sample = build_sample_document(case.edition, "notice")

@@ -16,7 +16,7 @@ from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.case.loading import load_regulation_edition_contents
-from shared.case.policies import POLICIES_SUBJECT
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.case.providers import build_provider_and_office_titles
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -27,7 +27,7 @@ from shared.texts.texts import get_display_name_for_code, load_display_names
 async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[PendingMail]:
     """Yield an e-mail for each account to be warned of a recently disabled policy. The mail loop skips those already sent."""
     oldest = now - load_mail_retry_settings().max_message_age
-    for row in await node.store.read_integration_events_for_subjects({POLICIES_SUBJECT}):
+    for row in await node.store.read_integration_events_for_subjects({SUBJECT_ID_OF_POLICY_EVENTS}):
         event = PolicySet.model_validate_json(row.data)
         for account in event.notify if row.at > oldest else ():
             message = uuid5(row.id, str(account))

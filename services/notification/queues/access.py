@@ -10,8 +10,8 @@ from uuid import UUID
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.projections import OfficeRoleTaskSelector, WorkQueueFilter
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID
-from shared.case.officials import load_official_numbers
-from shared.case.parties import find_lists_naming_person
+from shared.case.officials import load_iins_of_officials
+from shared.case.parties import find_recipient_lists_naming_person
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -34,8 +34,8 @@ async def load_ids_that_make_official_a_party(work: UnitOfWork, account: UUID) -
     These are the account id, the IIN, and the ids of the lists of recipients that name the official. They are compared
     with the column `parties` of the work queue.
     """
-    numbers = await load_official_numbers(work, [account])
-    return [str(account), *numbers.values(), *await find_lists_naming_person(work.store, account)]
+    numbers = await load_iins_of_officials(work, [account])
+    return [str(account), *numbers.values(), *await find_recipient_lists_naming_person(work.store, account)]
 
 
 def build_work_queue_filter(

@@ -13,7 +13,7 @@ from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.cabinet.schemas import PublicServiceTitleResponse
 from services.notification.deadline.refusal_schedule import RefusalScheduleResponse, build_refusal_schedule_response
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID
-from shared.case.officials import Official, load_officials
+from shared.case.officials import Official, load_names_of_officials
 from shared.case.outcome_deadlines import StepOutcomeDeadline
 from shared.case.policies import PolicySettings, load_policies
 from shared.contracts.schema_names import published_as
@@ -111,7 +111,7 @@ async def build_task_responses(
 ) -> list[WorkQueueTaskResponse]:
     tasks = [from_json(row["shown"]) for row in rows]
     policies = await load_policies(work) if any(task.get("refusal_schedule") for task in tasks) else PolicySettings({})
-    holders = await load_officials(work, {row["holder"] for row in rows} - {UNASSIGNED_ACCOUNT_ID})
+    holders = await load_names_of_officials(work, {row["holder"] for row in rows} - {UNASSIGNED_ACCOUNT_ID})
     return [
         WorkQueueTaskResponse.model_validate(
             {

@@ -27,10 +27,10 @@ from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.assignment import get_assigned_executor, get_assigned_experts
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.limits import TimeLimit, get_time_limit_title, list_limits_beyond_open_steps, list_time_limits
+from shared.case.limits import TimeLimit, get_time_limit_title, list_time_limits, list_time_limits_without_open_step
 from shared.case.outcome_deadlines import serialize_deadline_reasons, serialize_outcome_deadlines
-from shared.case.overdue import get_earliest_deadline, get_overdue_time
-from shared.case.parties import get_party_accounts, get_party_numbers
+from shared.case.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
+from shared.case.parties import get_accounts_of_case_parties, get_iins_of_case_parties
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext
 from shared.contracts.common import CaseFact
@@ -59,7 +59,7 @@ TASK_ASSIGNMENT_EVENT_TYPES = (ExecutorAssigned, ExpertsNamed)
 
 def build_task_read_model_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     case, recorded = context.get_case(SERVICE_NAME, subject, rows), {row.id: row.at for row in rows}
-    other_limits = list_limits_beyond_open_steps(case, list_time_limits(case)) if case.progress.open_steps else []
+    other_limits = list_time_limits_without_open_step(case, list_time_limits(case)) if case.progress.open_steps else []
     schedule = build_refusal_hearing_schedule(case)
     step_rows = [
         _build_task_row(case, o, part, recorded, other_limits, schedule)
@@ -97,7 +97,7 @@ def _build_task_row(
         "role": role,
         "office": office,
         "holder": holder or UNASSIGNED_ACCOUNT_ID,
-        "due": get_overdue_time(case, opened, part or None),
+        "due": get_time_when_step_becomes_overdue(case, opened, part or None),
         "first": first,
         "earliest": min([first, *(other.due for other in other_limits)]),
         **_build_escalation_columns(case, opened, recorded, other_limits),
@@ -114,7 +114,9 @@ def _build_task_columns_from_case(case: Case) -> dict[str, object]:
     return {
         "subject": case.subject,
         "provider": case.registered.provider,
-        "parties": sorted({case.subject, *map(str, get_party_accounts(case)), *get_party_numbers(case)}),
+        "parties": sorted(
+            {case.subject, *map(str, get_accounts_of_case_parties(case)), *get_iins_of_case_parties(case)}
+        ),
         "applicant": case.corrected_fields.get("applicant.name", case.registered.applicant.name.text),
     }
 

@@ -15,7 +15,7 @@ from services.notification.received.schemas import (
 from shared.case.loading import load_case
 from shared.case.payment_status import get_granted_benefit
 from shared.case.refusals import UnknownApplication
-from shared.case.representation import is_case_in_scope
+from shared.case.representation import is_case_within_login_scope
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
@@ -42,7 +42,7 @@ async def list_my_benefits(
             UnknownApplication, EventDependencyMissing
         ):  # The application's registration has not arrived yet.
             case = await load_case(work, row["application"])
-            if not is_case_in_scope(case, caller.counter_scope):
+            if not is_case_within_login_scope(case, caller.counter_scope):
                 continue
             if row["gives"]:
                 payment = await describe_listed_person_payment(work, case, row)

@@ -4,8 +4,8 @@ applicant.
 
 from uuid import UUID
 
-from shared.case.annulment import is_disowned
-from shared.case.payment_status import get_latest_changes_by_list_recipient
+from shared.case.annulment import is_annulment_pending_or_done
+from shared.case.payment_status import get_latest_payment_change_per_recipient
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.money import ShareChanged
@@ -37,7 +37,7 @@ def build_benefit_read_model_rows(subject: str, rows: list[EventRow], context: P
     determination = case.get_latest_event(ApplicationDetermined)
     if (
         case.procedure.people
-        or is_disowned(case)
+        or is_annulment_pending_or_done(case)
         or not (
             determination and determination.gives and determination.gives.payments and context.keys.has_key(case.person)
         )
@@ -58,7 +58,7 @@ def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context:
     granted_parts = [PeopleGranted.model_validate_json(row.data) for row in rows if row.type == PeopleGranted.name()]
     share_by_person = {
         person: share.model_dump(mode="json", exclude={"payment", "paid_to"})
-        for person, share in get_latest_changes_by_list_recipient(rows, context.keys).items()
+        for person, share in get_latest_payment_change_per_recipient(rows, context.keys).items()
     }
     return [
         {

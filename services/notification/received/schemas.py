@@ -9,18 +9,18 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.notification.cabinet.payment_details import PaymentDestinationResponse, PaymentDetailsResponse
 from services.notification.received.payment_details import describe_applicant_payment
-from shared.case.benefit_texts import calculate_max_payment, describe_benefit, get_benefit_definition
+from shared.case.benefit_texts import calculate_max_benefit_payment, describe_benefit, get_benefit_definition
 from shared.case.case import Case
-from shared.case.complaints import is_debt_disputed
+from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.payment_details import PaymentHoldReason
 from shared.case.payment_status import (
     ZERO_TENGE,
-    calculate_debt,
+    calculate_overpayment_debt,
     calculate_paid_sums,
     calculate_payment_status,
-    get_benefit_stop_reason_titles,
+    get_titles_of_reasons_to_stop_benefit,
 )
-from shared.case.successors import find_grant_replacement
+from shared.case.successors import find_grant_replaced_event
 from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade, PaymentSentBack
 from shared.contracts.money import ShareChanged, Standing
 from shared.contracts.people import ListPaid
@@ -99,7 +99,7 @@ def build_benefit_from_recipient_list(
         paid_at,
         language,
         **extra_fields,
-        **calculate_debt(status, {gives.first: Decimal(gives.sum)} if paid_at else {}),
+        **calculate_overpayment_debt(status, {gives.first: Decimal(gives.sum)} if paid_at else {}),
     )
 
 
@@ -112,8 +112,8 @@ def build_benefit_from_own_application(case: Case, gives: Giving, language: Lang
     is_due_again = returned_payment is not None and returned_payment.month in status.due
     paid_at = paid.happened_at if paid and not is_due_again else None
     extra_fields: dict[str, Any] = {"application": case.application, "day": None, "sent_back": is_due_again}
-    extra_fields |= describe_applicant_payment(case) | {"disputed": is_debt_disputed(case)}
-    if replacement := find_grant_replacement(case):
+    extra_fields |= describe_applicant_payment(case) | {"disputed": is_overpayment_debt_disputed(case)}
+    if replacement := find_grant_replaced_event(case):
         extra_fields |= {"replaced_by": replacement.number}
     return _build_received_benefit_response(
         case,
@@ -122,7 +122,7 @@ def build_benefit_from_own_application(case: Case, gives: Giving, language: Lang
         paid_at,
         language,
         **extra_fields,
-        **calculate_debt(status, calculate_paid_sums(case, gives)),
+        **calculate_overpayment_debt(status, calculate_paid_sums(case, gives)),
     )
 
 
@@ -141,13 +141,13 @@ def _build_received_benefit_response(
         what=texts["what"][language],
         sum=texts["sum"][language],
         reckoning=texts["reckoning"][language] if "reckoning" in texts else None,
-        most=calculate_max_payment(benefit, gives) if benefit.up_to else None,
+        most=calculate_max_benefit_payment(benefit, gives) if benefit.up_to else None,
         months=texts["months"][language] if "months" in texts else None,
         limit=texts["limit"][language],
         goods=determined.in_kind.text if determined and determined.in_kind else None,
         paid_at=paid_at and paid_at.astimezone(case.calendar.zone),
         next=min(status.due, default=None),
-        stopped=status.ground and get_benefit_stop_reason_titles(case, language)[status.ground],
+        stopped=status.ground and get_titles_of_reasons_to_stop_benefit(case, language)[status.ground],
         since=status.since,
         **extra_fields,
     )

@@ -14,7 +14,11 @@ from services.notification.result_mail import refusals
 from services.notification.result_mail.commands import ChooseResultByEmail
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.representation import can_act_for_applicant, iter_reading_offices, require_can_act_for_applicant
+from shared.case.representation import (
+    can_act_for_applicant,
+    iter_offices_that_may_read_case,
+    require_can_act_for_applicant,
+)
 from shared.contracts.result_mail import ResultByEmailChosen, ResultCopyOrdered
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -48,7 +52,9 @@ def _authorize_applicant_or_clerk(work: UnitOfWork, caller: Caller, case: Case) 
         actor = build_event_actor(caller, Role.APPLICANT)
     else:
         offices = (
-            office for office in iter_reading_offices(case) if caller.has_role(Role.CHANCELLERY, provider=office)
+            office
+            for office in iter_offices_that_may_read_case(case)
+            if caller.has_role(Role.CHANCELLERY, provider=office)
         )
         actor = build_event_actor(caller, Role.CHANCELLERY, provider=next(offices, case.registered.provider))
     work.actor = replace(actor, on_behalf=None if caller.account == applicant else applicant)

@@ -8,8 +8,8 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from shared.case.case import Case
-from shared.case.hearing import Hearing, Objection, find_hearing
-from shared.case.hearing_guard import find_hearing_of_refusal, load_is_hearing_required
+from shared.case.hearing import Hearing, Objection, find_latest_hearing
+from shared.case.hearing_guard import check_whether_hearing_required, find_hearing_of_refusal
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -45,7 +45,7 @@ async def add_hearing_to_commands(
             result += await _adapt_refusal(work, case, caller, offer, announcing, language)
         else:
             result.append(offer)
-    hearing = find_hearing(case)
+    hearing = find_latest_hearing(case)
     if hearing and hearing.is_open and case.is_this_service_responsible and case.registered.channel != "portal":
         example = {"told_at": work.now.isoformat()}
         path_params = {"application": case.application}
@@ -70,7 +70,7 @@ async def _adapt_refusal(
         return [plain]
     step = case.get_current_step(announcing.step_kind)
     may_refuse = caller.has_role(step.role, provider=case.get_step_office(step)) and case.is_this_service_responsible
-    is_required = may_refuse and await load_is_hearing_required(work, case, work.now)
+    is_required = may_refuse and await check_whether_hearing_required(work, case, work.now)
     presets = {"told_at": None} if case.registered.channel == "portal" else {}
     announcement = replace(
         announcing.first, preset_fields=presets, choices=refusal.choices, step_kind=refusal.step_kind

@@ -6,7 +6,7 @@ from uuid import UUID
 from fastapi import APIRouter, Query, Request
 from pydantic import Field, computed_field
 
-from shared.case.officials import load_officials
+from shared.case.officials import load_names_of_officials
 from shared.contracts.schema_names import published_as
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.kernel.store import access_log
@@ -49,7 +49,7 @@ async def _list_access_log_entries(
 ) -> Page[PersonalDataAccessResponse]:
     work = await get_service_node(request).begin_unit_of_work()
     page = await access_log.list_access_log_entries(work.store.pool, subject, cursor, limit)
-    officials = await load_officials(work, {opening.account for opening in page.items})
+    officials = await load_names_of_officials(work, {opening.account for opening in page.items})
     items = [
         PersonalDataAccessResponse(
             **dict(o),

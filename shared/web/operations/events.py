@@ -12,7 +12,7 @@ from pydantic import BaseModel, Field, Json
 from pydantic_core import from_json, to_json
 
 from shared.case.erasure import blank_stored_events_of_erased_persons
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_officials
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
 from shared.case.read_access import CasePart, can_read_every_case
 from shared.contracts.intake import ActPapersPublished, CalendarPublished, EditionPublished, FigureSet, PolicySet
 from shared.contracts.offices import OfficeDetailsSet
@@ -142,7 +142,9 @@ async def _build_event_responses(
         subjects = {row.subject for row in rows if row.subject and row.type not in EVENT_TYPES_WITHOUT_PEOPLE}
         await log_data_access(request, caller, [UUID(s) for s in subjects if re.fullmatch(UUID_PATTERN, s)])
     work = await get_service_node(request).begin_unit_of_work()
-    officials = await load_officials(work, {UUID(account) for row in rows if (account := _get_actor_account(row))})
+    officials = await load_names_of_officials(
+        work, {UUID(account) for row in rows if (account := _get_actor_account(row))}
+    )
     names_by_account = {
         str(official.account): official.name
         for official in officials.values()

@@ -22,7 +22,13 @@ from services.commission.sitting.competition.schemas import (
     OwnPointsResponse,
     RankingResponse,
 )
-from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.case.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CasePart,
+    CaseScope,
+    can_read_case_part,
+    require_may_read_case_part,
+)
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -31,7 +37,7 @@ from shared.web.command_request import begin_unit_of_work_for_reading, log_data_
 from shared.web.language import RequestLanguage
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["competitions"])
-CallReader = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.PAYMENTS]))]
+CallReader = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.PAYMENTS]))]
 
 
 @router.get("/sittings/{sitting}/points", summary="The agenda of a competition, with my own points")
@@ -102,7 +108,7 @@ async def list_calls(request: Request, caller: CallReader, language: RequestLang
         current
         for current in (await load_current_calls(work)).values()
         if (current.call.tenge or current.edition.procedure.scores)
-        and can_read(caller, CasePart.PAYMENTS, CaseScope(current.edition.procedure.provider.code))
+        and can_read_case_part(caller, CasePart.PAYMENTS, CaseScope(current.edition.procedure.provider.code))
     ]
     await work.prefetch_events((), [CallBudget.create_id(*current.key) for current in calls])
     return [
@@ -117,7 +123,7 @@ async def get_call_line(
 ) -> CallLineResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     current = await load_current_call(work, CallKey(f"{act}/{procedure}", call))
-    require_reader(caller, CasePart.PAYMENTS, CaseScope(current.edition.procedure.provider.code))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(current.edition.procedure.provider.code))
     response = await queries.load_call_waiting_list(work, current, language)
     await log_data_access(request, caller, [entry.application for entry in response.line])
     return response

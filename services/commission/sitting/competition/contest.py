@@ -25,8 +25,12 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem, KeptScore, Score
 from shared.case.award import is_grant_in_force
 from shared.case.case import Case
-from shared.case.competition import find_lot
-from shared.case.successors import calculate_added_sum, get_first_application, is_closed_for_successor
+from shared.case.competition import find_competition_lot
+from shared.case.successors import (
+    calculate_increase_over_earlier_grants,
+    get_original_application_id,
+    is_closed_after_successful_complaint,
+)
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -60,7 +64,7 @@ class Entry:
         held = self.case.registered.held
         if (
             is_grant_in_force(self.case)
-            or is_closed_for_successor(self.case)
+            or is_closed_after_successful_complaint(self.case)
             or (held and (held.is_in_force or not ended))
         ):
             return "won"
@@ -73,7 +77,7 @@ class Entry:
         covers.
         """
         held = self.case.registered.held
-        return Decimal(calculate_added_sum(self.case, held.sum) if held and held.sum else 0)
+        return Decimal(calculate_increase_over_earlier_grants(self.case, held.sum) if held and held.sum else 0)
 
     def get_sum(self, item: AgendaItem | None = None) -> str:
         """Return the sum in tenge that the application gets if it wins, or an empty string if the procedure grants no
@@ -117,8 +121,11 @@ class Entry:
     def build_competitor(self, score: Score, claim: Claim, item: AgendaItem | None = None) -> Competitor:
         case, amount = self.case, self.get_wanted_sum(item)
         first_number = next((earlier.number for earlier in case.registered.predecessors), case.registered.number)
-        needs = max(Decimal(calculate_added_sum(case, amount) if amount else 0) - self.assured_sum, Decimal(0))
-        lot = " ".join((find_lot(case) or "").casefold().split())
+        needs = max(
+            Decimal(calculate_increase_over_earlier_grants(case, amount) if amount else 0) - self.assured_sum,
+            Decimal(0),
+        )
+        lot = " ".join((find_competition_lot(case) or "").casefold().split())
         return Competitor(case.application, first_number, case.applied_at, score, needs, lot, claim)
 
 
@@ -190,7 +197,7 @@ async def load_contest(work: UnitOfWork, current: CurrentCall) -> Contest:
     chains: dict[UUID, list[Case]] = {}
     for case in sorted(await load_cases_of_call(work, current), key=lambda case: len(case.registered.predecessors)):
         if case.procedure.scores:
-            chains.setdefault(get_first_application(case), []).append(case)
+            chains.setdefault(get_original_application_id(case), []).append(case)
     entries = [Entry(chain[-1], (await _find_last_ranked(work, chain))[1]) for chain in chains.values()]
     return Contest(current, budget, {entry.case.application: entry for entry in entries})
 

@@ -7,7 +7,7 @@ from uuid import UUID
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem, Score
 from shared.case.case import Case
-from shared.case.competition import find_lot
+from shared.case.competition import find_competition_lot
 from shared.case.refusal_grounds import find_refusal_ground
 from shared.documents.values import to_bilingual_text
 from shared.texts.amounts import format_money
@@ -62,7 +62,7 @@ def _describe_row(case: Case, item: AgendaItem) -> dict[str, Any]:
     amount = item.sum or case.requested_amount
     return {
         "number": case.registered.number,
-        "lot": find_lot(case),
+        "lot": find_competition_lot(case),
         "points": _format_points(item.standing.score.rounded),
         "place": item.standing.place,
         "decision": "refused" if ground else "granted",

@@ -17,12 +17,12 @@ from services.commission.sitting.competition.handlers import find_obstacles_to_c
 from services.commission.sitting.competition.ranking import Placing
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem, Standing
-from shared.case.award import is_sum_granted
+from shared.case.award import is_money_grant_in_force
 from shared.case.case import Case
-from shared.case.competition import RankingGround, find_lot
+from shared.case.competition import RankingGround, find_competition_lot
 from shared.case.loading import load_case
 from shared.case.refusal_grounds import find_refusal_ground
-from shared.case.successors import calculate_added_sum
+from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
@@ -65,11 +65,11 @@ async def load_ranking(
     cases = await load_cases(work, [item.application for item in items] if is_shown else [])
     rows = [_build_row(contest, sitting, case, results.get(case.application), language) for case in cases]
     granted = sum(
-        Decimal(calculate_added_sum(case, row.sum))
+        Decimal(calculate_increase_over_earlier_grants(case, row.sum))
         for case, row in zip(cases, rows, strict=True)
         if row.outcome == "granted"
         and row.sum
-        and (not is_final or is_sum_granted(case) or _is_sum_kept(contest, case))
+        and (not is_final or is_money_grant_in_force(case) or _is_sum_kept(contest, case))
     )
     order = {application: (-standing.score.points, standing.place) for application, (standing, *_) in results.items()}
     available, is_pending = contest.calculate_money_for(items), bool(items and sitting.roll and not is_closed)
@@ -167,7 +167,7 @@ def _describe_case(case: Case, amount: str) -> dict[str, Any]:
         "number": case.registered.number,
         "applicant": case.corrected_fields.get("applicant.name", case.registered.applicant.name.text),
         "title": case.corrected_fields.get("project.title") or case.registered.project.title,
-        "lot": find_lot(case),
+        "lot": find_competition_lot(case),
         "sum": amount or None,
     }
 

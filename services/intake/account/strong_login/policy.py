@@ -26,7 +26,7 @@ async def load_offices_with_strong_login(work: UnitOfWork) -> RoleScopes:
     providers, such as operator.
     """
     policies = await load_policies(work)
-    if not policies.is_on_anywhere(Policy.STRONG_LOGIN):
+    if not policies.is_on_for_any_provider(Policy.STRONG_LOGIN):
         return set()
     scopes: RoleScopes = {None}
     for edition in await load_regulation_edition_contents(work.store):
