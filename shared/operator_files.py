@@ -83,7 +83,9 @@ def parse_operator_yaml(
             if (content := strict_yaml.load_yaml(text)) is None:  # An emptied file must not pass as having no entries.
                 message = "the file is empty; restore its content, or write [] for an empty list"
                 raise InvalidRegulation([RegulationFileFault(path, None, "", translate_message(message))])
-            return TypeAdapter(content_type).validate_python(content, context=strict_yaml.HANDWRITTEN_FILE)
+            return TypeAdapter(content_type).validate_python(
+                content, context=strict_yaml.HANDWRITTEN_FILE_VALIDATION_CONTEXT
+            )
     except ValidationError as error:
         locate = partial(build_regulation_file_fault, path, text)
         faults = [locate(loc, message) for loc, message in describe_validation_errors(error, describe)]

@@ -14,13 +14,13 @@ from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdo
 from dataclasses import dataclass, field
 from typing import Any, TextIO, cast
 
-TERMINAL_DELAY_SECONDS = 2.0
+DELAY_BEFORE_SHOWING_PROGRESS_SECONDS = 2.0
 """The progress line appears in a terminal once the command has printed nothing for this long."""
 LOG_INTERVAL_SECONDS = 15.0
 REDRAW_INTERVAL_SECONDS = 0.2
 BAR_WIDTH_COLUMNS = 12
 DEFAULT_TERMINAL_COLUMNS = 80
-ERASE_LINE = "\r\x1b[K"
+ERASE_LINE_SEQUENCE = "\r\x1b[K"
 
 
 @dataclass(eq=False)
@@ -82,13 +82,13 @@ class ProgressDisplay:
         with self.lock:
             self._under_way.remove(progress)
             if not self._under_way:
-                self._erase()
+                self._erase_progress_line()
 
     def write_output(self, stream: TextIO, text: str) -> int:
         """Erase the progress line and write the command's own output. The line returns once the output pauses."""
         with self.lock:
             if text:
-                self._erase()
+                self._erase_progress_line()
                 self._printed_at, self._is_line_unfinished = time.monotonic(), not text.endswith("\n")
             return stream.write(text)
 
@@ -96,8 +96,8 @@ class ProgressDisplay:
         if not self._under_way or self._is_line_unfinished:
             return
         progress, seconds, silence = self._under_way[-1], now - self._started_at, now - self._printed_at
-        if self.is_terminal and silence >= TERMINAL_DELAY_SECONDS:
-            self._write(ERASE_LINE + format_progress(progress, seconds, self._measure_columns()))
+        if self.is_terminal and silence >= DELAY_BEFORE_SHOWING_PROGRESS_SECONDS:
+            self._write(ERASE_LINE_SEQUENCE + format_progress(progress, seconds, self._measure_terminal_width()))
             self._is_drawn = True
         elif not self.is_terminal and silence >= LOG_INTERVAL_SECONDS and any(p.is_logged for p in self._under_way):
             self._write(f"{format_progress(progress, seconds)}\n")
@@ -112,15 +112,15 @@ class ProgressDisplay:
                     return
                 self.redraw(time.monotonic())
 
-    def _measure_columns(self) -> int:
+    def _measure_terminal_width(self) -> int:
         try:
             return os.get_terminal_size(self.stream.fileno()).columns or DEFAULT_TERMINAL_COLUMNS
         except OSError:
             return DEFAULT_TERMINAL_COLUMNS
 
-    def _erase(self) -> None:
+    def _erase_progress_line(self) -> None:
         if self._is_drawn:
-            self._write(ERASE_LINE)
+            self._write(ERASE_LINE_SEQUENCE)
             self._is_drawn = False
 
     def _write(self, text: str) -> None:
@@ -133,7 +133,7 @@ _display: ProgressDisplay | None = None
 
 
 @dataclass(eq=False)
-class _OutputBesideProgress:
+class _ProgressAwareOutputStream:
     """Wraps standard output or standard error, and erases the progress line before anything is printed."""
 
     stream: TextIO
@@ -172,8 +172,8 @@ def show_progress() -> Iterator[None]:
             _display = ProgressDisplay(sys.stderr, sys.stderr.isatty() and os.environ.get("TERM") != "dumb")
             restore.callback(_forget_display)
         if _display and _display.is_terminal:
-            restore.enter_context(redirect_stdout(cast("TextIO", _OutputBesideProgress(sys.stdout))))
-            restore.enter_context(redirect_stderr(cast("TextIO", _OutputBesideProgress(sys.stderr))))
+            restore.enter_context(redirect_stdout(cast("TextIO", _ProgressAwareOutputStream(sys.stdout))))
+            restore.enter_context(redirect_stderr(cast("TextIO", _ProgressAwareOutputStream(sys.stderr))))
         yield
 
 
@@ -182,7 +182,7 @@ def _forget_display() -> None:
     _display = None
 
 
-def _pause_display() -> None:
+def _pause_display_before_fork() -> None:
     """Take the display's lock before a fork.
 
     If its thread were writing, the child would inherit a stream lock that is never freed.
@@ -191,9 +191,11 @@ def _pause_display() -> None:
         _display.lock.acquire()
 
 
-def _resume_display() -> None:
+def _resume_display_after_fork() -> None:
     if _display:
         _display.lock.release()
 
 
-os.register_at_fork(before=_pause_display, after_in_parent=_resume_display, after_in_child=_forget_display)
+os.register_at_fork(
+    before=_pause_display_before_fork, after_in_parent=_resume_display_after_fork, after_in_child=_forget_display
+)

@@ -5,7 +5,7 @@ from ipaddress import ip_address
 import httpx
 
 
-def may_go_by_proxy(url: str) -> bool:
+def may_use_http_proxy(url: str) -> bool:
     """Return True if requests to this URL may use an HTTP proxy.
 
     Only encrypted requests to another machine may. A proxy could read the access token in an unencrypted request. A

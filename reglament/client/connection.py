@@ -14,7 +14,7 @@ import httpx
 from reglament.client.client import Answered, Client
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import find_data_folder, write_owner_only_file
-from shared.proxy import may_go_by_proxy
+from shared.proxy import may_use_http_proxy
 from shared.tls import allow_self_made_certificate_authority
 
 LOGIN = "login.json"
@@ -54,7 +54,7 @@ def opened(url: str, patience: float, read: float | None = None) -> httpx.AsyncC
     timeout = httpx.Timeout(patience, read=read or patience)
     ssl_context = allow_self_made_certificate_authority(httpx.create_ssl_context())
     try:
-        return httpx.AsyncClient(base_url=url, timeout=timeout, verify=ssl_context, trust_env=may_go_by_proxy(url))
+        return httpx.AsyncClient(base_url=url, timeout=timeout, verify=ssl_context, trust_env=may_use_http_proxy(url))
     except (ImportError, ValueError) as error:
         raise NotServing(f"the proxy set in the environment cannot be used: {error}") from None
 

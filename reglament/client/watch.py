@@ -12,7 +12,7 @@ from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed, InvalidHandshake
 
 from reglament.client.connection import application, connected, has_another, known
-from shared.proxy import may_go_by_proxy
+from shared.proxy import may_use_http_proxy
 from shared.tls import allow_self_made_certificate_authority
 
 TOKEN_OVER = 4401
@@ -55,7 +55,7 @@ async def watch(number: str, seen: Callable[[dict[str, Any]], None]) -> None:
 def _open_socket(address: str) -> connect:
     uses_tls = address.startswith("wss:")
     ssl_context = allow_self_made_certificate_authority(ssl.create_default_context()) if uses_tls else None
-    return connect(address, ssl=ssl_context, proxy=True if may_go_by_proxy(address) else None)
+    return connect(address, ssl=ssl_context, proxy=True if may_use_http_proxy(address) else None)
 
 
 def _build_socket_url() -> str:

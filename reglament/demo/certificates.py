@@ -11,7 +11,7 @@ from asn1crypto import algos, cms, core, keys, ocsp, tsp, x509
 
 from shared.eds import gost
 from shared.eds.certificates import GOST_HASH_OID, GOST_KEY_OID, Certificate
-from shared.eds.der import SEQUENCE_TAG, SET_TAG, encode_der, get_original_bytes
+from shared.eds.der import SEQUENCE_TAG, SET_TAG, encode_der, get_original_der_bytes
 from shared.eds.streebog import compute_streebog_hash
 from shared.identity.digests import compute_keyed_digest
 
@@ -153,7 +153,7 @@ class CertificateWithKey:
             kind = cms.CMSAttributeType("signature_time_stamp_token").dump()
             token = encode_der(SET_TAG, time_stamping_service.build_time_stamp(signature_value, at))
             unsigned_attributes = encode_der(CONTEXT_SPECIFIC_1_TAG, encode_der(SEQUENCE_TAG, kind, token))
-        issuer_name = get_original_bytes(self.certificate.parsed_certificate.issuer)
+        issuer_name = get_original_der_bytes(self.certificate.parsed_certificate.issuer)
         return encode_der(
             SEQUENCE_TAG,
             cms.CMSVersion("v1").dump(),
@@ -229,7 +229,10 @@ def _build_certificate(
 ) -> Certificate:
     since, until = (x509.Time({"utc_time": at}) for at in validity)
     serial = int(
-        hashlib.sha256(repr((subject, validity, get_original_bytes(key.public_key_info))).encode()).hexdigest()[:30], 16
+        hashlib.sha256(repr((subject, validity, get_original_der_bytes(key.public_key_info))).encode()).hexdigest()[
+            :30
+        ],
+        16,
     )
     extensions = _build_certificate_extensions(usage, purposes, marker_extensions)
     body = x509.TbsCertificate(

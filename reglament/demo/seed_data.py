@@ -47,7 +47,7 @@ def list_provider_codes(edition: RegulationEdition) -> list[str]:
 
     A demo user may apply at any of them.
     """
-    return [edition.procedure.provider.code, *edition.act.list_office_role_scopes()]
+    return [edition.procedure.provider.code, *edition.act.list_role_scopes_of_offices()]
 
 
 async def ensure_demo_budgets_exist(operator: Client, edition: RegulationEdition, day: datetime) -> None:

@@ -36,7 +36,7 @@ from services.notification.settings import check_mail_settings
 from services.portal.main import create_http_client
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
-from shared.identity.digests import derive_portal_key
+from shared.identity.digests import derive_portal_signing_key
 from shared.identity.source_address import SourceAddressMiddleware
 from shared.kernel.node import ServiceNode
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
@@ -162,7 +162,9 @@ async def run_gateway(settings: Settings) -> None:
             NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app(clock, settings, proxy.find_unready_services, operator)
         )
         router = PrefixRouter(add_cors({**proxy.api_proxies_by_prefix, **own}), proxy.portal_proxy)
-        await _serve_http(settings, SourceAddressMiddleware(router, derive_portal_key(settings.secret).encode()))
+        await _serve_http(
+            settings, SourceAddressMiddleware(router, derive_portal_signing_key(settings.secret).encode())
+        )
 
 
 async def run_portal(settings: Settings) -> None:

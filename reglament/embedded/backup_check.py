@@ -26,7 +26,7 @@ from reglament.storage.restore import find_restorable_dumps, restore_databases, 
 from shared.calendar.clock import SystemClock
 from shared.contracts.services import SERVICES
 from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS, ConsistencyProblem
-from shared.kernel.checks.signed_documents import find_missing_documents
+from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.rebuild import ensure_read_model_built
@@ -106,7 +106,7 @@ async def _find_restored_data_problems(node: ServiceNode) -> AsyncIterator[Consi
             yield problem
     place: str | None = ""
     while place is not None:
-        problems, place = await find_missing_documents(node.store, node.vault, place, ROWS_PER_PAGE)
+        problems, place = await find_documents_with_missing_file(node.store, node.vault, place, ROWS_PER_PAGE)
         for problem in problems:
             yield problem
     for projector in node.read_model_projectors:

@@ -25,7 +25,7 @@ from reglament.interpreter import tune_interpreter_after_startup
 from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres
 from reglament.storage.home import InstallationHome
 from reglament.storage.log_files import LogRotator
-from shared.kernel.runtime.disk_space import HOME_DISK
+from shared.kernel.runtime.disk_space import HOME_DISK_MONITOR
 from shared.progress import track_progress
 from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import log, log_to_file
@@ -48,7 +48,7 @@ def serve_installation(
     KafkaUnavailable, ServerStartFailed, RequirementsNotMet or InstallationHomeUnusable.
     """
     log_to_file(home.path / "reglament.log")
-    HOME_DISK.watch(home.path)
+    HOME_DISK_MONITOR.watch(home.path)
     stop_on_sigterm()
     raise_open_file_limit()
     if owner := find_home_owner(home.path):
@@ -126,7 +126,7 @@ async def _restart_dead_servers(servers: Sequence[EmbeddedPostgres | LocalKafkaB
     while True:
         await asyncio.sleep(SERVER_CHECK_INTERVAL_SECONDS)
         logs.rotate_logs_if_due(time.monotonic())
-        HOME_DISK.report_change()
+        HOME_DISK_MONITOR.alert_if_disk_state_changed()
         for server in servers:
             if not server.is_running:
                 log("server-died", server=type(server).__name__)

@@ -177,7 +177,7 @@ def _check_loaded_revocation_list(source: "RevocationListSource", base: "Revocat
     term = f"from {found.this_update:%d.%m.%Y %H:%M} to {found.next_update:%d.%m.%Y %H:%M} UTC"
     if not found.is_current_at(datetime.now(UTC)):
         return False, f"it is valid only {term}"
-    if source.is_delta and base.latest and not base.latest.is_continued_by(found):
+    if source.is_delta and base.latest and not base.latest.is_compatible_with_delta_list(found):
         return False, "it does not continue the `base` list"
     is_slow = found.issuer.uses_gost_algorithm and not source.is_delta and load_nettle_library() is None
     advice = "; install the Nettle library (libnettle8), or each new list takes 2 seconds per MB" if is_slow else ""

@@ -46,7 +46,7 @@ from reglament.storage.log_files import LogRotator
 from services.notification.settings import check_mail_settings
 from shared.eds.trust import load_trust_config
 from shared.environment import ConfigurationError
-from shared.kernel.runtime.disk_space import HOME_DISK
+from shared.kernel.runtime.disk_space import HOME_DISK_MONITOR
 from shared.procedure.editions import InvalidRegulation
 from shared.progress import track_progress
 from shared.telemetry.log import log_to_file
@@ -149,7 +149,7 @@ def _start_stack(
     with preload_service_code():
         servers.start()
     log_to_file(home.path / "stack.log")
-    HOME_DISK.watch(home.path)
+    HOME_DISK_MONITOR.watch(home.path)
     exit_stack.callback(home.delete_running_server_info)
     stack_variables = {**build_compose_variables(home), **servers.compose_variables, "PORTAL_INTERFACE": url}
     supervisor = Supervisor(
@@ -188,7 +188,7 @@ def build_compose_variables(home: InstallationHome) -> dict[str, str]:
 
 
 def _run_supervisor_iteration(servers: LocalServers, supervisor: Supervisor) -> None:
-    HOME_DISK.report_change()
+    HOME_DISK_MONITOR.alert_if_disk_state_changed()
     supervisor.run_iteration()
     servers.restart_dead_servers(time.monotonic())
     time.sleep(SUPERVISOR_LOOP_INTERVAL_SECONDS)

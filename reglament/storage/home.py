@@ -12,7 +12,7 @@ from time import time
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
 from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder, write_owner_only_file
-from shared.identity.digests import derive_portal_key
+from shared.identity.digests import derive_portal_signing_key
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key
@@ -94,7 +94,7 @@ class InstallationHome:
 
         It is the same in single-process and distributed mode.
         """
-        return derive_portal_key(self.secret)
+        return derive_portal_signing_key(self.secret)
 
     def issue_operator_token(self, lifetime: timedelta = OPERATOR_TOKEN_LIFETIME) -> str:
         """Issue an operator and auditor token for the local command line."""

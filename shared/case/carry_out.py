@@ -24,7 +24,7 @@ from shared.contracts.money import GrantResumed
 from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import PaymentTimeLimit
-from shared.procedure.general_law import CarryOutRule, find_carry_out_rule
+from shared.procedure.general_law import CarryOutRule, find_rule_for_carrying_out_decision
 
 EVENT_TYPES_AFFECTING_PAYMENT_HOLD = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
 """The latest event of these types says whether a payment is held because the recipient has no usable bank account."""
@@ -85,7 +85,9 @@ async def is_late_payment_escalated(work: UnitOfWork, case: Case, at: datetime) 
 def _find_payment_time_limit_rule(case: Case, day: date) -> PaymentTimeLimit | CarryOutRule | None:
     """Return the time limit for paying what was granted on this day: the act's own, or else the general law's."""
     gives = case.procedure.gives
-    return (gives.carry_out or find_carry_out_rule(day)) if gives and not case.procedure.people else None
+    return (
+        (gives.carry_out or find_rule_for_carrying_out_decision(day)) if gives and not case.procedure.people else None
+    )
 
 
 def find_payment_deadline(case: Case) -> PaymentDeadline | None:

@@ -186,7 +186,7 @@ class Case:
         official must hold the step's role there.
         """
         if step.fixed_office_code:
-            return self.edition.act.get_office_role_scope(step.fixed_office_code, self.registered.unit)
+            return self.edition.act.get_role_scope_for_office(step.fixed_office_code, self.registered.unit)
         return (self.registered.received_by if step.office else None) or self.registered.provider
 
     def get_step_performer(self, step: ProcedureStep) -> str:

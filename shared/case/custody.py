@@ -35,7 +35,9 @@ def _find_next_responsible_service(
 
     An `outcome` of None means that this step was skipped too.
     """
-    for awaited_outcome, service, other_prerequisites, next_step in procedure.next_responsible_services.get(step, ()):
+    for awaited_outcome, service, other_prerequisites, next_step in procedure.services_responsible_after_step.get(
+        step, ()
+    ):
         if awaited_outcome not in (None, outcome) or not all(
             _is_prerequisite_met(procedure, events, a, event) for a in other_prerequisites
         ):

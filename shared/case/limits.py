@@ -16,7 +16,7 @@ from shared.case.progress import OpenStep, StepEvaluator, is_step_unreachable
 from shared.case.total_deadline import get_overall_case_deadline
 from shared.identity.roles import Role
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, TrilingualName
-from shared.procedure.kinds import DEADLINE_BESIDE_STEPS_CODES
+from shared.procedure.kinds import CODES_OF_DEADLINES_WITHOUT_STEP
 from shared.texts.texts import load_display_names
 
 OVERALL_TIME_LIMIT_CODE = "total"
@@ -95,7 +95,7 @@ def list_time_limits_without_open_step(case: Case, limits: Iterable[TimeLimit]) 
 
 def get_time_limit_title(procedure: Procedure, action: str) -> TrilingualName:
     """Return the title of the action that a time limit is for, or the name of a limit that belongs to no action."""
-    if action in DEADLINE_BESIDE_STEPS_CODES:
+    if action in CODES_OF_DEADLINES_WITHOUT_STEP:
         return TrilingualName(**load_display_names("deadlines")[action].model_dump())
     titles = (prescribed.title for prescribed in procedure.actions if prescribed.code == action)
     return next(titles, None) or TrilingualName(**load_display_names("register")[OVERALL_TIME_LIMIT_CODE].model_dump())

@@ -38,7 +38,7 @@ async def load_kinds_of_deciding_bodies(store: EventStore, provider: str) -> set
     editions = await load_regulation_edition_contents(store)
     procedures, offices = (
         [e.procedure for e in editions],
-        {office for e in editions for office in e.act.list_office_role_scopes()},
+        {office for e in editions for office in e.act.list_role_scopes_of_offices()},
     )
     if not procedures:
         raise ProcedureStepNotOpenYet
@@ -58,7 +58,9 @@ def build_provider_and_office_titles(editions: Iterable[RegulationEdition]) -> d
         title_by_scope[edition.procedure.provider.code] = get_display_names(edition).provider
         for code, office in act.offices.items():
             title_by_scope |= {
-                act.get_office_role_scope(code, unit): _join_office_and_settlement_titles(office.title, act.units[unit])
+                act.get_role_scope_for_office(code, unit): _join_office_and_settlement_titles(
+                    office.title, act.units[unit]
+                )
                 for unit in act.units
                 if office.per_unit
             }

@@ -15,7 +15,7 @@ from shared.case.refusals import (
 )
 from shared.case.reports import collect_reports
 from shared.procedure.format import LegalGroundForRefusal, Procedure, StepPrecondition
-from shared.procedure.general_law import list_general_grounds
+from shared.procedure.general_law import list_general_refusal_grounds
 from shared.refusal import Refused
 from shared.texts.languages import Language
 
@@ -29,7 +29,7 @@ def list_refusal_grounds(procedure: Procedure, day: date) -> list[LegalGroundFor
     return [
         *procedure.refusal_grounds,
         *(ground for ground in list_competition_refusal_grounds(procedure) if ground.code not in own_codes),
-        *(ground for ground in list_general_grounds(day) if ground.code not in own_codes),
+        *(ground for ground in list_general_refusal_grounds(day) if ground.code not in own_codes),
     ]
 
 

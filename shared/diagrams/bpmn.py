@@ -11,20 +11,20 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 from shared.diagrams.content import TextLine
 from shared.diagrams.layout import Layout, PlacedEdge, PlacedNode, Rectangle, lay_out_diagram
 from shared.diagrams.model import Diagram, NodeKind
-from shared.diagrams.outline import list_node_facts
+from shared.diagrams.outline import describe_node_in_sentences
 from shared.diagrams.shapes import add_element
 from shared.diagrams.text import clean_text
 
-NAMESPACES = {
+BPMN_XML_NAMESPACES = {
     "xmlns": "http://www.omg.org/spec/BPMN/20100524/MODEL",
     "xmlns:bpmndi": "http://www.omg.org/spec/BPMN/20100524/DI",
     "xmlns:dc": "http://www.omg.org/spec/DD/20100524/DC",
     "xmlns:di": "http://www.omg.org/spec/DD/20100524/DI",
 }
-POOL_TITLE_PX = 30
-LABEL_SLACK_PX = 8
+POOL_TITLE_HEIGHT_PX = 30
+LABEL_EXTRA_WIDTH_PX = 8
 """Extra width on each side of a label, because BPMN editors wrap it again in their own font, which may be wider."""
-TAGS_BY_KIND: dict[NodeKind, tuple[str, ...]] = {
+BPMN_TAGS_BY_NODE_KIND: dict[NodeKind, tuple[str, ...]] = {
     "start": ("startEvent",),
     "message-start": ("startEvent", "messageEventDefinition"),
     "action": ("task",),
@@ -44,7 +44,7 @@ TAGS_BY_KIND: dict[NodeKind, tuple[str, ...]] = {
 
 def render_bpmn(diagram: Diagram) -> str:
     layout = lay_out_diagram(diagram)
-    root = Element("definitions", NAMESPACES, id="definitions", targetNamespace="urn:reglament:diagrams")
+    root = Element("definitions", BPMN_XML_NAMESPACES, id="definitions", targetNamespace="urn:reglament:diagrams")
     collaboration = add_element(root, "collaboration", id="collaboration", name=clean_text(diagram.title))
     notes = (f"{note.number}. {note.text}" for note in diagram.contradictions)
     _add_documentation(collaboration, [diagram.official_name, diagram.act, diagram.total, *notes])
@@ -58,7 +58,7 @@ def render_bpmn(diagram: Diagram) -> str:
     columns = {placed.node.code: placed.column for placed in layout.nodes}
     for number, edge in enumerate(layout.edges, 1):
         parent = collaboration if edge.edge.is_message else processes[columns[edge.edge.source]]
-        _add_flow(f"flow_{number}", edge, parent, plane)
+        _add_sequence_or_message_flow(f"flow_{number}", edge, parent, plane)
     indent(root)
     return f'<?xml version="1.0" encoding="UTF-8"?>\n{tostring(root, encoding="unicode")}\n'
 
@@ -72,7 +72,7 @@ def _add_pool(code: str, name: str, bounds: Rectangle, collaboration: Element, p
 
 def _add_pool_with_lanes(diagram: Diagram, layout: Layout, collaboration: Element, plane: Element) -> list[Element]:
     """Add one BPMN pool with a lane per actor. Return the pool's `process` element once for each lane."""
-    bounds = Rectangle(0, -POOL_TITLE_PX, layout.width, layout.height + POOL_TITLE_PX)
+    bounds = Rectangle(0, -POOL_TITLE_HEIGHT_PX, layout.width, layout.height + POOL_TITLE_HEIGHT_PX)
     process = _add_pool("service", diagram.service, bounds, collaboration, plane)
     lane_set = add_element(process, "laneSet", id="lanes")
     for column, placed in enumerate(layout.lanes):
@@ -95,17 +95,17 @@ def _add_documentation(parent: Element, lines: Sequence[str]) -> None:
 
 def _add_node(diagram: Diagram, placed: PlacedNode, process: Element, plane: Element) -> None:
     node = placed.node
-    tag, *definitions = TAGS_BY_KIND[node.kind]
+    tag, *definitions = BPMN_TAGS_BY_NODE_KIND[node.kind]
     name = "\n".join(clean_text(line) for line in (node.full_title, *node.time_limits, node.source) if line)
     element = add_element(process, tag, id=f"node_{node.code}", name=name or None)
-    _add_documentation(element, list_node_facts(diagram, node))
+    _add_documentation(element, describe_node_in_sentences(diagram, node))
     element.extend([Element(definition, id=f"event_{node.code}") for definition in definitions])
     shape = _add_shape(plane, f"node_{node.code}", placed.bounds)
     if tag != "task":
         _add_label(shape, placed.lines)
 
 
-def _add_flow(code: str, placed: PlacedEdge, parent: Element, plane: Element) -> None:
+def _add_sequence_or_message_flow(code: str, placed: PlacedEdge, parent: Element, plane: Element) -> None:
     edge, answer = placed.edge, placed.label.text if placed.label else None
     tag = "messageFlow" if edge.is_message else "sequenceFlow"
     flow = add_element(
@@ -121,17 +121,17 @@ def _add_flow(code: str, placed: PlacedEdge, parent: Element, plane: Element) ->
 
 def _add_shape(plane: Element, code: str, bounds: Rectangle) -> Element:
     shape = add_element(plane, "bpmndi:BPMNShape", id=f"shape_{code}", bpmnElement=code)
-    _add_bounds(shape, bounds)
+    _add_bounding_box(shape, bounds)
     return shape
 
 
-def _add_bounds(parent: Element, bounds: Rectangle) -> None:
+def _add_bounding_box(parent: Element, bounds: Rectangle) -> None:
     add_element(parent, "dc:Bounds", x=bounds.x, y=bounds.y, width=bounds.width, height=bounds.height)
 
 
 def _add_label(parent: Element, lines: Sequence[TextLine]) -> None:
     if lines:
-        left = min(line.x for line in lines) - LABEL_SLACK_PX
-        right = max(line.x + line.width for line in lines) + LABEL_SLACK_PX
+        left = min(line.x for line in lines) - LABEL_EXTRA_WIDTH_PX
+        right = max(line.x + line.width for line in lines) + LABEL_EXTRA_WIDTH_PX
         bounds = Rectangle(left, lines[0].y, right - left, lines[-1].bottom - lines[0].y)
-        _add_bounds(SubElement(parent, "bpmndi:BPMNLabel"), bounds)
+        _add_bounding_box(SubElement(parent, "bpmndi:BPMNLabel"), bounds)

@@ -1,7 +1,7 @@
 """Builds a procedure's diagram from the regulation data that the services run, so that it always shows the real process."""
 
 from shared.diagrams.contradictions import mark_contradictions
-from shared.diagrams.directory import DirectoryBuilder
+from shared.diagrams.directory import ActionDiagramBuilder
 from shared.diagrams.interaction import build_interaction_graph
 from shared.diagrams.model import DIAGRAM_KINDS, Diagram, DiagramKind, translate
 from shared.diagrams.order import sort_nodes_for_reading
@@ -19,8 +19,8 @@ def build_diagram(edition: RegulationEdition, kind: DiagramKind, language: Langu
     """Build one of the diagrams that `list_diagram_kinds` returns."""
     procedure, act, names = edition.procedure, edition.act, get_display_names(edition)
     if kind == "directory":
-        builder = DirectoryBuilder(edition, language)
-        (lanes, nodes, edges), total = builder.build_graph(), builder.describe_total()
+        builder = ActionDiagramBuilder(edition, language)
+        (lanes, nodes, edges), total = builder.build_graph(), builder.describe_overall_time_limit()
     else:
         (lanes, nodes, edges), total = build_interaction_graph(procedure, language), ""
     nodes, contradictions = mark_contradictions(procedure, kind, sort_nodes_for_reading(nodes, edges), language)

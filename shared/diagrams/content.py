@@ -4,8 +4,17 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from shared.diagrams.marks import Mark
-from shared.diagrams.model import BOX_KINDS, Diagram, Node, format_number_list, translate
-from shared.diagrams.text import PLAIN, QUIET, STRONG, TITLE, TextStyle, measure_longest_word, measure_text, wrap_text
+from shared.diagrams.model import BOX_NODE_KINDS, Diagram, Node, format_number_list, translate
+from shared.diagrams.text import (
+    BOLD_TEXT_STYLE,
+    MUTED_TEXT_STYLE,
+    PLAIN_TEXT_STYLE,
+    TITLE_STYLE,
+    TextStyle,
+    measure_longest_word,
+    measure_text,
+    wrap_text,
+)
 
 ICON_INDENT_PX = 16
 PARAGRAPH_GAP_PX = 2
@@ -47,20 +56,20 @@ class TextLine:
 
 def iter_node_paragraphs(diagram: Diagram, node: Node, mark: Mark, *, names_lane: bool) -> Iterator[Paragraph]:
     if names_lane and node.steps:
-        yield Paragraph(diagram.get_lane_title(node), replace(STRONG, is_quiet=True))
+        yield Paragraph(diagram.get_lane_title(node), replace(BOLD_TEXT_STYLE, is_quiet=True))
     if node.number:
-        yield Paragraph(node.number, STRONG)
+        yield Paragraph(node.number, BOLD_TEXT_STYLE)
     if node.title:
-        yield Paragraph(node.title, TITLE if node.kind in BOX_KINDS and node.steps else PLAIN)
-    yield from (Paragraph(detail, QUIET) for detail in node.details)
-    yield from (Paragraph(limit, PLAIN, "time-limit") for limit in node.time_limits)
+        yield Paragraph(node.title, TITLE_STYLE if node.kind in BOX_NODE_KINDS and node.steps else PLAIN_TEXT_STYLE)
+    yield from (Paragraph(detail, MUTED_TEXT_STYLE) for detail in node.details)
+    yield from (Paragraph(limit, PLAIN_TEXT_STYLE, "time-limit") for limit in node.time_limits)
     if node.source:
-        yield Paragraph(node.source, QUIET)
+        yield Paragraph(node.source, MUTED_TEXT_STYLE)
     if node.contradictions:
-        yield Paragraph(format_number_list(node.contradictions), STRONG, "contradiction", is_badge=True)
+        yield Paragraph(format_number_list(node.contradictions), BOLD_TEXT_STYLE, "contradiction", is_badge=True)
     if mark.state:
-        yield Paragraph(translate(f"state-{mark.state}", diagram.language), STRONG, mark.state)
-    yield from (Paragraph(note, PLAIN) for note in mark.notes)
+        yield Paragraph(translate(f"state-{mark.state}", diagram.language), BOLD_TEXT_STYLE, mark.state)
+    yield from (Paragraph(note, PLAIN_TEXT_STYLE) for note in mark.notes)
 
 
 def measure_min_text_width(paragraphs: Sequence[Paragraph]) -> float:
@@ -87,9 +96,9 @@ def wrap_paragraphs(paragraphs: Sequence[Paragraph], width: float, *, is_centred
     return lines
 
 
-def measure_height(lines: Sequence[TextLine]) -> float:
+def measure_text_block_height(lines: Sequence[TextLine]) -> float:
     return lines[-1].bottom - lines[0].y if lines else 0
 
 
-def move_lines(lines: Sequence[TextLine], x: float, y: float) -> tuple[TextLine, ...]:
+def shift_text_lines(lines: Sequence[TextLine], x: float, y: float) -> tuple[TextLine, ...]:
     return tuple(TextLine(line.text, line.style, line.x + x, line.y + y, line.width, line.icon) for line in lines)

@@ -19,9 +19,9 @@ def mark_contradictions(
     are shown on the start node.
     """
     found = [
-        (_find_affected_node_indexes(procedure, contradiction, nodes), contradiction)
+        (_find_nodes_affected_by_contradiction(procedure, contradiction, nodes), contradiction)
         for contradiction in procedure.contradictions
-        if _concerns_portal(procedure, contradiction) == (kind == "interaction")
+        if _is_about_portal_workflow(procedure, contradiction) == (kind == "interaction")
     ]
     found.sort(key=lambda entry: min(entry[0], default=len(nodes)))
     marked = [
@@ -31,14 +31,14 @@ def mark_contradictions(
     return marked, [Contradiction(n, c.code, _describe_contradiction(c, language)) for n, (_, c) in enumerate(found, 1)]
 
 
-def _concerns_portal(procedure: Procedure, contradiction: LegalTextContradiction) -> bool:
+def _is_about_portal_workflow(procedure: Procedure, contradiction: LegalTextContradiction) -> bool:
     cited = {reading.paragraph for reading in contradiction.readings}
     return any(cited & {step.paragraph, step.paragraph.partition(".")[0]} for step in procedure.portal) or any(
         finding.startswith("portal-") for finding in contradiction.shows
     )
 
 
-def _find_affected_node_indexes(
+def _find_nodes_affected_by_contradiction(
     procedure: Procedure, contradiction: LegalTextContradiction, nodes: Sequence[Node]
 ) -> set[int]:
     """Return the first box for each subject of the contradiction's lint findings, or else for each cited paragraph."""
@@ -64,13 +64,17 @@ def _collect_node_references(procedure: Procedure, node: Node) -> set[str | None
 
 
 def _describe_contradiction(contradiction: LegalTextContradiction, language: Language) -> str:
-    in_use = [_quote_interpretation(r, language) for r in contradiction.readings if r.value == contradiction.in_use]
-    others = [_quote_interpretation(r, language) for r in contradiction.readings if r.value != contradiction.in_use]
+    in_use = [
+        _quote_legal_interpretation(r, language) for r in contradiction.readings if r.value == contradiction.in_use
+    ]
+    others = [
+        _quote_legal_interpretation(r, language) for r in contradiction.readings if r.value != contradiction.in_use
+    ]
     about = contradiction.about.text_by_language[language].rstrip(".")
     return translate("contradiction", language, about=about, in_use="; ".join(in_use), others="; ".join(others))
 
 
-def _quote_interpretation(reading: LegalTextInterpretation, language: Language) -> str:
+def _quote_legal_interpretation(reading: LegalTextInterpretation, language: Language) -> str:
     paragraph = reading.paragraph
     source = format_paragraph_reference(paragraph, language) if paragraph else translate("assumed", language)
     return translate("reading", language, says=reading.says.text_by_language[language].rstrip("."), source=source)

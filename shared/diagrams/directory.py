@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from shared.calendar.explanation import format_time_limit_in_language
-from shared.diagrams.flow import FlowBuilder, group_steps, reduce_preconditions
+from shared.diagrams.flow import FlowBuilder, drop_implied_preconditions, group_steps_into_boxes
 from shared.diagrams.model import Edge, Lane, Node, capitalise, translate
 from shared.identity.roles import Role
 from shared.procedure.act import RegulationEdition
@@ -28,7 +28,7 @@ SYSTEM_LANE = Role.SYSTEM.value
 
 
 @dataclass(frozen=True)
-class DirectoryBuilder:
+class ActionDiagramBuilder:
     """Builds the lanes, nodes and edges of one procedure's diagram of actions, with their texts in one language."""
 
     edition: RegulationEdition
@@ -36,34 +36,38 @@ class DirectoryBuilder:
 
     def build_graph(self) -> tuple[list[Lane], list[Node], list[Edge]]:
         procedure = self.edition.procedure
-        groups = group_steps(procedure)
-        boxes = [self._build_box(group, groups) for group in groups]
+        groups = group_steps_into_boxes(procedure)
+        boxes = [self._build_action_box(group, groups) for group in groups]
         first = next(box for box in boxes if not procedure.steps[box.code][1].after)
         start = Node("start_1", "start", first.lane, self._translate("start-list" if procedure.people else "start"))
-        ends = [self._build_end(number, end) for number, end in enumerate(procedure.ends, 1)]
-        flow = FlowBuilder(procedure, self._format_question, {node.code: node for node in (start, *boxes, *ends)})
+        ends = [self._build_end_node(number, end) for number, end in enumerate(procedure.ends, 1)]
+        flow = FlowBuilder(
+            procedure, self._format_yes_no_question, {node.code: node for node in (start, *boxes, *ends)}
+        )
         nodes, edges = flow.connect_nodes(start.code, [end.code for end in ends])
         actors = sorted(dict.fromkeys(box.lane for box in boxes if box.lane), key=lambda actor: actor == SYSTEM_LANE)
-        return [Lane(actor, capitalise(self._name_actor(actor))) for actor in actors], nodes, edges
+        return [Lane(actor, capitalise(self._get_actor_title(actor))) for actor in actors], nodes, edges
 
-    def describe_total(self) -> str:
+    def describe_overall_time_limit(self) -> str:
         if (total := self.edition.procedure.total) is None:
             return ""
-        limit = self._add_start_point(format_time_limit_in_language(total.term, self.language), total.runs_from)
-        return self._translate("total", limit=limit, source=self._format_paragraph(total.paragraph))
+        limit = self._add_start_point_to_time_limit_text(
+            format_time_limit_in_language(total.term, self.language), total.runs_from
+        )
+        return self._translate("total", limit=limit, source=self._format_legal_paragraph_reference(total.paragraph))
 
     def _translate(self, key: str, **params: object) -> str:
         return translate(key, self.language, **params)
 
-    def _format_paragraph(self, paragraph: str | None) -> str:
+    def _format_legal_paragraph_reference(self, paragraph: str | None) -> str:
         return format_paragraph_reference(paragraph, self.language) if paragraph else self._translate("assumed")
 
-    def _name_actor(self, actor: str) -> str:
+    def _get_actor_title(self, actor: str) -> str:
         if actor == SYSTEM_LANE:
             return self._translate("lane-system")
         return format_value_in_language(get_participant_title(self.edition, actor), self.language)
 
-    def _name_step(self, step: ProcedureStep) -> str:
+    def _get_localized_step_title(self, step: ProcedureStep) -> str:
         if step.kind == "notify" and get_possible_step_outcomes(self.edition.procedure, step) == {"refused"}:
             return self._translate("refusal-notice")
         titles = load_display_names("steps")
@@ -72,7 +76,7 @@ class DirectoryBuilder:
     def _get_action_number(self, step: str) -> int:
         return self.edition.procedure.actions.index(self.edition.procedure.steps[step][0]) + 1
 
-    def _build_box(self, group: Sequence[ProcedureStep], groups: Sequence[Sequence[ProcedureStep]]) -> Node:
+    def _build_action_box(self, group: Sequence[ProcedureStep], groups: Sequence[Sequence[ProcedureStep]]) -> Node:
         """Build a box. An action's first box has its title and time limit, and each later box names its own step."""
         step = group[0]
         action = self.edition.procedure.steps[step.code][0]
@@ -81,9 +85,11 @@ class DirectoryBuilder:
         if is_first:
             title = f"{number}. {format_value_in_language(action.title, self.language)}"
             continues = any(not part.automatic for part in parts[1:])
-            details = [self._translate("begins-with", step=self._name_step(step).lower())] if continues else []
+            details = (
+                [self._translate("begins-with", step=self._get_localized_step_title(step).lower())] if continues else []
+            )
         else:
-            title, details = self._name_step(step), [self._translate("part-of-action", number=number)]
+            title, details = self._get_localized_step_title(step), [self._translate("part-of-action", number=number)]
         if any(later.automatic for later in group[1:]):
             details.append(self._translate("applicant-is-told"))
         is_assumed = not is_first and step.assumed
@@ -96,7 +102,7 @@ class DirectoryBuilder:
             action=action.code,
             details=tuple(details),
             time_limits=tuple(self._describe_time_limits(action)) if is_first else (),
-            source=self._format_paragraph(
+            source=self._format_legal_paragraph_reference(
                 None if is_assumed else (not is_first and step.paragraph) or action.paragraph
             ),
         )
@@ -109,42 +115,50 @@ class DirectoryBuilder:
         for after, term, start in limits:
             if term and start:
                 text = format_time_limit_in_language(term, self.language)
-                text = text if self._is_usual_start(action, start) else self._add_start_point(text, start)
-                yield f"{self._name_outcome(after.outcome)}: {text}" if after and after.outcome else text
+                text = (
+                    text
+                    if self._starts_after_previous_action(action, start)
+                    else self._add_start_point_to_time_limit_text(text, start)
+                )
+                yield f"{self._get_step_outcome_title(after.outcome)}: {text}" if after and after.outcome else text
 
-    def _name_outcome(self, outcome: str) -> str:
+    def _get_step_outcome_title(self, outcome: str) -> str:
         is_office = outcome in self.edition.act.offices
-        return self._name_actor(outcome) if is_office else format_value_in_language(outcome, self.language, "outcomes")
+        return (
+            self._get_actor_title(outcome)
+            if is_office
+            else format_value_in_language(outcome, self.language, "outcomes")
+        )
 
-    def _is_usual_start(self, action: PrescribedAction, start: TimeLimitStartPoint) -> bool:
+    def _starts_after_previous_action(self, action: PrescribedAction, start: TimeLimitStartPoint) -> bool:
         """Return whether an action's time limit starts when the previous action ends.
 
         The diagram then omits the start.
         """
-        awaited = reduce_preconditions(self.edition.procedure, action.steps[0].after)
+        awaited = drop_implied_preconditions(self.edition.procedure, action.steps[0].after)
         if step := start.first or start.latest:
             return self._get_action_number(step) in {self._get_action_number(after.step) for after in awaited}
         return start.moment == "ready" or (start.moment == "receipt" and not awaited)
 
-    def _add_start_point(self, limit: str, start: TimeLimitStartPoint) -> str:
+    def _add_start_point_to_time_limit_text(self, limit: str, start: TimeLimitStartPoint) -> str:
         if step := start.first or start.latest:
             action = self.edition.procedure.steps[step][0]
             if action.steps[-1].code != step and not action.steps[-1].automatic:
                 return self._translate(
-                    "from-step", limit=limit, step=self._name_step(self.edition.procedure.steps[step][1])
+                    "from-step", limit=limit, step=self._get_localized_step_title(self.edition.procedure.steps[step][1])
                 )
             return self._translate("from-action", limit=limit, number=self._get_action_number(step))
         return self._translate(f"from-{start.moment}", limit=limit)
 
-    def _format_question(self, after: StepPrecondition) -> str:
+    def _format_yes_no_question(self, after: StepPrecondition) -> str:
         step = self.edition.procedure.steps[after.step][1]
         if isinstance(step.office, tuple) and after.outcome:
-            return self._translate("ask-office", office=self._name_actor(after.outcome))
+            return self._translate("ask-office", office=self._get_actor_title(after.outcome))
         return self._translate(
             "ask-brought" if (step.kind, after.outcome) == ("bring", "done") else f"ask-{after.outcome}"
         )
 
-    def _build_end(self, number: int, end: CaseEndingRule) -> Node:
+    def _build_end_node(self, number: int, end: CaseEndingRule) -> Node:
         is_issued = any(self.edition.procedure.steps[after.step][1].kind == "issue" for after in end.after)
         status = "contract-issued" if end.outcome == "contract" and is_issued else end.outcome
         title = format_value_in_language(status, self.language, "statuses")

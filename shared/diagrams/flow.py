@@ -11,7 +11,7 @@ Exit = tuple[str, Answer | None]
 """Where an edge leaves: a node's code, and the answer if the node is a question."""
 
 
-def reduce_preconditions(procedure: Procedure, awaited: Sequence[StepPrecondition]) -> list[StepPrecondition]:
+def drop_implied_preconditions(procedure: Procedure, awaited: Sequence[StepPrecondition]) -> list[StepPrecondition]:
     """Return the preconditions that no other one implies, because an arrow for an implied one would add nothing."""
 
     def implies(later: StepPrecondition, earlier: StepPrecondition) -> bool:
@@ -28,16 +28,16 @@ def reduce_preconditions(procedure: Procedure, awaited: Sequence[StepPreconditio
     return [a for a in dict.fromkeys(awaited) if not any(implies(other, a) for other in awaited)]
 
 
-def group_steps(procedure: Procedure) -> list[list[ProcedureStep]]:
+def group_steps_into_boxes(procedure: Procedure) -> list[list[ProcedureStep]]:
     """Group a procedure's steps into the diagram's boxes. Consecutive steps of one action share a box unless the flow branches.
 
     An automatic notice that is sent for every outcome shares the box of the step that it reports, so that the flow
     branches only once, after both.
     """
     steps = sorted((step for _, step in procedure.steps.values()), key=lambda s: len(procedure.preceding_steps[s.code]))
-    awaited = {step.code: reduce_preconditions(procedure, step.after) for step in steps}
+    awaited = {step.code: drop_implied_preconditions(procedure, step.after) for step in steps}
     uses = [a.step for after in awaited.values() for a in after]
-    uses += [a.step for end in procedure.ends for a in reduce_preconditions(procedure, end.after)]
+    uses += [a.step for end in procedure.ends for a in drop_implied_preconditions(procedure, end.after)]
     group_by_last_step: dict[str, list[ProcedureStep]] = {}
     for step in steps:
         after = awaited[step.code]
@@ -74,12 +74,14 @@ class FlowBuilder:
         """Return all nodes and edges. `ends` are the codes of the nodes of the procedure's ends, in their order."""
         boxes = [(node, self.procedure.steps[node.code][1]) for node in self.nodes.values() if node.steps]
         for box, step in boxes:
-            self._add_bypass(box, step.only)
+            self._add_bypass_around_optional_step(box, step.only)
         for box, step in boxes:
-            self._join(self._find_exits(step.after) or [(start, None)], self.entries[box.code])
+            self._join_branches_at_node(
+                self._find_exits_of_awaited_steps(step.after) or [(start, None)], self.entries[box.code]
+            )
         for code, end in zip(ends, self.procedure.ends, strict=True):
-            self._join(self._find_exits(end.after), code)
-        edges = self._drop_needless_merges(list(self._split_parallel_branches()))
+            self._join_branches_at_node(self._find_exits_of_awaited_steps(end.after), code)
+        edges = self._drop_needless_merge_nodes(list(self._split_parallel_branches()))
         return list(self.nodes.values()), edges
 
     def _add_node(self, kind: NodeKind, beside: str, title: str = "") -> str:
@@ -87,25 +89,27 @@ class FlowBuilder:
         self.nodes[code] = Node(code, kind, self.nodes[beside].lane, title)
         return code
 
-    def _link(self, source: Exit, target: str) -> None:
+    def _link_exit_to_node(self, source: Exit, target: str) -> None:
         self.targets.setdefault(source, []).append(target)
 
-    def _add_bypass(self, box: Node, conditions: Sequence[StepPrecondition]) -> None:
+    def _add_bypass_around_optional_step(self, box: Node, conditions: Sequence[StepPrecondition]) -> None:
         """Put a question before a box for each condition without which its step is skipped."""
         entry, last = box.code, self._add_node("merge", box.code) if conditions else box.code
         if conditions:
-            self._link((box.code, None), last)
+            self._link_exit_to_node((box.code, None), last)
         for condition in reversed(conditions):
             question = self._add_node("decision", box.code, self.ask(condition))
-            self._link((question, "yes"), entry)
-            self._link((question, "no"), last)
+            self._link_exit_to_node((question, "yes"), entry)
+            self._link_exit_to_node((question, "no"), last)
             entry = question
         self.entries[box.code], self.exits[box.code, None] = entry, (last, None)
 
-    def _find_exits(self, awaited: Sequence[StepPrecondition]) -> list[Exit]:
-        return list(dict.fromkeys(map(self._find_exit, reduce_preconditions(self.procedure, awaited))))
+    def _find_exits_of_awaited_steps(self, awaited: Sequence[StepPrecondition]) -> list[Exit]:
+        return list(
+            dict.fromkeys(map(self._find_exit_for_step_outcome, drop_implied_preconditions(self.procedure, awaited)))
+        )
 
-    def _find_exit(self, after: StepPrecondition) -> Exit:
+    def _find_exit_for_step_outcome(self, after: StepPrecondition) -> Exit:
         """Return the exit for this outcome of a step, and add the question that leads to it if there is none yet."""
         box = next(node.code for node in self.nodes.values() if after.step in node.steps)
         step = self.procedure.steps[after.step][1]
@@ -118,19 +122,19 @@ class FlowBuilder:
                 possible if len(possible) == 2 and after.outcome in possible and not step.only else [after.outcome]
             )
             question = self._add_node("decision", box, self.ask(StepPrecondition(step=step.code, outcome=outcomes[0])))
-            self._link(self.unanswered.get(box, self.exits[box, None]), question)
+            self._link_exit_to_node(self.unanswered.get(box, self.exits[box, None]), question)
             self.exits[box, outcomes[0]] = (question, "yes")
             self.unanswered[box] = (question, "no")
             self.exits.update({(box, other): (question, "no") for other in outcomes[1:]})
         return self.exits[box, after.outcome]
 
-    def _join(self, sources: Sequence[Exit], target: str) -> None:
+    def _join_branches_at_node(self, sources: Sequence[Exit], target: str) -> None:
         if len(sources) > 1:
             join = self._add_node("parallel", target if self.nodes[target].lane else sources[0][0])
-            self._link((join, None), target)
+            self._link_exit_to_node((join, None), target)
             target = join
         for source in sources:
-            self._link(source, target)
+            self._link_exit_to_node(source, target)
 
     def _split_parallel_branches(self) -> Iterator[Edge]:
         for (source, answer), targets in self.targets.items():
@@ -141,7 +145,7 @@ class FlowBuilder:
                 yield Edge(source, split, answer)
                 yield from (Edge(split, target) for target in targets)
 
-    def _drop_needless_merges(self, edges: list[Edge]) -> list[Edge]:
+    def _drop_needless_merge_nodes(self, edges: list[Edge]) -> list[Edge]:
         """Remove the merge nodes and connect their incoming edges to the next node.
 
         A merge before a parallel node stays, because the parallel node would otherwise seem to wait for all

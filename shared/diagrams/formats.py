@@ -5,7 +5,7 @@ from typing import Literal
 from shared.diagrams.bpmn import render_bpmn
 from shared.diagrams.build import build_diagram
 from shared.diagrams.model import DiagramKind
-from shared.diagrams.pdf import render_annex_pdf
+from shared.diagrams.pdf import render_diagram_as_pdf_annex
 from shared.diagrams.sheet import render_svg_sheet
 from shared.procedure.act import RegulationEdition
 from shared.texts.languages import Language
@@ -23,5 +23,5 @@ def render_diagram_file(
 ) -> bytes:
     diagram = build_diagram(edition, kind, language)
     if file_format == "pdf":
-        return render_annex_pdf(diagram, edition.act.adopted)
+        return render_diagram_as_pdf_annex(diagram, edition.act.adopted)
     return (render_bpmn if file_format == "bpmn" else render_svg_sheet)(diagram).encode()

@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass
 
-from shared.diagrams.model import BOX_KINDS, Diagram, Node
+from shared.diagrams.model import BOX_NODE_KINDS, Diagram, Node
 from shared.diagrams.order import find_main_path
 
-NARROW_TEXT_COLUMN = 2
+TEXT_COLUMN_IN_NARROW_LAYOUT = 2
 """In the layout for phones, column 0 holds the main path, column 1 the side branches, and this column only text."""
 
 
@@ -23,18 +23,18 @@ class Cell:
     ports: tuple[int, ...]
 
 
-def place_in_one_column(diagram: Diagram) -> dict[str, Cell]:
+def place_nodes_in_one_column(diagram: Diagram) -> dict[str, Cell]:
     """Give each node a row of its own, and indent the side branches so that the main line passes them."""
     main_line = find_main_path(diagram.nodes, diagram.edges)
     cells = {}
     for row, node in enumerate(diagram.nodes):
-        column, is_box = int(node.code not in main_line), node.kind in BOX_KINDS
-        ports = tuple(range(column, NARROW_TEXT_COLUMN)) if is_box else (column,)
-        cells[node.code] = Cell(row, column, NARROW_TEXT_COLUMN, ports)
+        column, is_box = int(node.code not in main_line), node.kind in BOX_NODE_KINDS
+        ports = tuple(range(column, TEXT_COLUMN_IN_NARROW_LAYOUT)) if is_box else (column,)
+        cells[node.code] = Cell(row, column, TEXT_COLUMN_IN_NARROW_LAYOUT, ports)
     return cells
 
 
-def place_in_lanes(diagram: Diagram) -> dict[str, Cell]:
+def place_nodes_in_lanes(diagram: Diagram) -> dict[str, Cell]:
     """Put each node into its lane's column, in the highest row that an edge from the previous node can reach unobstructed.
 
     An end node stays in the lane that leads to it, so that a refusal never seems to be another actor's.
@@ -50,7 +50,7 @@ def place_in_lanes(diagram: Diagram) -> dict[str, Cell]:
         if before:
             way = range(before.column + 1, column + 1) if column > before.column else range(column, before.column)
             row = max(row, before.row, *(free_rows[passed] for passed in way))
-            if row == before.row and _must_be_entered_from_above(diagram, node, column - before.column):
+            if row == before.row and _must_edge_enter_node_from_above(diagram, node, column - before.column):
                 row += 1
             for passed in (*way, before.column):
                 free_rows[passed] = max(free_rows[passed], row, before.row + 1)
@@ -59,7 +59,7 @@ def place_in_lanes(diagram: Diagram) -> dict[str, Cell]:
     return cells
 
 
-def _must_be_entered_from_above(diagram: Diagram, node: Node, direction: int) -> bool:
+def _must_edge_enter_node_from_above(diagram: Diagram, node: Node, direction: int) -> bool:
     """Return whether an edge must enter the node from above, because an outgoing branch needs the side that it would use."""
     lanes = [lane.code for lane in diagram.lanes]
     targets = {edge.target for edge in diagram.edges if edge.source == node.code}

@@ -10,7 +10,7 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import format_value_in_language
 
 NUMBERED_CODE_PATTERN = re.compile(r"[pc](\d+)")
-END_KIND_BY_OUTCOME: dict[str | None, NodeKind] = {"refusal": "error", "result": "message-end", None: "end"}
+END_NODE_KIND_BY_OUTCOME: dict[str | None, NodeKind] = {"refusal": "error", "result": "message-end", None: "end"}
 
 
 def build_interaction_graph(procedure: Procedure, language: Language) -> tuple[list[Lane], list[Node], list[Edge]]:
@@ -22,16 +22,16 @@ def build_interaction_graph(procedure: Procedure, language: Language) -> tuple[l
         if not step.after:
             nodes.append(Node(f"start_{number}", "message-start", step.where))
             edges.append(Edge(nodes[-1].code, step.code))
-        nodes.append(_build_box(step, language))
+        nodes.append(_build_portal_step_box(step, language))
         edges += [Edge(a.step, step.code, a.answer, system_by_step[a.step] != step.where) for a in step.after]
         if step.ends or not any(after.step == step.code for other in steps for after in other.after):
-            nodes.append(Node(f"end_{number}", END_KIND_BY_OUTCOME[step.ends], step.where))
+            nodes.append(Node(f"end_{number}", END_NODE_KIND_BY_OUTCOME[step.ends], step.where))
             edges.append(Edge(step.code, nodes[-1].code))
     systems = dict.fromkeys(system_by_step.values())
     return [Lane(system, translate(f"lane-{system}", language)) for system in systems], nodes, edges
 
 
-def _build_box(step: PortalStep, language: Language) -> Node:
+def _build_portal_step_box(step: PortalStep, language: Language) -> Node:
     title = format_value_in_language(step.title, language)
     numbered = NUMBERED_CODE_PATTERN.fullmatch(step.code)
     return Node(

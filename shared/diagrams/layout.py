@@ -12,30 +12,39 @@ from shared.diagrams.content import (
     Paragraph,
     TextLine,
     iter_node_paragraphs,
-    measure_height,
     measure_min_text_width,
-    move_lines,
+    measure_text_block_height,
+    shift_text_lines,
     wrap_paragraphs,
 )
-from shared.diagrams.grid import Cell, place_in_lanes, place_in_one_column
-from shared.diagrams.marks import Mark, Marks, select_mark
-from shared.diagrams.model import BOX_KINDS, QUESTION_KINDS, START_KINDS, Diagram, Edge, Lane, Node, translate
+from shared.diagrams.grid import Cell, place_nodes_in_lanes, place_nodes_in_one_column
+from shared.diagrams.marks import Mark, Marks, select_most_important_node_mark
+from shared.diagrams.model import (
+    BOX_NODE_KINDS,
+    QUESTION_NODE_KINDS,
+    START_NODE_KINDS,
+    Diagram,
+    Edge,
+    Lane,
+    Node,
+    translate,
+)
 from shared.diagrams.routing import GridPoint, Router, route_edges
-from shared.diagrams.stacking import Block, stack_blocks
-from shared.diagrams.text import STRONG, measure_text
+from shared.diagrams.stacking import Block, stack_blocks_vertically
+from shared.diagrams.text import BOLD_TEXT_STYLE, measure_text
 
 Point = tuple[float, float]
 Corners = dict[Edge, list[GridPoint]]
-NARROW_WIDTH_PX = 300
-NARROW_LINE_COLUMN_PX = 44
-WIDE_WIDTH_PX = 880
+NARROW_LAYOUT_WIDTH_PX = 300
+NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX = 44
+WIDE_LAYOUT_WIDTH_PX = 880
 MIN_COLUMN_PX, MAX_COLUMN_PX = 108, 240
 SQUARE_BOX_LINE_PX = 22
 """The average height of a line of text in a box, with padding. It is used to find the width that makes a box square."""
-PADDING_PX = 7
-QUESTION_TIP_PX = 10
+NODE_PADDING_PX = 7
+QUESTION_NODE_TIP_WIDTH_PX = 10
 """How far the pointed left and right sides of a question's hexagon stand out."""
-SYMBOL_PX = 28
+SYMBOL_SIZE_PX = 28
 LANE_MARGIN_PX = 9
 COLUMN_GAP_PX, ROW_GAP_PX, TRACK_GAP_PX, ANSWER_GAP_PX = 24, 22, 10, 42
 
@@ -104,54 +113,64 @@ class Columns:
     def total_width(self) -> float:
         return sum(self.gaps) + sum(self.widths)
 
-    def get_left(self, column: int) -> float:
+    def get_column_left_edge(self, column: int) -> float:
         return sum(self.gaps[: column + 1]) + sum(self.widths[:column])
 
-    def locate_line(self, line: int) -> float:
+    def get_x_of_grid_line(self, line: int) -> float:
         """Return the x in pixels of a vertical grid line.
 
         The lines that edges use between two columns are centred in the gap.
         """
         column, track = divmod(line, self.tracks + 1)
         if track == self.tracks:
-            return self.get_left(column) + self.widths[column] / 2
+            return self.get_column_left_edge(column) + self.widths[column] / 2
         used = [other for other in range(line - track, line - track + self.tracks) if other in self.used_lines]
-        return self.get_left(column) - self.gaps[column] / 2 + (used.index(line) - (len(used) - 1) / 2) * TRACK_GAP_PX
+        return (
+            self.get_column_left_edge(column)
+            - self.gaps[column] / 2
+            + (used.index(line) - (len(used) - 1) / 2) * TRACK_GAP_PX
+        )
 
 
-def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, width: int = WIDE_WIDTH_PX) -> Layout:
-    """Lay a diagram out in lanes, or in one column if `width` is NARROW_WIDTH_PX. Many lanes may exceed the width."""
-    narrow = width <= NARROW_WIDTH_PX
-    cells = place_in_one_column(diagram) if narrow else place_in_lanes(diagram)
+def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, width: int = WIDE_LAYOUT_WIDTH_PX) -> Layout:
+    """Lay a diagram out in lanes, or in one column if `width` is NARROW_LAYOUT_WIDTH_PX. Many lanes may exceed the width."""
+    narrow = width <= NARROW_LAYOUT_WIDTH_PX
+    cells = place_nodes_in_one_column(diagram) if narrow else place_nodes_in_lanes(diagram)
     router = route_edges(tuple(cells.items()), diagram.edges)
-    corners = {edge: _list_corners(route) for edge, route in router.routes.items()}
-    mark = {node.code: select_mark(node, marks) for node in diagram.nodes}
+    corners = {edge: _list_route_corners(route) for edge, route in router.routes.items()}
+    mark = {node.code: select_most_important_node_mark(node, marks) for node in diagram.nodes}
     texts = {n.code: list(iter_node_paragraphs(diagram, n, mark[n.code], names_lane=narrow)) for n in diagram.nodes}
-    columns = _size_narrow_columns(router, corners) if narrow else _size_lanes(diagram, texts, router, corners, width)
+    columns = (
+        _size_columns_of_narrow_layout(router, corners)
+        if narrow
+        else _calculate_lane_widths(diagram, texts, router, corners, width)
+    )
     lanes = [] if narrow else _place_lanes(diagram, columns, corners)
-    header = max((measure_height(lane.lines) + 2 * PADDING_PX for lane in lanes), default=0)
-    level = [_size_node(n, mark[n.code], texts[n.code], cells[n.code], columns) for n in diagram.nodes]
-    ys, height = stack_blocks(_list_blocks(level, router, corners), header)
-    nodes = {placed.node.code: _move_down(placed, ys[router.locate_node(placed.node.code)]) for placed in level}
+    header = max((measure_text_block_height(lane.lines) + 2 * NODE_PADDING_PX for lane in lanes), default=0)
+    level = [_calculate_node_size(n, mark[n.code], texts[n.code], cells[n.code], columns) for n in diagram.nodes]
+    ys, height = stack_blocks_vertically(_list_blocks_to_stack(level, router, corners), header)
+    nodes = {placed.node.code: _move_node_down(placed, ys[router.locate_node(placed.node.code)]) for placed in level}
     edges = [
-        _place_edge(diagram, edge, [(columns.locate_line(x), ys[x, y]) for x, y in corners[edge]], nodes, lanes)
+        _place_edge(diagram, edge, [(columns.get_x_of_grid_line(x), ys[x, y]) for x, y in corners[edge]], nodes, lanes)
         for edge in diagram.edges
     ]
     lanes = [
         PlacedLane(
-            p.lane, replace(p.bounds, height=height), move_lines(p.lines, 0, (header - measure_height(p.lines)) / 2)
+            p.lane,
+            replace(p.bounds, height=height),
+            shift_text_lines(p.lines, 0, (header - measure_text_block_height(p.lines)) / 2),
         )
         for p in lanes
     ]
     return Layout(columns.total_width, height, header, tuple(lanes), tuple(nodes.values()), tuple(edges))
 
 
-def _list_corners(route: Sequence[GridPoint]) -> list[GridPoint]:
+def _list_route_corners(route: Sequence[GridPoint]) -> list[GridPoint]:
     bends = [b for a, b, c in zip(route, route[1:], route[2:], strict=False) if a[0] != c[0] and a[1] != c[1]]
     return [route[0], *bends, route[-1]]
 
 
-def _widen_gaps(router: Router, corners: Corners, gaps: list[float]) -> tuple[list[float], set[int]]:
+def _widen_gaps_between_columns(router: Router, corners: Corners, gaps: list[float]) -> tuple[list[float], set[int]]:
     """Widen the gaps between columns to fit the edges and their "yes" and "no" labels.
 
     Also return the x positions in the routing grid at which some edge has a corner.
@@ -169,13 +188,18 @@ def _widen_gaps(router: Router, corners: Corners, gaps: list[float]) -> tuple[li
     return [gap + max(count - 1, 0) * TRACK_GAP_PX for gap, count in zip(gaps, tracks, strict=True)], used
 
 
-def _size_narrow_columns(router: Router, corners: Corners) -> Columns:
-    gaps, used = _widen_gaps(router, corners, [2, 0, 0, 2])
-    rest = max(NARROW_WIDTH_PX - sum(gaps) - 2 * NARROW_LINE_COLUMN_PX, MIN_COLUMN_PX - NARROW_LINE_COLUMN_PX)
-    return Columns(gaps, [NARROW_LINE_COLUMN_PX, NARROW_LINE_COLUMN_PX, rest], used, router.tracks)
+def _size_columns_of_narrow_layout(router: Router, corners: Corners) -> Columns:
+    gaps, used = _widen_gaps_between_columns(router, corners, [2, 0, 0, 2])
+    rest = max(
+        NARROW_LAYOUT_WIDTH_PX - sum(gaps) - 2 * NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX,
+        MIN_COLUMN_PX - NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX,
+    )
+    return Columns(
+        gaps, [NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX, NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX, rest], used, router.tracks
+    )
 
 
-def _size_lanes(
+def _calculate_lane_widths(
     diagram: Diagram, texts: dict[str, list[Paragraph]], router: Router, corners: Corners, width: int
 ) -> Columns:
     """Return the widths of the lanes.
@@ -183,12 +207,16 @@ def _size_lanes(
     Each fits its longest word and fullest box, and spare width goes to those with most text.
     """
     count = len(diagram.lanes)
-    gaps, used = _widen_gaps(router, corners, [LANE_MARGIN_PX, *[COLUMN_GAP_PX] * (count - 1), LANE_MARGIN_PX])
-    needs = [max(MIN_COLUMN_PX, measure_min_text_width([Paragraph(lane.title, STRONG)])) for lane in diagram.lanes]
+    gaps, used = _widen_gaps_between_columns(
+        router, corners, [LANE_MARGIN_PX, *[COLUMN_GAP_PX] * (count - 1), LANE_MARGIN_PX]
+    )
+    needs = [
+        max(MIN_COLUMN_PX, measure_min_text_width([Paragraph(lane.title, BOLD_TEXT_STYLE)])) for lane in diagram.lanes
+    ]
     lengths = [1.0] * count
     for node in diagram.nodes:
         column = router.cells[node.code].column
-        needs[column] = max(needs[column], measure_min_text_width(texts[node.code]) + 2 * _get_padding(node))
+        needs[column] = max(needs[column], measure_min_text_width(texts[node.code]) + 2 * _get_node_padding(node))
         lengths[column] = max(lengths[column], sum(measure_text(p.text, p.style) for p in texts[node.code]))
     squares = [sqrt(length * SQUARE_BOX_LINE_PX) for length in lengths]
     sizes = [min(2 * ceil(max(pair) / 2), MAX_COLUMN_PX) for pair in zip(needs, squares, strict=True)]
@@ -198,8 +226,8 @@ def _size_lanes(
     return Columns(gaps, sizes, used, router.tracks)
 
 
-def _list_blocks(nodes: Sequence[PlacedNode], router: Router, corners: Corners) -> Iterator[Block]:
-    """Yield the space that each node and each horizontal piece of an edge occupies, for `stack_blocks`."""
+def _list_blocks_to_stack(nodes: Sequence[PlacedNode], router: Router, corners: Corners) -> Iterator[Block]:
+    """Yield the space that each node and each horizontal piece of an edge occupies, for `stack_blocks_vertically`."""
     answers_below = {edge.source for edge, (start, bend, *_) in corners.items() if edge.answer and start[0] == bend[0]}
     for placed in nodes:
         code = placed.node.code
@@ -211,8 +239,8 @@ def _list_blocks(nodes: Sequence[PlacedNode], router: Router, corners: Corners) 
     for edge, points in corners.items():
         for number, ((x1, y1), (x2, y2)) in enumerate(pairwise(points)):
             if y1 == y2:
-                above = ROW_GAP_PX if edge.answer and not number else PADDING_PX
-                yield Block(y1, min(x1, x2), max(x1, x2), above, PADDING_PX)
+                above = ROW_GAP_PX if edge.answer and not number else NODE_PADDING_PX
+                yield Block(y1, min(x1, x2), max(x1, x2), above, NODE_PADDING_PX)
 
 
 def _place_lanes(diagram: Diagram, columns: Columns, corners: Corners) -> list[PlacedLane]:
@@ -224,66 +252,81 @@ def _place_lanes(diagram: Diagram, columns: Columns, corners: Corners) -> list[P
     borders = [0.0]
     for i in range(1, len(diagram.lanes)):
         borders.append(
-            columns.get_left(i) - (columns.gaps[i] - LANE_MARGIN_PX if i in answers_left else LANE_MARGIN_PX)
+            columns.get_column_left_edge(i)
+            - (columns.gaps[i] - LANE_MARGIN_PX if i in answers_left else LANE_MARGIN_PX)
         )
     borders.append(columns.total_width)
     lanes = []
     for lane, left, right in zip(diagram.lanes, borders, borders[1:], strict=False):
-        lines = wrap_paragraphs([Paragraph(lane.title, STRONG)], right - left - 2 * PADDING_PX, is_centred=True)
-        lanes.append(PlacedLane(lane, Rectangle(left, 0, right - left, 0), move_lines(lines, left + PADDING_PX, 0)))
+        lines = wrap_paragraphs(
+            [Paragraph(lane.title, BOLD_TEXT_STYLE)], right - left - 2 * NODE_PADDING_PX, is_centred=True
+        )
+        lanes.append(
+            PlacedLane(lane, Rectangle(left, 0, right - left, 0), shift_text_lines(lines, left + NODE_PADDING_PX, 0))
+        )
     return lanes
 
 
-def _get_padding(node: Node) -> int:
-    return (PADDING_PX + QUESTION_TIP_PX // 2 * (node.kind in QUESTION_KINDS)) if node.kind in BOX_KINDS else 0
+def _get_node_padding(node: Node) -> int:
+    return (
+        (NODE_PADDING_PX + QUESTION_NODE_TIP_WIDTH_PX // 2 * (node.kind in QUESTION_NODE_KINDS))
+        if node.kind in BOX_NODE_KINDS
+        else 0
+    )
 
 
-def _size_node(node: Node, mark: Mark, text: Sequence[Paragraph], cell: Cell, columns: Columns) -> PlacedNode:
+def _calculate_node_size(node: Node, mark: Mark, text: Sequence[Paragraph], cell: Cell, columns: Columns) -> PlacedNode:
     """Calculate a node's size and wrap its text, with the middle of its row at y = 0."""
-    left = columns.get_left(cell.column)
-    width = columns.get_left(cell.last_column) + columns.widths[cell.last_column] - left
-    if node.kind in BOX_KINDS:
-        padding = _get_padding(node)
-        lines = wrap_paragraphs(text, width - 2 * padding, is_centred=node.kind in QUESTION_KINDS)
-        height = 2 * ceil(measure_height(lines) / 2) + 2 * PADDING_PX
+    left = columns.get_column_left_edge(cell.column)
+    width = columns.get_column_left_edge(cell.last_column) + columns.widths[cell.last_column] - left
+    if node.kind in BOX_NODE_KINDS:
+        padding = _get_node_padding(node)
+        lines = wrap_paragraphs(text, width - 2 * padding, is_centred=node.kind in QUESTION_NODE_KINDS)
+        height = 2 * ceil(measure_text_block_height(lines) / 2) + 2 * NODE_PADDING_PX
         bounds = Rectangle(left, -height / 2, width, height)
-        return PlacedNode(node, mark, cell.column, bounds, move_lines(lines, left + padding, bounds.y + PADDING_PX))
-    bounds = Rectangle(left + columns.widths[cell.column] / 2 - SYMBOL_PX / 2, -SYMBOL_PX / 2, SYMBOL_PX, SYMBOL_PX)
+        return PlacedNode(
+            node, mark, cell.column, bounds, shift_text_lines(lines, left + padding, bounds.y + NODE_PADDING_PX)
+        )
+    bounds = Rectangle(
+        left + columns.widths[cell.column] / 2 - SYMBOL_SIZE_PX / 2, -SYMBOL_SIZE_PX / 2, SYMBOL_SIZE_PX, SYMBOL_SIZE_PX
+    )
     if cell.last_column > cell.column:
-        x = bounds.right + PADDING_PX
+        x = bounds.right + NODE_PADDING_PX
         lines = wrap_paragraphs(text, left + width - x)
-        y = -measure_height(lines) / 2
+        y = -measure_text_block_height(lines) / 2
     else:
         x, lines = left, wrap_paragraphs(text, width, is_centred=True)
-        y = bounds.y - measure_height(lines) - 3 if node.kind in START_KINDS else bounds.bottom + 3
-    return PlacedNode(node, mark, cell.column, bounds, move_lines(lines, x, y))
+        y = bounds.y - measure_text_block_height(lines) - 3 if node.kind in START_NODE_KINDS else bounds.bottom + 3
+    return PlacedNode(node, mark, cell.column, bounds, shift_text_lines(lines, x, y))
 
 
-def _move_down(placed: PlacedNode, y: float) -> PlacedNode:
-    return replace(placed, bounds=replace(placed.bounds, y=placed.bounds.y + y), lines=move_lines(placed.lines, 0, y))
+def _move_node_down(placed: PlacedNode, y: float) -> PlacedNode:
+    return replace(
+        placed, bounds=replace(placed.bounds, y=placed.bounds.y + y), lines=shift_text_lines(placed.lines, 0, y)
+    )
 
 
 def _place_edge(
     diagram: Diagram, edge: Edge, points: list[Point], nodes: dict[str, PlacedNode], lanes: Sequence[PlacedLane]
 ) -> PlacedEdge:
     """Shorten an edge's route to the borders of its two nodes, and put its "yes" or "no" label next to its start."""
-    start = _find_border_point(nodes[edge.source].bounds, points[0], points[1])
-    end = _find_border_point(nodes[edge.target].bounds, points[-1], points[-2])
+    start = _find_point_on_node_border(nodes[edge.source].bounds, points[0], points[1])
+    end = _find_point_on_node_border(nodes[edge.target].bounds, points[-1], points[-2])
     label = None
     if edge.answer:
         text = translate(edge.answer, diagram.language)
-        (x, y), width = start, measure_text(text, STRONG)
+        (x, y), width = start, measure_text(text, BOLD_TEXT_STYLE)
         if points[1][0] == x:
-            label = TextLine(text, STRONG, x + 6, y + 2, width)
+            label = TextLine(text, BOLD_TEXT_STYLE, x + 6, y + 2, width)
         elif points[1][0] < x:
-            label = TextLine(text, STRONG, x - 3 - width, y - 20, width)
+            label = TextLine(text, BOLD_TEXT_STYLE, x - 3 - width, y - 20, width)
         else:
             border = next((lane.bounds.x for lane in lanes if x < lane.bounds.x < x + width), x)
-            label = TextLine(text, STRONG, border + 2, y - 20, width)
+            label = TextLine(text, BOLD_TEXT_STYLE, border + 2, y - 20, width)
     return PlacedEdge(edge, (start, *points[1:-1], end), label)
 
 
-def _find_border_point(bounds: Rectangle, inside: Point, outside: Point) -> Point:
+def _find_point_on_node_border(bounds: Rectangle, inside: Point, outside: Point) -> Point:
     if inside[0] == outside[0]:
         return inside[0], bounds.bottom if outside[1] > inside[1] else bounds.y
     return bounds.right if outside[0] > inside[0] else bounds.x, inside[1]

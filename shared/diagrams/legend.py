@@ -6,9 +6,9 @@ from typing import cast, get_args
 from xml.etree.ElementTree import Element
 
 from shared.diagrams import shapes
-from shared.diagrams.layout import SYMBOL_PX, Rectangle
-from shared.diagrams.marks import MARK_STATES, Marks, MarkState, select_mark
-from shared.diagrams.model import BOX_KINDS, Diagram, NodeKind, translate
+from shared.diagrams.layout import SYMBOL_SIZE_PX, Rectangle
+from shared.diagrams.marks import NODE_MARK_STATES, Marks, MarkState, select_most_important_node_mark
+from shared.diagrams.model import BOX_NODE_KINDS, Diagram, NodeKind, translate
 from shared.diagrams.svg import create_svg, serialise_svg
 
 SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX = 44, 30
@@ -45,16 +45,18 @@ def build_symbol_legend(diagram: Diagram) -> list[LegendEntry]:
         "time-limit": any(node.time_limits for node in diagram.nodes),
         "contradiction": any(node.contradictions for node in diagram.nodes),
     }
-    return [_build_entry(code, translate(f"legend-{code}", diagram.language)) for code in is_used if is_used[code]]
+    return [
+        _build_legend_entry(code, translate(f"legend-{code}", diagram.language)) for code in is_used if is_used[code]
+    ]
 
 
-def build_mark_legend(diagram: Diagram, marks: Marks) -> list[LegendEntry]:
-    states = {select_mark(node, marks).state for node in diagram.nodes}
-    return [_build_entry(s, translate(f"state-{s}", diagram.language)) for s in LEGEND_STATES if s in states]
+def build_legend_of_step_states(diagram: Diagram, marks: Marks) -> list[LegendEntry]:
+    states = {select_most_important_node_mark(node, marks).state for node in diagram.nodes}
+    return [_build_legend_entry(s, translate(f"state-{s}", diagram.language)) for s in LEGEND_STATES if s in states]
 
 
 @cache
-def _build_entry(code: str, title: str) -> LegendEntry:
+def _build_legend_entry(code: str, title: str) -> LegendEntry:
     svg = create_svg(SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX)
     svg.set("aria-hidden", "true")
     draw_legend_symbol(svg, code)
@@ -64,13 +66,13 @@ def _build_entry(code: str, title: str) -> LegendEntry:
 def draw_legend_symbol(parent: Element, code: str) -> None:
     box = Rectangle(2, 4, SAMPLE_WIDTH_PX - 4, SAMPLE_HEIGHT_PX - 8)
     x, y = SAMPLE_WIDTH_PX / 2, SAMPLE_HEIGHT_PX / 2
-    if code in MARK_STATES:
+    if code in NODE_MARK_STATES:
         shapes.draw_shape(parent, "action", box, code)
     if code in shapes.ICONS:
         shapes.draw_icon(parent, code, x - 6, y - 6)
     elif code in get_args(NodeKind):
-        symbol = Rectangle(x - SYMBOL_PX / 2, y - SYMBOL_PX / 2, SYMBOL_PX, SYMBOL_PX)
-        shapes.draw_shape(parent, cast("NodeKind", code), box if code in BOX_KINDS else symbol)
+        symbol = Rectangle(x - SYMBOL_SIZE_PX / 2, y - SYMBOL_SIZE_PX / 2, SYMBOL_SIZE_PX, SYMBOL_SIZE_PX)
+        shapes.draw_shape(parent, cast("NodeKind", code), box if code in BOX_NODE_KINDS else symbol)
     elif code == "system":
         for height, fill in ((SAMPLE_HEIGHT_PX - 2, shapes.PAPER), (9, shapes.LANE_HEADER)):
             shapes.draw_rectangle(parent, Rectangle(8, 1, 28, height), fill=fill, stroke=shapes.LANE_BORDER)

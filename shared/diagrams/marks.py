@@ -7,7 +7,7 @@ from typing import Literal, get_args
 from shared.diagrams.model import Node
 
 MarkState = Literal["not-taken", "done", "refused", "stopped", "added", "changed", "current", "bottleneck", "overdue"]
-MARK_STATES: tuple[MarkState, ...] = get_args(MarkState)
+NODE_MARK_STATES: tuple[MarkState, ...] = get_args(MarkState)
 """All states that a mark can have, from the least to the most important."""
 
 
@@ -23,10 +23,10 @@ Marks = Mapping[str, Mark]
 """Marks by the code of a step or of a node. The procedure's ends are the nodes `end_1`, `end_2` and so on."""
 
 
-def select_mark(node: Node, marks: Marks | None) -> Mark:
+def select_most_important_node_mark(node: Node, marks: Marks | None) -> Mark:
     """Return the most important mark among those of the node's steps.
 
     If several are equally important, return the last step's.
     """
     found = [marks[code] for code in reversed(node.steps or (node.code,)) if code in marks] if marks else []
-    return max(found, key=lambda mark: MARK_STATES.index(mark.state) if mark.state else -1, default=Mark())
+    return max(found, key=lambda mark: NODE_MARK_STATES.index(mark.state) if mark.state else -1, default=Mark())

@@ -24,11 +24,11 @@ NodeKind = Literal[
     "refusal",
     "error",
 ]
-START_KINDS = ("start", "message-start")
-RESULT_KINDS = ("end", "message-end")
-END_KINDS = (*RESULT_KINDS, "refusal", "error")
-QUESTION_KINDS = ("decision", "condition")
-BOX_KINDS = ("action", "process", "document", *QUESTION_KINDS)
+START_NODE_KINDS = ("start", "message-start")
+RESULT_NODE_KINDS = ("end", "message-end")
+END_NODE_KINDS = (*RESULT_NODE_KINDS, "refusal", "error")
+QUESTION_NODE_KINDS = ("decision", "condition")
+BOX_NODE_KINDS = ("action", "process", "document", *QUESTION_NODE_KINDS)
 """The nodes that have their text inside. The others are small symbols, with their title as a caption."""
 Answer = Literal["yes", "no"]
 

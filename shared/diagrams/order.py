@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from shared.diagrams.model import RESULT_KINDS, Edge, Node
+from shared.diagrams.model import RESULT_NODE_KINDS, Edge, Node
 
 
 def find_main_path(nodes: Sequence[Node], edges: Sequence[Edge]) -> set[str]:
@@ -15,7 +15,7 @@ def find_main_path(nodes: Sequence[Node], edges: Sequence[Edge]) -> set[str]:
             if edge.source == code and edge.target not in ways:
                 ways[edge.target] = ways[code] | {edge.target}
                 reached.append(edge.target)
-    results = [ways[node.code] for node in nodes if node.kind in RESULT_KINDS and node.code in ways]
+    results = [ways[node.code] for node in nodes if node.kind in RESULT_NODE_KINDS and node.code in ways]
     return max(results or ways.values(), key=len)
 
 

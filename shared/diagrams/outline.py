@@ -2,8 +2,17 @@
 
 from dataclasses import dataclass
 
-from shared.diagrams.marks import Marks, MarkState, select_mark
-from shared.diagrams.model import END_KINDS, START_KINDS, Diagram, Edge, Node, capitalise, format_number_list, translate
+from shared.diagrams.marks import Marks, MarkState, select_most_important_node_mark
+from shared.diagrams.model import (
+    END_NODE_KINDS,
+    START_NODE_KINDS,
+    Diagram,
+    Edge,
+    Node,
+    capitalise,
+    format_number_list,
+    translate,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,14 +26,14 @@ class OutlineItem:
     facts: tuple[str, ...]
 
 
-def build_outline(diagram: Diagram, marks: Marks | None = None) -> list[OutlineItem]:
+def build_text_outline_of_diagram(diagram: Diagram, marks: Marks | None = None) -> list[OutlineItem]:
     """Return the nodes in reading order. The contradictions that they mention are in `diagram.contradictions`."""
     items = []
     for node in diagram.nodes:
-        mark = select_mark(node, marks)
+        mark = select_most_important_node_mark(node, marks)
         state = [translate(f"state-{mark.state}", diagram.language)] if mark.state else []
         ways = [_describe_edge(diagram, edge) for edge in diagram.edges if edge.source == node.code]
-        facts = (*state, *mark.notes, *list_node_facts(diagram, node), *ways)
+        facts = (*state, *mark.notes, *describe_node_in_sentences(diagram, node), *ways)
         items.append(OutlineItem(node.code, node.steps, get_node_outline_title(diagram, node), mark.state, facts))
     return items
 
@@ -34,8 +43,10 @@ def get_node_outline_title(diagram: Diagram, node: Node) -> str:
 
     A symbol without a title gets the name of its kind, with a number if the diagram has several of that kind.
     """
-    if node.title and node.kind in (*START_KINDS, *END_KINDS):
-        return translate("list-start" if node.kind in START_KINDS else "list-end", diagram.language, title=node.title)
+    if node.title and node.kind in (*START_NODE_KINDS, *END_NODE_KINDS):
+        return translate(
+            "list-start" if node.kind in START_NODE_KINDS else "list-end", diagram.language, title=node.title
+        )
     if node.title:
         return node.full_title
     name = translate(f"legend-{node.kind}", diagram.language)
@@ -43,7 +54,7 @@ def get_node_outline_title(diagram: Diagram, node: Node) -> str:
     return f"{name} ({alike.index(node) + 1})" if len(alike) > 1 else name
 
 
-def list_node_facts(diagram: Diagram, node: Node) -> list[str]:
+def describe_node_in_sentences(diagram: Diagram, node: Node) -> list[str]:
     values = [
         ("list-lane", diagram.get_lane_title(node) if node.steps else ""),
         *(("list-time-limit", limit) for limit in node.time_limits),

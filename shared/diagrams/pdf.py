@@ -10,11 +10,11 @@ from pathlib import Path
 
 from pydantic import TypeAdapter
 
-from shared.diagrams.layout import NARROW_WIDTH_PX, Layout, lay_out_diagram
+from shared.diagrams.layout import NARROW_LAYOUT_WIDTH_PX, Layout, lay_out_diagram
 from shared.diagrams.legend import build_symbol_legend
 from shared.diagrams.model import Diagram, translate
 from shared.diagrams.shapes import add_element
-from shared.diagrams.svg import create_svg, describe_diagram, draw_flow, draw_lanes, serialise_svg
+from shared.diagrams.svg import create_svg, describe_diagram, draw_lanes, draw_nodes_and_edges, serialise_svg
 from shared.documents.fonts import list_font_folders, replace_unprintable_characters
 from shared.documents.typst_compiler import CompileError, CompileJob, compile_pdf
 
@@ -22,26 +22,28 @@ TEMPLATE_FILE = Path(__file__).parent / "annex.typ"
 PORTRAIT_AREA_PX, LANDSCAPE_AREA_PX = (695, 880), (1024, 570)
 """The room for a picture below the heading, at 96 pixels per inch."""
 LEGEND_HEIGHT_PX = 130
-SHORT_EDGE_PX = 100
+SHORT_EDGE_LENGTH_PX = 100
 USUAL_SCALE, MIN_SCALE = 0.8, 0.67
 """At MIN_SCALE, the smallest text has 6 points. A diagram that does not fit at that scale continues on further pages."""
-SMALLER_SCALES = (0.75, 0.71, MIN_SCALE)
-COMPOSITE_LETTERS = frozenset(map(chr, (*range(0x1E00, 0x1F00), 0x0EB3)))
+FALLBACK_PRINT_SCALES = (0.75, 0.71, MIN_SCALE)
+LETTERS_WITH_COMBINING_MARKS = frozenset(map(chr, (*range(0x1E00, 0x1F00), 0x0EB3)))
 """Rare accented Latin letters, such as ṣ, and a Lao vowel. The fonts draw many of them as a letter and a separate mark."""
-DIAGRAM_ADAPTER = TypeAdapter(Diagram)
+DIAGRAM_TYPE_ADAPTER = TypeAdapter(Diagram)
 
 
-def render_annex_pdf(diagram: Diagram, day: date) -> bytes:
+def render_diagram_as_pdf_annex(diagram: Diagram, day: date) -> bytes:
     """Return the diagram as a printable PDF, dated `day` in its metadata. It blocks briefly, so call it in a thread."""
-    diagram = DIAGRAM_ADAPTER.validate_python(replace_unprintable_characters(DIAGRAM_ADAPTER.dump_python(diagram)))
-    layout = _choose_layout(diagram)
+    diagram = DIAGRAM_TYPE_ADAPTER.validate_python(
+        replace_unprintable_characters(DIAGRAM_TYPE_ADAPTER.dump_python(diagram))
+    )
+    layout = _choose_layout_for_printing(diagram)
     is_landscape = layout.width * MIN_SCALE > PORTRAIT_AREA_PX[0]
     values = {
         **{name: getattr(diagram, name) for name in ("language", "title", "service", "official_name", "act", "total")},
         **{key: translate(key, diagram.language) for key in ("annex", "heading-legend", "heading-contradictions")},
         "landscape": is_landscape,
         "description": describe_diagram(diagram),
-        "pictures": list(_split_into_pages(layout, *(LANDSCAPE_AREA_PX if is_landscape else PORTRAIT_AREA_PX))),
+        "pictures": list(_split_diagram_into_pages(layout, *(LANDSCAPE_AREA_PX if is_landscape else PORTRAIT_AREA_PX))),
         "legend": [{"svg": entry.svg, "title": entry.title} for entry in build_symbol_legend(diagram)],
         "contradictions": [note.text for note in diagram.contradictions],
     }
@@ -53,7 +55,7 @@ def render_annex_pdf(diagram: Diagram, day: date) -> bytes:
     return pdf
 
 
-def _choose_layout(diagram: Diagram) -> Layout:
+def _choose_layout_for_printing(diagram: Diagram) -> Layout:
     """Return the layout that can be printed largest. Widening a long diagram makes it shorter.
 
     If the lanes are too many for any page, use one column instead.
@@ -61,9 +63,9 @@ def _choose_layout(diagram: Diagram) -> Layout:
     width, height = PORTRAIT_AREA_PX
     layouts = [lay_out_diagram(diagram, width=int(width / USUAL_SCALE))]
     if layouts[0].width * MIN_SCALE > LANDSCAPE_AREA_PX[0]:
-        return lay_out_diagram(diagram, width=NARROW_WIDTH_PX)
+        return lay_out_diagram(diagram, width=NARROW_LAYOUT_WIDTH_PX)
     if layouts[0].height * USUAL_SCALE > height - LEGEND_HEIGHT_PX:
-        layouts += [lay_out_diagram(diagram, width=int(width / scale)) for scale in SMALLER_SCALES]
+        layouts += [lay_out_diagram(diagram, width=int(width / scale)) for scale in FALLBACK_PRINT_SCALES]
     for room in (height - LEGEND_HEIGHT_PX, height):
         scales = [min(width / layout.width, room / layout.height) for layout in layouts]
         if max(scales) >= MIN_SCALE:
@@ -71,7 +73,9 @@ def _choose_layout(diagram: Diagram) -> Layout:
     return layouts[len(layouts) // 2]
 
 
-def _split_into_pages(layout: Layout, page_width: float, page_height: float) -> Iterator[dict[str, str | float]]:
+def _split_diagram_into_pages(
+    layout: Layout, page_width: float, page_height: float
+) -> Iterator[dict[str, str | float]]:
     """Split a tall diagram into one picture per page.
 
     Cut between rows where the fewest arrows pass, and repeat the lanes' titles.
@@ -99,7 +103,7 @@ def _split_into_pages(layout: Layout, page_width: float, page_height: float) -> 
 def _calculate_page_break_cost(layout: Layout, y: float) -> float:
     """Return the cost of a page break at this height: the edges that it cuts, where short edges count more than long ones."""
     heights = [[point[1] for point in placed.points] for placed in layout.edges]
-    return sum(1 + SHORT_EDGE_PX / (max(ys) - min(ys)) for ys in heights if min(ys) < y < max(ys))
+    return sum(1 + SHORT_EDGE_LENGTH_PX / (max(ys) - min(ys)) for ys in heights if min(ys) < y < max(ys))
 
 
 def _draw_page_picture(layout: Layout, top: float, bottom: float) -> str:
@@ -110,14 +114,14 @@ def _draw_page_picture(layout: Layout, top: float, bottom: float) -> str:
     window = add_element(svg, "svg", y=layout.header_height, width=layout.width, height=height, viewBox=view)
     nodes = tuple(node for node in layout.nodes if top <= node.bounds.y < bottom)
     edges = tuple(e if e.label and top <= e.label.y < bottom else replace(e, label=None) for e in layout.edges)
-    draw_flow(window, replace(layout, nodes=nodes, edges=edges))
+    draw_nodes_and_edges(window, replace(layout, nodes=nodes, edges=edges))
     return _drop_combining_marks(serialise_svg(svg))
 
 
 def _drop_combining_marks(svg: str) -> str:
     """Remove accents and other combining marks from an SVG, because Typst fails to write them to PDF/A inside a picture."""
     for sign in set(svg):
-        if unicodedata.category(sign).startswith("M") or sign in COMPOSITE_LETTERS:
+        if unicodedata.category(sign).startswith("M") or sign in LETTERS_WITH_COMBINING_MARKS:
             parts = unicodedata.normalize("NFKD", sign)
             svg = svg.replace(sign, "".join(part for part in parts if not unicodedata.category(part).startswith("M")))
     return svg

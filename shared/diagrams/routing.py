@@ -15,14 +15,14 @@ from shared.diagrams.model import Edge
 
 GridPoint = tuple[int, int]
 DOWN, RIGHT, LEFT, UP = DIRECTIONS = ((0, 1), (1, 0), (-1, 0), (0, -1))
-BEND_COST = 3.0
-CROSSING_COST = 6.0
-SIDE_COST = 0.5
-TRACK_COST = 0.4
+EDGE_BEND_COST = 3.0
+EDGE_CROSSING_COST = 6.0
+SIDE_PORT_COST = 0.5
+EXTRA_TRACK_COST = 0.4
 """The extra cost of each step that a route takes in the gap between two rows or columns, because that widens the gap."""
-CONFLICT_COST = 1000.0
+EDGE_OVERLAP_COST = 1000.0
 """The cost of running along another edge, which happens only if there is no other way."""
-MAX_TRACKS = 5
+MAX_PARALLEL_TRACKS_PER_GAP = 5
 
 
 @dataclass
@@ -54,32 +54,37 @@ class Router:
 
     def add_route(self, edge: Edge) -> None:
         cost, route = self._find_cheapest_route(edge)
-        self.has_conflict |= cost >= CONFLICT_COST
+        self.has_conflict |= cost >= EDGE_OVERLAP_COST
         self.routes[edge] = route
         for point in route[1:-1]:
             self._edges_by_point.setdefault(point, []).append(edge)
         for segment in pairwise(route):
             self._edges_by_segment.setdefault(segment, []).append(edge)
 
-    def _list_ports(self, code: str, vertical: GridPoint) -> Iterator[tuple[GridPoint, GridPoint, float]]:
+    def _list_edge_attachment_points(
+        self, code: str, vertical: GridPoint
+    ) -> Iterator[tuple[GridPoint, GridPoint, float]]:
         """Yield each place where an edge can meet the node, with its outward direction and its cost."""
         cell = self.cells[code]
         y = self.get_line(cell.row)
         for number, column in enumerate(cell.ports):
             yield (self.get_line(column), y), vertical, number * 0.1
-        yield (self.get_line(cell.column), y), LEFT, SIDE_COST
+        yield (self.get_line(cell.column), y), LEFT, SIDE_PORT_COST
         if cell.column == cell.last_column:
-            yield (self.get_line(cell.last_column), y), RIGHT, SIDE_COST
+            yield (self.get_line(cell.last_column), y), RIGHT, SIDE_PORT_COST
 
-    def _has_exit(self, code: str, side: int) -> bool:
+    def _has_outgoing_edge_on_side(self, code: str, side: int) -> bool:
         """Return whether an edge leaves the node towards this side (-1 for left), so that others should not enter there."""
         column = self.cells[code].column
         return any(edge.source == code and (self.cells[edge.target].column - column) * side > 0 for edge in self.edges)
 
     def _find_cheapest_route(self, edge: Edge) -> tuple[float, list[GridPoint]]:
         """Find the cheapest route with A*."""
-        ports = self._list_ports(edge.target, UP)
-        goals = {(point, (-x, -y)): cost + BEND_COST * self._has_exit(edge.target, x) for point, (x, y), cost in ports}
+        ports = self._list_edge_attachment_points(edge.target, UP)
+        goals = {
+            (point, (-x, -y)): cost + EDGE_BEND_COST * self._has_outgoing_edge_on_side(edge.target, x)
+            for point, (x, y), cost in ports
+        }
         goal_y = self.get_line(self.cells[edge.target].row)
         queue: list[tuple[float, float, list[GridPoint], GridPoint]] = []
         seen: set[tuple[GridPoint, GridPoint]] = set()
@@ -88,10 +93,12 @@ class Router:
             point = (route[-1][0] + direction[0], route[-1][1] + direction[1])
             is_free = point not in self._blocked and 0 <= point[0] < self._width and 0 <= point[1] < self._height
             if (point, direction) not in seen and (is_free or (point, direction) in goals):
-                cost += self._calculate_step_cost(edge, route[-1], point, is_bend) + goals.get((point, direction), 0)
+                cost += self._calculate_route_segment_cost(edge, route[-1], point, is_bend) + goals.get(
+                    (point, direction), 0
+                )
                 heappush(queue, (cost + abs(goal_y - point[1]) / (self.tracks + 1), cost, [*route, point], direction))
 
-        for point, direction, cost in self._list_ports(edge.source, DOWN):
+        for point, direction, cost in self._list_edge_attachment_points(edge.source, DOWN):
             advance(cost, [point], direction, False)
         while True:
             _, cost, route, direction = heappop(queue)
@@ -103,19 +110,21 @@ class Router:
                     if turn != (-direction[0], -direction[1]):
                         advance(cost, route, turn, turn != direction)
 
-    def _calculate_step_cost(self, edge: Edge, start: GridPoint, end: GridPoint, is_bend: bool) -> float:
+    def _calculate_route_segment_cost(self, edge: Edge, start: GridPoint, end: GridPoint, is_bend: bool) -> float:
         line = start[0] if start[0] == end[0] else start[1]
-        cost = (1 + TRACK_COST * (line % (self.tracks + 1) != self.tracks)) / (self.tracks + 1) + BEND_COST * is_bend
+        cost = (1 + EXTRA_TRACK_COST * (line % (self.tracks + 1) != self.tracks)) / (
+            self.tracks + 1
+        ) + EDGE_BEND_COST * is_bend
         alongside = self._edges_by_segment.get((start, end), [])
         is_first_step = start in self._blocked
-        if (end, start) in self._edges_by_segment or not _can_share_line(edge, alongside, is_first_step):
-            return cost + CONFLICT_COST
-        if not _can_share_line(edge, self._edges_by_point.get(start, []), False):
-            return cost + (CONFLICT_COST if is_bend else CROSSING_COST)
+        if (end, start) in self._edges_by_segment or not _can_edges_overlap(edge, alongside, is_first_step):
+            return cost + EDGE_OVERLAP_COST
+        if not _can_edges_overlap(edge, self._edges_by_point.get(start, []), False):
+            return cost + (EDGE_OVERLAP_COST if is_bend else EDGE_CROSSING_COST)
         return cost
 
 
-def _can_share_line(edge: Edge, others: Sequence[Edge], is_first_step: bool) -> bool:
+def _can_edges_overlap(edge: Edge, others: Sequence[Edge], is_first_step: bool) -> bool:
     """Return whether an edge may overlap these edges. It may if they all have the same source and label, or the same target.
 
     Edges with the same target may not overlap in their first step, so that each "yes" or "no" label has its own line.
@@ -141,7 +150,7 @@ def route_edges(cell_by_node: tuple[tuple[str, Cell], ...], edges: tuple[Edge, .
 
     shortest_first = sorted(edges, key=measure_distance)
     answers_first = sorted(shortest_first, key=lambda edge: not edge.answer)  # Each needs a side of its question.
-    for tracks, order in product(range(1, MAX_TRACKS + 1), (shortest_first, answers_first)):
+    for tracks, order in product(range(1, MAX_PARALLEL_TRACKS_PER_GAP + 1), (shortest_first, answers_first)):
         router = Router(cells, edges, tracks)
         for edge in order:
             router.add_route(edge)

@@ -20,7 +20,7 @@ class Block:
     below: float
 
 
-def stack_blocks(blocks: Iterable[Block], top: float) -> tuple[dict[GridPoint, float], float]:
+def stack_blocks_vertically(blocks: Iterable[Block], top: float) -> tuple[dict[GridPoint, float], float]:
     """Return the y in pixels of each grid point that a block covers, and the y of the bottom of the lowest block.
 
     Blocks that touch move together, and none passes another, so the diagram's edges keep their corners and crossings.

@@ -3,7 +3,7 @@
 from xml.etree.ElementTree import Element, tostring
 
 from shared.diagrams import shapes
-from shared.diagrams.layout import NARROW_WIDTH_PX, WIDE_WIDTH_PX, Layout, Rectangle, lay_out_diagram
+from shared.diagrams.layout import NARROW_LAYOUT_WIDTH_PX, WIDE_LAYOUT_WIDTH_PX, Layout, Rectangle, lay_out_diagram
 from shared.diagrams.marks import Marks
 from shared.diagrams.model import Diagram, translate
 from shared.diagrams.shapes import add_element, format_number
@@ -14,16 +14,16 @@ FONT_FAMILIES = f"'{FONT_FAMILY}', 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 
 
 def render_svg(diagram: Diagram, marks: Marks | None = None, *, narrow: bool = False) -> str:
     """Return the diagram as SVG without a heading or legend, for an image file or for inlining in a page."""
-    layout = lay_out_diagram(diagram, marks, NARROW_WIDTH_PX if narrow else WIDE_WIDTH_PX)
+    layout = lay_out_diagram(diagram, marks, NARROW_LAYOUT_WIDTH_PX if narrow else WIDE_LAYOUT_WIDTH_PX)
     svg = create_titled_svg(diagram, layout.width, layout.height)
     draw_lanes(svg, layout, layout.height)
-    draw_flow(svg, layout)
+    draw_nodes_and_edges(svg, layout)
     return serialise_svg(svg)
 
 
 def measure_svg(diagram: Diagram, marks: Marks, *, narrow: bool) -> tuple[int, int]:
     """Return the width and the height in pixels of the picture that `render_svg` draws."""
-    layout = lay_out_diagram(diagram, marks, NARROW_WIDTH_PX if narrow else WIDE_WIDTH_PX)
+    layout = lay_out_diagram(diagram, marks, NARROW_LAYOUT_WIDTH_PX if narrow else WIDE_LAYOUT_WIDTH_PX)
     return round(layout.width), round(layout.height)
 
 
@@ -65,7 +65,7 @@ def draw_lanes(parent: Element, layout: Layout, height: float) -> None:
         shapes.draw_text(group, placed.lines)
 
 
-def draw_flow(parent: Element, layout: Layout) -> None:
+def draw_nodes_and_edges(parent: Element, layout: Layout) -> None:
     for edge in layout.edges:
         group = add_element(parent, "g", data_from=edge.edge.source, data_to=edge.edge.target)
         shapes.draw_arrow(group, edge.points, is_message=edge.edge.is_message)

@@ -34,11 +34,11 @@ class TextStyle:
         return self.size + 4
 
 
-TITLE = TextStyle(13)
-HEADING = TextStyle(13, is_bold=True)
-STRONG = TextStyle(12, is_bold=True)
-PLAIN = TextStyle(12)
-QUIET = TextStyle(12, is_quiet=True)
+TITLE_STYLE = TextStyle(13)
+HEADING_STYLE = TextStyle(13, is_bold=True)
+BOLD_TEXT_STYLE = TextStyle(12, is_bold=True)
+PLAIN_TEXT_STYLE = TextStyle(12)
+MUTED_TEXT_STYLE = TextStyle(12, is_quiet=True)
 
 
 @lru_cache(maxsize=4096)
@@ -51,7 +51,7 @@ def clean_text(text: str) -> str:
 @lru_cache(maxsize=8192)
 def measure_text(text: str, style: TextStyle) -> float:
     """Return the width of the text in pixels."""
-    return style.size * sum(_measure_character(sign, style.is_bold) for sign in text)
+    return style.size * sum(_measure_character_width(sign, style.is_bold) for sign in text)
 
 
 @lru_cache(maxsize=4096)
@@ -95,7 +95,7 @@ def _load_font() -> TTFont:
 
 
 @lru_cache(maxsize=4096)
-def _measure_character(sign: str, is_bold: bool) -> float:
+def _measure_character_width(sign: str, is_bold: bool) -> float:
     """Return a character's width in ems. For a character that the font lacks, return a generous estimate."""
     font = _load_font()
     if (glyph := font.getBestCmap().get(ord(sign))) is None:

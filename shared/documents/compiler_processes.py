@@ -20,17 +20,17 @@ from shared.documents.typst_compiler import CompileError, CompileJob
 from shared.kernel.runtime.limited_subprocess import PROJECT_ROOT, SubprocessFailed
 from shared.refusal import Refused
 
-BASE_CPU_SECONDS = 5.0
+BASE_CPU_LIMIT_SECONDS = 5.0
 """The CPU time limit for compiling a short document. A normal one needs about a hundredth of this."""
 MAX_IDLE_PROCESSES = min(max(os.cpu_count() or 1, 2), 8)
 """How many compiler subprocesses are kept for reuse: one per core, so that many documents can be rendered in parallel."""
-SURPLUS_IDLE_SECONDS = 30.0
+SURPLUS_PROCESS_IDLE_TIMEOUT_SECONDS = 30.0
 """How long the idle subprocesses are kept after the last document. Then all but one are stopped to free their memory."""
 MAX_INPUT_CHARACTERS_FOR_REUSE = 100_000
 """A subprocess that has compiled a document with more input than this is stopped, to free its memory."""
-LIMIT_EXIT_CODES = -signal.SIGPROF, -signal.SIGABRT
+LIMIT_EXCEEDED_EXIT_CODES = -signal.SIGPROF, -signal.SIGABRT
 """Exit codes of a subprocess that ran out of CPU time or memory."""
-COMMAND = (sys.executable, "-c", f"from {typst_compiler.__name__} import serve_jobs; serve_jobs()")
+COMPILER_COMMAND = (sys.executable, "-c", f"from {typst_compiler.__name__} import serve_jobs; serve_jobs()")
 
 _idle_processes: deque[Popen[bytes]] = deque()
 _process_returned = Event()
@@ -42,32 +42,36 @@ class DocumentExceededLimits(Refused, code="paper-takes-too-much"):
 
 def compile_in_subprocess(job: CompileJob) -> bytes | CompileError:
     """Compile the job and wait for the result, so call it in a thread. Raises DocumentExceededLimits."""
-    process = _take_process()
+    process = _take_idle_process_or_start_one()
     assert process.stdin
     assert process.stdout
     try:
-        pickle.dump((job, BASE_CPU_SECONDS), process.stdin)
+        pickle.dump((job, BASE_CPU_LIMIT_SECONDS), process.stdin)
         process.stdin.flush()
         result: bytes | CompileError = pickle.load(process.stdout)  # noqa: S301 - it comes from our own subprocess
     except (EOFError, OSError, pickle.UnpicklingError):
-        raise (DocumentExceededLimits if _stop_process(process) in LIMIT_EXIT_CODES else SubprocessFailed) from None
+        raise (
+            DocumentExceededLimits if _stop_process(process) in LIMIT_EXCEEDED_EXIT_CODES else SubprocessFailed
+        ) from None
     if len(_idle_processes) < MAX_IDLE_PROCESSES and len(job.inputs_json) <= MAX_INPUT_CHARACTERS_FOR_REUSE:
         _idle_processes.append(process)
         _process_returned.set()
-        _start_surplus_stopping_thread()
+        _start_thread_that_stops_idle_processes()
     else:
         _stop_process(process)
     return result
 
 
-def _take_process() -> Popen[bytes]:
+def _take_idle_process_or_start_one() -> Popen[bytes]:
     """Return an idle subprocess that is still alive, or else start one."""
     with suppress(IndexError):
         while (process := _idle_processes.pop()).poll() is not None:
             _stop_process(process)
         return process
     # A new session keeps Ctrl-C in the terminal from reaching the subprocess.
-    return Popen(COMMAND, cwd=PROJECT_ROOT, stdin=PIPE, stdout=PIPE, stderr=DEVNULL, start_new_session=True)  # noqa: S603
+    return Popen(  # noqa: S603
+        COMPILER_COMMAND, cwd=PROJECT_ROOT, stdin=PIPE, stdout=PIPE, stderr=DEVNULL, start_new_session=True
+    )
 
 
 def _stop_process(process: Popen[bytes]) -> int:
@@ -77,10 +81,10 @@ def _stop_process(process: Popen[bytes]) -> int:
 
 
 @cache
-def _start_surplus_stopping_thread() -> None:
+def _start_thread_that_stops_idle_processes() -> None:
     def stop_surplus_forever() -> None:
         while True:
-            if _process_returned.wait(SURPLUS_IDLE_SECONDS):
+            if _process_returned.wait(SURPLUS_PROCESS_IDLE_TIMEOUT_SECONDS):
                 _process_returned.clear()
             else:
                 _stop_idle_processes(keep=1)

@@ -12,7 +12,7 @@ from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
-    format_case_date,
+    format_date_in_case_time_zone,
     format_document_date,
     to_bilingual_text,
 )
@@ -29,7 +29,7 @@ def build_refusal_document(
     """
     step = case.get_current_step(kind)
     # An earlier release offered some general grounds before their first day, and its refusals must still open.
-    on_that_day = find_refusal_ground(case.procedure, ground, _local_date(case, at))
+    on_that_day = find_refusal_ground(case.procedure, ground, _get_date_in_case_time_zone(case, at))
     legal_ground = on_that_day or find_refusal_ground(case.procedure, ground)
     assert legal_ground, f"{case.subject} has no such ground"
     values = {
@@ -39,7 +39,12 @@ def build_refusal_document(
         | describe_how_to_complain_in_document(case, at, at),
     }
     return PdfDocument(
-        "refusal", case.edition, _local_date(case, at), values, specimen, office=case.get_step_office(step)
+        "refusal",
+        case.edition,
+        _get_date_in_case_time_zone(case, at),
+        values,
+        specimen,
+        office=case.get_step_office(step),
     )
 
 
@@ -69,16 +74,16 @@ def build_grant_decision_document(
         "gives": describe_benefit(case.procedure, gives) if gives else None,
         "in_kind": in_kind,
         "remedies": describe_how_to_complain_in_document(case, at, at) or None,
-        "list": _build_recipient_list_values(case, gives) if gives and gives.people else None,
+        "list": _build_template_values_for_recipients(case, gives) if gives and gives.people else None,
     }
     office = case.get_step_office(case.get_current_step("determine"))
-    return PdfDocument("decision", case.edition, _local_date(case, at), values, specimen, office=office)
+    return PdfDocument("decision", case.edition, _get_date_in_case_time_zone(case, at), values, specimen, office=office)
 
 
-def _build_recipient_list_values(case: Case, gives: Giving) -> dict[str, Any]:
+def _build_template_values_for_recipients(case: Case, gives: Giving) -> dict[str, Any]:
     """Return the template values for an approved beneficiary list: the day, the number of people and the total."""
     return {
-        "for_day": format_case_date(case, case.registered.moments["day"]),
+        "for_day": format_date_in_case_time_zone(case, case.registered.moments["day"]),
         "people": gives.people,
         "total": format_money(gives.total),
     }
@@ -92,7 +97,7 @@ def build_decision_template_values(
     return {
         "number": case.registered.number,
         "application": case.registered.number,
-        "day": format_case_date(case, at),
+        "day": format_date_in_case_time_zone(case, at),
         "applicant": build_applicant_template_values(case),
         "received": format_document_date(case, case.applied_at),
         "service": to_bilingual_text(get_display_names(case.edition).service),
@@ -103,5 +108,5 @@ def build_decision_template_values(
     }
 
 
-def _local_date(case: Case, at: datetime) -> Any:
+def _get_date_in_case_time_zone(case: Case, at: datetime) -> Any:
     return at.astimezone(case.calendar.zone).date()

@@ -51,8 +51,8 @@ def verify_embedded_signatures(file: bytes, revocation_lists: Iterable[bytes] = 
     embedded_lists = (content for name, content in attachments.items() if name.endswith(".crl"))
     lists = {hashlib.sha256(content).hexdigest(): content for content in (*embedded_lists, *revocation_lists)}
     for proof in proofs:
-        if proof.crl and (missing := proof.crl.find_missing_digests(lists)):
-            found.unconfirmed.append((*proof.verify_without_revocation(text), missing))
+        if proof.crl and (missing := proof.crl.find_missing_revocation_list_digests(lists)):
+            found.unconfirmed.append((*proof.verify_without_revocation_check(text), missing))
         else:
             found.signatures.append(proof.verify_at_signing_time(text, lists))
     return found

@@ -15,12 +15,12 @@ from fontTools.ttLib import TTFont
 from typst import Fonts
 
 from shared.documents.typst_compiler import load_fonts_from_folders
-from shared.texts.pasted_signs import EQUIVALENT_BY_SIGN
+from shared.texts.pasted_signs import PRINTABLE_EQUIVALENT_BY_CHARACTER
 
 SERIF_FONT = "PT Serif"
 SANS_FONT = "Noto Sans"
 SYMBOL_FONT_FILE = Path(__file__).parent / "symbol_font" / "DejaVuSans.ttf"
-MAX_REPORTED_SIGNS = 5
+MAX_REPORTED_UNPRINTABLE_CHARACTERS = 5
 LINE_BREAKS = "\n\v\N{LINE SEPARATOR}\N{PARAGRAPH SEPARATOR}"
 EMOJI_STYLE_MODIFIERS = frozenset(map(chr, (*range(0xFE00, 0xFE10), *range(0x1F3FB, 0x1F400), 0x20E3)))
 """Variation selectors, skin tones and the keycap frame. They change only how the previous character looks."""
@@ -54,12 +54,12 @@ def replace_unprintable_characters(data: Any) -> Any:
 def find_unprintable_characters(text: str) -> list[str]:
     """Return the distinct characters of the text that a document could show only by their code."""
     characters = dict.fromkeys("" if text.isascii() else unicodedata.normalize("NFC", text))
-    return [character for character in characters if _find_printable_text(character) is None]
+    return [character for character in characters if _find_printable_equivalent(character) is None]
 
 
 def describe_unprintable_characters(text: str) -> str:
     """Return the first few characters of the text that no font can print, with their codes, for an error message, or else ""."""
-    signs = find_unprintable_characters(text)[:MAX_REPORTED_SIGNS]
+    signs = find_unprintable_characters(text)[:MAX_REPORTED_UNPRINTABLE_CHARACTERS]
     return ", ".join(f"{sign} ({_format_code_point(sign)})" for sign in signs)
 
 
@@ -79,13 +79,13 @@ def _load_supported_code_points() -> frozenset[int]:
 
 @lru_cache(maxsize=4096)
 def _to_printable_text(character: str) -> str:
-    if (text := _find_printable_text(character)) is not None:
+    if (text := _find_printable_equivalent(character)) is not None:
         return text
     name = unicodedata.name(character, "") if unicodedata.category(character) == "So" else ""
     return f"[{_format_code_point(character)} {name}]" if name else f"[{_format_code_point(character)}]"
 
 
-def _find_printable_text(character: str) -> str | None:
+def _find_printable_equivalent(character: str) -> str | None:
     """Return the character itself or a printable text with the same meaning, or None if there is none."""
     if character in LINE_BREAKS:
         return "\n"
@@ -98,8 +98,8 @@ def _find_printable_text(character: str) -> str | None:
     supported = _load_supported_code_points()
     if ord(character) in supported:
         return character
-    if character in EQUIVALENT_BY_SIGN:
-        return EQUIVALENT_BY_SIGN[character]
+    if character in PRINTABLE_EQUIVALENT_BY_CHARACTER:
+        return PRINTABLE_EQUIVALENT_BY_CHARACTER[character]
     plain = unicodedata.normalize("NFKC", character)
     if unicodedata.decomposition(character).startswith("<circle>"):
         plain = f"({plain})"

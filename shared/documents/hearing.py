@@ -12,7 +12,7 @@ from shared.contracts.hearing import ApplicantObjected, ObjectionAnswer, Refusal
 from shared.documents.decisions import build_decision_template_values
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.documents.values import format_case_datetime, to_bilingual_text
+from shared.documents.values import format_datetime_in_case_time_zone, to_bilingual_text
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import find_hearing_rule
 from shared.texts.paragraphs import format_paragraph_reference
@@ -34,7 +34,7 @@ def build_preliminary_decision(
         **({} if official else {"signers": (), "signed": ()}),
         "ground": to_bilingual_text(ground.title) if ground else None,
         "basis": describe_remedies_against_refusal(case, Refusal(step.code, intent.ground, at))["basis"],
-        "object_until": format_case_datetime(case, intent.object_until),
+        "object_until": format_datetime_in_case_time_zone(case, intent.object_until),
         "law": {language: format_paragraph_reference(rule.paragraph, language) for language in ("kk", "ru")},
     }
     return PdfDocument(
@@ -42,20 +42,20 @@ def build_preliminary_decision(
     )
 
 
-def list_announcements_of_step(case: Case, step: str) -> list[RefusalIntended]:
+def list_refusal_announcements_of_step(case: Case, step: str) -> list[RefusalIntended]:
     return [intent for _, intent in list_refusal_announcements(case) if intent.refusing_step == step]
 
 
-def build_preliminary_decision_location(case: Case, step: str, number: int | None = None) -> str:
+def build_location_of_preliminary_decision(case: Case, step: str, number: int | None = None) -> str:
     """Return the storage location of the document that announces a refusal in this step.
 
     `number` counts the step's announcements from 1. By default it is that of the next announcement.
     """
-    number = number or len(list_announcements_of_step(case, step)) + 1
+    number = number or len(list_refusal_announcements_of_step(case, step)) + 1
     return build_document_location(PRELIMINARY_DECISION_KIND, case.application, step, version=number)
 
 
-def record_announcement(work: UnitOfWork, case: Case, intent: RefusalIntended, stored: StoredDocument) -> None:
+def record_refusal_announcement(work: UnitOfWork, case: Case, intent: RefusalIntended, stored: StoredDocument) -> None:
     """Record the event that announces an intended refusal, with the verification code of its stored document."""
     codes = {PRELIMINARY_DECISION_KIND: stored.code}
     work.record_integration_event(case.subject, intent.model_copy(update={"codes": codes}))
@@ -67,17 +67,19 @@ async def issue_preliminary_decision(
     """Store the document that announces a refusal, with the acting official's signature, and record the announcement's event."""
     official = await load_official_name(work, work.actor.account)
     document = build_preliminary_decision(case, intent, official, issuer.specimens)
-    location = build_preliminary_decision_location(case, intent.refusing_step)
-    record_announcement(
+    location = build_location_of_preliminary_decision(case, intent.refusing_step)
+    record_refusal_announcement(
         work, case, intent, await issuer.store_and_sign_document(work, case, document, location, signature)
     )
 
 
-def add_answers_to_refusal(document: PdfDocument, case: Case, answers: Sequence[ObjectionAnswer]) -> PdfDocument:
+def add_objection_answers_to_refusal(
+    document: PdfDocument, case: Case, answers: Sequence[ObjectionAnswer]
+) -> PdfDocument:
     """Return the refusal's document with the applicant's objections and the official's answer to each."""
     objections = [
         {
-            "received": format_case_datetime(case, body.happened_at),
+            "received": format_datetime_in_case_time_zone(case, body.happened_at),
             "text": body.text and body.text.text,
             "files": len(body.scans),
             "answer": answer.text and answer.text.text,
@@ -88,11 +90,13 @@ def add_answers_to_refusal(document: PdfDocument, case: Case, answers: Sequence[
     return replace(document, values={**document.values, "objections": objections}) if objections else document
 
 
-def add_recorded_answers_to_refusal(document: PdfDocument, case: Case) -> PdfDocument:
+def add_stored_objection_answers(document: PdfDocument, case: Case) -> PdfDocument:
     """Add the applicant's objections and their recorded answers to a notice or a result document.
 
     They are repeated there because it may be the only document that the refused applicant gets.
     """
     hearing = find_latest_hearing(case)
     objections = hearing.objections if hearing else ()
-    return add_answers_to_refusal(document, case, [objection.answer for objection in objections if objection.answer])
+    return add_objection_answers_to_refusal(
+        document, case, [objection.answer for objection in objections if objection.answer]
+    )

@@ -6,7 +6,7 @@ import zlib
 from collections.abc import Iterable, Iterator
 from itertools import islice
 
-MAX_SEGMENTS = 100_000
+MAX_SEGMENTS_PER_IMAGE = 100_000
 """No real image has more JPEG segments or PNG chunks."""
 INFLATE_STEP_BYTES = 16_000
 """Compressed data is unpacked in pieces of this size. A piece grows at most about a thousandfold."""
@@ -26,7 +26,7 @@ JPEG_MAX_HUFFMAN_TABLES = 8
 JPEG_HUFFMAN_TABLE_HEADER_BYTES = 17
 JPEG_FIRST_AC_TABLE = 0x10
 JPEG_END_OF_BLOCK = 0
-ZEROED_SECTOR = bytes(512)
+ZEROED_DISK_SECTOR = bytes(512)
 """What a failing memory card or an unfinished download leaves in place of data."""
 
 PNG_SIGNATURE_BYTES = 8
@@ -34,10 +34,10 @@ PNG_HEADER = struct.Struct(">IIBB3x")
 PNG_CHANNELS_BY_COLOUR_TYPE = {0: 1, 2: 3, 3: 1, 4: 2, 6: 4}
 
 
-def is_whole_jpeg(content: bytes) -> bool:
+def is_complete_jpeg(content: bytes) -> bool:
     """Return whether the file has a frame, picture data and an end. A thumbnail is skipped with its segment."""
     position, marker, frame, has_picture, may_have_zeros = 2, 0, 0, False, True
-    for _ in range(MAX_SEGMENTS):
+    for _ in range(MAX_SEGMENTS_PER_IMAGE):
         if (found := JPEG_MARKER_PATTERN.search(content, position)) is None:
             return False
         if (
@@ -46,8 +46,8 @@ def is_whole_jpeg(content: bytes) -> bool:
             and not has_picture
             and (picture := content[position : found.start()])
         ):
-            is_zeroed = frame in JPEG_SEQUENTIAL_FRAME_MARKERS and not may_have_zeros and ZEROED_SECTOR in picture
-            if is_zeroed or _has_lost_restart_markers(picture):
+            is_zeroed = frame in JPEG_SEQUENTIAL_FRAME_MARKERS and not may_have_zeros and ZEROED_DISK_SECTOR in picture
+            if is_zeroed or _has_lost_jpeg_restart_markers(picture):
                 return False
             has_picture = True
         marker = found[0][1]
@@ -58,17 +58,17 @@ def is_whole_jpeg(content: bytes) -> bool:
         frame = marker if marker in JPEG_FRAME_MARKERS else frame
         position = found.end() + int.from_bytes(content[found.end() : found.end() + 2])
         if marker == JPEG_HUFFMAN_TABLES:
-            may_have_zeros &= _can_code_blank_area_as_zeros(content[found.end() + 2 : position])
+            may_have_zeros &= _can_jpeg_encode_blank_area_as_zeros(content[found.end() + 2 : position])
     return False
 
 
-def _has_lost_restart_markers(picture: bytes) -> bool:
+def _has_lost_jpeg_restart_markers(picture: bytes) -> bool:
     """Return True if the picture's restart markers, which many cameras write, do not count from 0 to 7 over and over."""
-    markers = islice(JPEG_RESTART_PATTERN.finditer(picture), MAX_SEGMENTS)
+    markers = islice(JPEG_RESTART_PATTERN.finditer(picture), MAX_SEGMENTS_PER_IMAGE)
     return any(marker[0][1] % 8 != number % 8 for number, marker in enumerate(markers))
 
 
-def _can_code_blank_area_as_zeros(tables: bytes) -> bool:
+def _can_jpeg_encode_blank_area_as_zeros(tables: bytes) -> bool:
     """Return whether a long run of zero bytes can be real picture data under these JPEG Huffman tables, rather than damage.
 
     The first symbol of a table has the code of all zeros. Tables that are optimised for a nearly blank page give that
@@ -82,7 +82,7 @@ def _can_code_blank_area_as_zeros(tables: bytes) -> bool:
     return True
 
 
-def is_whole_png(content: bytes) -> bool:
+def is_complete_png(content: bytes) -> bool:
     """Return whether the file has a header, enough picture data for its size, and an end."""
     chunks = list(_iter_critical_png_chunks(memoryview(content)))
     if not chunks or (chunks[0][0], len(chunks[0][1]), chunks[-1][0]) != (b"IHDR", PNG_HEADER.size, b"IEND"):
@@ -111,7 +111,7 @@ def count_inflated_bytes(parts: Iterable[memoryview], enough_bytes: int, window_
 def _iter_critical_png_chunks(content: memoryview) -> Iterator[tuple[bytes, memoryview]]:
     """Yield the type and data of each chunk that a viewer needs, up to the end chunk or the first damaged one."""
     position = PNG_SIGNATURE_BYTES
-    for _ in range(MAX_SEGMENTS):
+    for _ in range(MAX_SEGMENTS_PER_IMAGE):
         kind = bytes(content[position + 4 : position + 8])
         end = position + 8 + int.from_bytes(content[position : position + 4])
         if not kind.isalpha() or end + 4 > len(content):

@@ -14,9 +14,9 @@ from shared.contracts.canonical import canonical
 from shared.contracts.canonical import digest_of as digest_of_text
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.complaint_notes import add_higher_body_from_settings, is_complaint_note_printed
+from shared.documents.complaint_notes import add_appeal_body_from_act_settings, does_document_say_how_to_complain
 from shared.documents.pdf_merge import append_pdf_pages
-from shared.documents.published import build_legal_act_event_key, load_document_settings
+from shared.documents.published import build_subject_id_for_legal_act, load_act_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf, render_pdfs
 from shared.documents.requisites import find_party_official_details
 from shared.documents.seal import add_system_signature_to_pdf
@@ -84,22 +84,26 @@ class DocumentIssuer:
 
     async def render_document(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
         """Render the PDF exactly as `store_document` would store it now."""
-        return await asyncio.to_thread(render_pdf, await self._complete_document(work, document, location))
+        return await asyncio.to_thread(
+            render_pdf, await self._add_lookup_code_and_office_details(work, document, location)
+        )
 
-    async def _complete_document(self, work: UnitOfWork, document: PdfDocument, location: str) -> PdfDocument:
+    async def _add_lookup_code_and_office_details(
+        self, work: UnitOfWork, document: PdfDocument, location: str
+    ) -> PdfDocument:
         code = derive_document_lookup_code(self.pen.secret, location)
-        return await add_published_settings(work, replace(document, code=code))
+        return await add_act_templates_and_office_details(work, replace(document, code=code))
 
     async def explains_complaint(self, work: UnitOfWork, document: PdfDocument) -> bool:
         """Return whether the document will say how to complain. In a dry run, skip the check and return False."""
-        return self.pen.use != "trial" and await is_complaint_note_printed(work, document)
+        return self.pen.use != "trial" and await does_document_say_how_to_complain(work, document)
 
     async def store_documents(self, work: UnitOfWork, documents: Sequence[DocumentToStore]) -> list[StoredDocument]:
         """Render several documents in parallel, then store each one encrypted and register its lookup code."""
         contents: Sequence[PdfDocument | bytes] = [entry.document for entry in documents]
         if self.pen.use != "trial":
             contents = await render_pdfs(
-                [await self._complete_document(work, d.document, d.location) for d in documents]
+                [await self._add_lookup_code_and_office_details(work, d.document, d.location) for d in documents]
             )
         return [
             await self.store_document(work, entry.owner, content, entry.location)
@@ -140,7 +144,9 @@ class DocumentIssuer:
         if self.pen.requires_certificate_signature(signature):
             document = replace(document, values={**document.values, "signed": ()})
         stored = await self.store_document(work, case.person, document, location)
-        await self.verify_and_record_signature(work, case, signature, _build_text_to_sign(location, stored.digest))
+        await self.verify_and_record_signature(
+            work, case, signature, _build_default_text_to_sign(location, stored.digest)
+        )
         return stored
 
     async def verify_and_record_signature(
@@ -160,19 +166,19 @@ class DocumentIssuer:
         provider, organisation = case.registered.provider, None
         party = next((party for party, role in SIGNER_ROLE_BY_CONTRACT_PARTY.items() if role == work.actor.role), None)
         if party and party != APPLICANT_PARTY_CODE and work.actor.provider == provider:
-            published = await load_document_settings(work, case.edition.act.code)
+            published = await load_act_document_settings(work, case.edition.act.code)
             organisation = find_party_official_details(case.edition, party, published.requisites).bin
         owner = case.person if party == APPLICANT_PARTY_CODE else derive_provider_encryption_key_id(provider)
         await self.pen.verify_and_store_signature(work, signature, owner, *texts, organisation=organisation)
 
 
-async def add_published_settings(work: UnitOfWork, document: PdfDocument) -> PdfDocument:
+async def add_act_templates_and_office_details(work: UnitOfWork, document: PdfDocument) -> PdfDocument:
     """Return the document with its act's own templates, its office's current contacts, and the body that hears complaints."""
     act, office = document.edition.act.code, document.office or document.edition.procedure.provider.code
-    await work.prefetch_events([build_legal_act_event_key(act), build_subject_id_for_office(office)])
-    settings = await load_document_settings(work, act)
+    await work.prefetch_events([build_subject_id_for_legal_act(act), build_subject_id_for_office(office)])
+    settings = await load_act_document_settings(work, act)
     if "how" in (remedies := document.values.get("remedies") or {}):
-        remedies = add_higher_body_from_settings(remedies, document.edition, settings)
+        remedies = add_appeal_body_from_act_settings(remedies, document.edition, settings)
         document = replace(document, values={**document.values, "remedies": remedies})
     return replace(document, templates=settings.templates, office_details=await load_office_details(work, office))
 
@@ -189,7 +195,7 @@ def pin_original_template_version(document: PdfDocument, issued: IssuedDocument 
     return replace(document, template_version=1, office_details=None) if is_signed else document
 
 
-def _build_text_to_sign(location: str, file_digest: str) -> str:
+def _build_default_text_to_sign(location: str, file_digest: str) -> str:
     """Return the default text to sign for a document: JSON with the document's location and the digest of its file."""
     return canonical({"paper": location, "file": file_digest})
 
@@ -198,7 +204,9 @@ async def add_stored_signatures_to_document(
     work: UnitOfWork, document: PdfDocument, issued: IssuedDocument | None
 ) -> PdfDocument:
     """Return the document with its stored certificate signatures added to the template values."""
-    text = document.signed_text or (_build_text_to_sign(issued.place, issued.file) if issued and issued.file else None)
+    text = document.signed_text or (
+        _build_default_text_to_sign(issued.place, issued.file) if issued and issued.file else None
+    )
     if text and (proofs := await load_signature_proofs(work, digest_of_text(text))):
         signed = add_certificates_to_signature_lines(document.edition, document.values.get("signed", ()), proofs)
         return replace(document, values={**document.values, "signed": signed}, signed_text=text)
@@ -240,7 +248,7 @@ async def build_sealed_pdf(
 
     Raise NotFound if the stored file belongs to a person whose data was erased.
     """
-    document = pin_original_template_version(await add_published_settings(work, document), issued)
+    document = pin_original_template_version(await add_act_templates_and_office_details(work, document), issued)
     if issued and issued.file and issued.owner:
         await work.load_person_keys([issued.owner])
         _, file = await load_document(work.store.pool, work.key_ring, issued.owner, issued.file)

@@ -12,10 +12,10 @@ from shared.documents.image_checks import MAX_INFLATED_BYTES, count_inflated_byt
 
 PdfVerdict = Literal["opens", "damaged", "needs-password", "no-pages"]
 
-FORCED_REPAIR_ENDING = b"\nstartxref\n1\n%%EOF\n"
+TRAILER_THAT_FORCES_PDF_REPAIR = b"\nstartxref\n1\n%%EOF\n"
 """Points to no cross-reference table, which makes pypdf search the file for its objects, as viewers do."""
 ZLIB_HEADER_BYTES = 2
-FONT_PART_KEYS = ("/DescendantFonts", "/FontDescriptor", "/FontFile", "/FontFile2", "/FontFile3")
+PDF_KEYS_LEADING_TO_FONT_FILE = ("/DescendantFonts", "/FontDescriptor", "/FontFile", "/FontFile2", "/FontFile3")
 
 
 def is_pdf_cut_off(content: bytes) -> bool:
@@ -23,13 +23,13 @@ def is_pdf_cut_off(content: bytes) -> bool:
     return content.rfind(b"%%EOF") <= max(content.rfind(b" 0 obj"), content.rfind(b"startxref"))
 
 
-def report_pdf_verdicts(content: bytes, send: Callable[[PdfVerdict], None]) -> None:
+def check_pdf_and_send_verdicts(content: bytes, send: Callable[[PdfVerdict], None]) -> None:
     """Check a PDF. Call `send` with "opens" once its page list is read, and with the final verdict once each page is checked.
 
     Run it in a subprocess with resource limits, because parsing a hostile PDF may never end.
     """
     verdict = _check_pdf(content, send)
-    send(_check_pdf(content + FORCED_REPAIR_ENDING, send) if verdict == "damaged" else verdict)
+    send(_check_pdf(content + TRAILER_THAT_FORCES_PDF_REPAIR, send) if verdict == "damaged" else verdict)
 
 
 def _check_pdf(content: bytes, send: Callable[[PdfVerdict], None]) -> PdfVerdict:
@@ -40,8 +40,8 @@ def _check_pdf(content: bytes, send: Callable[[PdfVerdict], None]) -> PdfVerdict
             return "needs-password"
         if reader.is_encrypted and reader.decrypt("") == PasswordType.NOT_DECRYPTED:
             return "needs-password"
-        tree = _resolve(reader.root_object.get("/Pages"))
-        if not _resolve(tree.get("/Kids")) and tree.get("/Type") != "/Page":
+        tree = _resolve_pdf_reference(reader.root_object.get("/Pages"))
+        if not _resolve_pdf_reference(tree.get("/Kids")) and tree.get("/Type") != "/Page":
             return "no-pages"
         pages = list(reader.pages)
         if not pages or _has_lost_pages(tree):
@@ -59,7 +59,9 @@ def _has_lost_pages(node: Any) -> bool:
     if not isinstance(node, DictionaryObject):
         return True
     return any(
-        _has_lost_pages(_resolve(kid)) for kid in _resolve(node.get("/Kids")) or () if not isinstance(kid, NullObject)
+        _has_lost_pages(_resolve_pdf_reference(kid))
+        for kid in _resolve_pdf_reference(node.get("/Kids")) or ()
+        if not isinstance(kid, NullObject)
     )
 
 
@@ -69,14 +71,23 @@ def _is_page_readable(page: PageObject) -> bool:
     Editors leave references to deleted objects behind, so a page is unreadable only if all objects of one kind are lost.
     """
     entry = page.get("/Contents", NullObject())
-    parts = [] if isinstance(entry, NullObject) else listed if isinstance(listed := _resolve(entry), list) else [entry]
-    contents = [_resolve(part) for part in parts]
-    resources = _resolve(page.get("/Resources")) or {}
-    pictures = [_resolve(picture) for picture in (_resolve(resources.get("/XObject")) or {}).values()]
-    fonts = [_resolve_font_file(font) for font in (_resolve(resources.get("/Font")) or {}).values()]
+    parts = (
+        []
+        if isinstance(entry, NullObject)
+        else listed
+        if isinstance(listed := _resolve_pdf_reference(entry), list)
+        else [entry]
+    )
+    contents = [_resolve_pdf_reference(part) for part in parts]
+    resources = _resolve_pdf_reference(page.get("/Resources")) or {}
+    pictures = [
+        _resolve_pdf_reference(picture)
+        for picture in (_resolve_pdf_reference(resources.get("/XObject")) or {}).values()
+    ]
+    fonts = [_resolve_font_file(font) for font in (_resolve_pdf_reference(resources.get("/Font")) or {}).values()]
     if any(objects and all(item is None for item in objects) for objects in (contents, pictures, fonts)):
         return False
-    return all(_is_stream_intact(item) for item in (*contents, *pictures, *fonts) if isinstance(item, StreamObject))
+    return all(_is_pdf_stream_intact(item) for item in (*contents, *pictures, *fonts) if isinstance(item, StreamObject))
 
 
 def _resolve_font_file(reference: Any) -> Any:
@@ -84,18 +95,20 @@ def _resolve_font_file(reference: Any) -> Any:
 
     Return None if a part of the font is missing.
     """
-    part = _resolve(reference)
+    part = _resolve_pdf_reference(reference)
     if isinstance(part, list) and part:
         return _resolve_font_file(part[0])
     keys = [
-        key for key in FONT_PART_KEYS if isinstance(part, dict) and isinstance(part.get(key), IndirectObject | list)
+        key
+        for key in PDF_KEYS_LEADING_TO_FONT_FILE
+        if isinstance(part, dict) and isinstance(part.get(key), IndirectObject | list)
     ]
     return _resolve_font_file(part.get(keys[0])) if keys else part
 
 
-def _is_stream_intact(stream: StreamObject) -> bool:
+def _is_pdf_stream_intact(stream: StreamObject) -> bool:
     """Return False if the stream's compressed data cannot be unpacked. Viewers ignore its checksum, and so does this."""
-    filters = _resolve(stream.get("/Filter"))
+    filters = _resolve_pdf_reference(stream.get("/Filter"))
     if (filters[0] if isinstance(filters, list) and filters else filters) != "/FlateDecode":
         return True
     data = memoryview(stream._data.lstrip(b"\r\n"))[ZLIB_HEADER_BYTES:]  # `get_data` hides damage
@@ -106,7 +119,7 @@ def _is_stream_intact(stream: StreamObject) -> bool:
     return True
 
 
-def _resolve(value: Any) -> Any:
+def _resolve_pdf_reference(value: Any) -> Any:
     """Return the object that a value refers to, or None if there is none."""
     resolved = None if value is None else value.get_object()
     return None if isinstance(resolved, NullObject) else resolved

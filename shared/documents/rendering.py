@@ -79,7 +79,7 @@ def render_pdf(document: PdfDocument) -> bytes:
     A subprocess does the work. Raise DocumentExceededLimits if it needs too much time or memory, and InvalidRegulation,
     with file and line, if the template does not compile.
     """
-    return _render_with_compiler(document, None, compile_in_subprocess)
+    return _render_pdf_with_compiler(document, None, compile_in_subprocess)
 
 
 async def render_pdfs(documents: Sequence[PdfDocument]) -> list[bytes]:
@@ -101,10 +101,10 @@ async def render_pdfs(documents: Sequence[PdfDocument]) -> list[bytes]:
 
 def render_sample_pdf(document: PdfDocument, template: DocumentTemplate | None = None) -> bytes:
     """Render a sample document in this process, without limits, to try out a template. Raises InvalidRegulation."""
-    return _render_with_compiler(document, template, compile_pdf)
+    return _render_pdf_with_compiler(document, template, compile_pdf)
 
 
-def _render_with_compiler(
+def _render_pdf_with_compiler(
     document: PdfDocument, template: DocumentTemplate | None, compiler: Callable[[CompileJob], bytes | CompileError]
 ) -> bytes:
     path, text = template or find_document_template(
@@ -115,7 +115,7 @@ def _render_with_compiler(
         raise InvalidRegulation([RegulationFileFault(path, None, "", message)])
     timestamp = datetime.combine(document.issued_on, time(), UTC)
     root = str(get_built_in_templates_folder(document.template_version))
-    result = compiler(CompileJob(text, _template_inputs_json(document), timestamp, root, list_font_folders()))
+    result = compiler(CompileJob(text, _serialize_template_inputs(document), timestamp, root, list_font_folders()))
     if isinstance(result, CompileError):
         raise InvalidRegulation([_convert_typst_error(path, result)])
     return result
@@ -132,7 +132,7 @@ def _convert_typst_error(path: Path, error: CompileError) -> RegulationFileFault
     )
 
 
-def _template_inputs_json(document: PdfDocument) -> str:
+def _serialize_template_inputs(document: PdfDocument) -> str:
     provider, issued_on = document.edition.procedure.provider.title, document.issued_on
     common = {
         "provider": provider.text_by_language,
@@ -140,12 +140,12 @@ def _template_inputs_json(document: PdfDocument) -> str:
         "specimen": document.specimen or document.edition.act.example,
         "signed": (),
         **replace_unprintable_characters(build_letterhead_values(document.edition, document.office_details)),
-        **_build_online_lookup_values(document.code),
+        **_build_template_values_for_online_lookup(document.code),
     }
     return json.dumps({**common, **replace_unprintable_characters(document.values)}, ensure_ascii=False)
 
 
-def _build_online_lookup_values(code: str | None) -> dict[str, str | None]:
+def _build_template_values_for_online_lookup(code: str | None) -> dict[str, str | None]:
     """Return the template values for looking the document up online: the address, the code, the link and its QR
     code. The code is the link's fragment, which browsers do not send to the server.
     """

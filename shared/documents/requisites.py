@@ -19,7 +19,7 @@ from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.procedure.editions import read_regulation_file
 
 ACT_PARTY_DETAILS_FILE = "papers/requisites.yaml"
-COMPLAINTS_PARTY_CODE = "complaints"
+APPEAL_BODY_PARTY_CODE = "complaints"
 """The key under which a provider's official details name the higher body that hears complaints against it."""
 TextLine = Annotated[str, StringConstraints(min_length=1, max_length=200)]
 
@@ -62,14 +62,14 @@ def find_party_official_details(
     return next(
         (
             by_party[party]
-            for by_party in _iter_party_details_sources(edition.act.code, provider, published)
+            for by_party in _iter_sources_of_party_details(edition.act.code, provider, published)
             if party in by_party
         ),
         PartyOfficialDetails(),
     )
 
 
-def _iter_party_details_sources(
+def _iter_sources_of_party_details(
     act: str, provider: str, published: Mapping[str, OfficialDetailsByContractParty]
 ) -> Iterator[OfficialDetailsByContractParty]:
     yield published.get(provider, {})

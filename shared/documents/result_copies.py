@@ -20,7 +20,7 @@ from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
 MAX_MAILED_RESULT_MEGABYTES = 2
 """The limit for all files of one result together. A usual document has less than a tenth of that."""
-PART_BYTES = 120_000
+MAX_FILE_BYTES_PER_EVENT = 120_000
 """How many bytes of a file one event carries. Encoding in base64 twice makes it 16/9 as large, which still fits an event."""
 
 ResultDocumentsLoader = Callable[[UnitOfWork, Case, bytes, bool], Awaitable[dict[str, PdfDocument]]]
@@ -48,11 +48,11 @@ class ResultCopier:
         if case.is_erased:
             return
         documents = await self.load_documents(work, case, self.secret, self.specimens)
-        files = {d.kind: await self._build_file(work, d, location) for location, d in documents.items()}
-        for part in _split_into_parts(work, case, files):
+        files = {d.kind: await self._build_result_pdf(work, d, location) for location, d in documents.items()}
+        for part in _split_files_into_events(work, case, files):
             work.record_integration_event(str(order.files), part)
 
-    async def _build_file(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
+    async def _build_result_pdf(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
         """Return the document's file. If nobody has printed it yet, also make its verification code work."""
         code = derive_document_lookup_code(self.secret, location)
         digest = hash_document_lookup_code(self.secret, code)
@@ -63,18 +63,18 @@ class ResultCopier:
         return content
 
 
-def _split_into_parts(work: UnitOfWork, case: Case, files: dict[str, bytes]) -> list[ResultFileCopied]:
+def _split_files_into_events(work: UnitOfWork, case: Case, files: dict[str, bytes]) -> list[ResultFileCopied]:
     if sum(map(len, files.values())) > MAX_MAILED_RESULT_MEGABYTES * 1_000_000:
         return [ResultFileCopied(happened_at=work.now, document=kind, content=None, parts=len(files)) for kind in files]
     parts = [
-        (kind, Personal(person=case.person, text=b64encode(file[start : start + PART_BYTES]).decode()))
+        (kind, Personal(person=case.person, text=b64encode(file[start : start + MAX_FILE_BYTES_PER_EVENT]).decode()))
         for kind, file in files.items()
-        for start in range(0, len(file), PART_BYTES)
+        for start in range(0, len(file), MAX_FILE_BYTES_PER_EVENT)
     ]
     return [ResultFileCopied(happened_at=work.now, document=k, content=part, parts=len(parts)) for k, part in parts]
 
 
-async def load_copied_files(work: UnitOfWork, order: ResultCopyOrdered) -> dict[str, bytes] | None:
+async def load_result_files_from_events(work: UnitOfWork, order: ResultCopyOrdered) -> dict[str, bytes] | None:
     """Reassemble a result's files from their events, and return them by kind of document.
 
     The result is empty if the files were too large to e-mail, and None if the applicant's data was erased. Raise

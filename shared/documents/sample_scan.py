@@ -3,7 +3,7 @@
 import hashlib
 import re
 
-MARK_PATTERN = re.compile(rb"\(([0-9a-f]{64})\) Tj")
+EMBEDDED_DIGEST_PATTERN = re.compile(rb"\(([0-9a-f]{64})\) Tj")
 MAX_SAMPLE_SCAN_BYTES = 1000
 
 
@@ -14,7 +14,7 @@ def make_scan_pdf(text: str) -> bytes:
 
 def is_sample_scan(content: bytes) -> bool:
     """Return whether the file is exactly one that `make_scan_pdf` makes. It is known to open, so it need not be parsed."""
-    mark = MARK_PATTERN.search(content, 0, MAX_SAMPLE_SCAN_BYTES)
+    mark = EMBEDDED_DIGEST_PATTERN.search(content, 0, MAX_SAMPLE_SCAN_BYTES)
     return mark is not None and content == _build_pdf(mark[1])
 
 

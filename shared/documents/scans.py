@@ -7,8 +7,8 @@ from functools import partial
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from shared.documents.image_checks import is_whole_jpeg, is_whole_png
-from shared.documents.pdf_checks import PdfVerdict, is_pdf_cut_off, report_pdf_verdicts
+from shared.documents.image_checks import is_complete_jpeg, is_complete_png
+from shared.documents.pdf_checks import PdfVerdict, check_pdf_and_send_verdicts, is_pdf_cut_off
 from shared.documents.sample_scan import is_sample_scan
 from shared.kernel.runtime.limited_subprocess import (
     ResourceLimitExceeded,
@@ -28,7 +28,7 @@ SCAN_FILE_DESCRIPTION = f"PDF, JPEG or PNG, {MAX_DOCUMENT_MEGABYTES} MB at most"
 SCAN_LIMITS_SCHEMA = {"max_files": MAX_FILES_PER_DOCUMENT, "max_megabytes": MAX_DOCUMENT_MEGABYTES}
 """The limits that the schema of a form states for each scanned document."""
 PDF_CHECK_RESOURCE_LIMITS = ResourceLimits(memory_bytes=1 << 30, cpu_seconds=5)
-MAX_CONCURRENT_CHECKS = 4
+MAX_CONCURRENT_SCAN_CHECKS = 4
 
 _check_slots_by_loop: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Semaphore] = WeakKeyDictionary()
 
@@ -54,7 +54,7 @@ class ScanHasNoPages(Refused, code="file-has-no-pages"):
     field = "/file"
 
 
-REFUSAL_BY_VERDICT: dict[PdfVerdict, type[Refused]] = {
+ERROR_BY_SCAN_VERDICT: dict[PdfVerdict, type[Refused]] = {
     "damaged": ScanDamaged,
     "needs-password": ScanNeedsPassword,
     "no-pages": ScanHasNoPages,
@@ -68,19 +68,19 @@ async def require_readable_scan(content: bytes, field: str = "/file") -> None:
     except UnsupportedDocumentFormat as refused:
         raise refused.attach_to_field(field) from None
     loop = asyncio.get_running_loop()
-    async with _check_slots_by_loop.setdefault(loop, asyncio.Semaphore(MAX_CONCURRENT_CHECKS)):
-        verdict = await asyncio.to_thread(_check_structure, content, media_type) or await _parse_pdf(content)
+    async with _check_slots_by_loop.setdefault(loop, asyncio.Semaphore(MAX_CONCURRENT_SCAN_CHECKS)):
+        verdict = await asyncio.to_thread(_check_file_structure, content, media_type) or await _parse_pdf(content)
     if verdict != "opens":
-        raise REFUSAL_BY_VERDICT[verdict]().attach_to_field(field)
+        raise ERROR_BY_SCAN_VERDICT[verdict]().attach_to_field(field)
 
 
-def _check_structure(content: bytes, media_type: str) -> PdfVerdict | None:
+def _check_file_structure(content: bytes, media_type: str) -> PdfVerdict | None:
     """Check a file without parsing it fully.
 
     Return whether it opens or is damaged, or None for a PDF that needs parsing.
     """
     if media_type != "application/pdf":
-        is_whole = is_whole_jpeg if media_type == "image/jpeg" else is_whole_png
+        is_whole = is_complete_jpeg if media_type == "image/jpeg" else is_complete_png
         return "opens" if is_whole(content) else "damaged"
     if is_pdf_cut_off(content):
         return "damaged"
@@ -95,7 +95,9 @@ async def _parse_pdf(content: bytes) -> PdfVerdict:
         verdicts.extend(message)
 
     with suppress(ResourceLimitExceeded):
-        await run_in_subprocess(partial(report_pdf_verdicts, content), collect_verdict, PDF_CHECK_RESOURCE_LIMITS)
+        await run_in_subprocess(
+            partial(check_pdf_and_send_verdicts, content), collect_verdict, PDF_CHECK_RESOURCE_LIMITS
+        )
     return verdicts[-1]
 
 

@@ -55,7 +55,7 @@ def find_document_template(
         find_legal_act_folder(edition.act.code),
     )
     for subfolder in subfolders:
-        if template_path := _newest_valid_template(
+        if template_path := _find_newest_valid_template(
             (path for path in map(Path, published) if path.parent == subfolder), kind, day
         ):
             return DocumentTemplate(template_path, published[str(template_path)])
@@ -63,7 +63,7 @@ def find_document_template(
     template_path = next(
         path
         for folder in (*act_dirs, get_built_in_templates_folder(version))
-        if (path := _newest_valid_template(folder.glob("*.typ"), kind, day))
+        if (path := _find_newest_valid_template(folder.glob("*.typ"), kind, day))
     )
     return DocumentTemplate(template_path, template_path.read_text(encoding="utf-8"))
 
@@ -91,10 +91,10 @@ def _read_template(path: Path) -> DocumentTemplate:
 
 def find_legal_act_folder(act: str) -> Path | None:
     """Return the folder of the act with this code, or None if the act has no folder."""
-    return _legal_act_folders_by_code(os.environ.get("REGLAMENT_REGULATIONS", "")).get(act)
+    return _map_legal_act_codes_to_folders(os.environ.get("REGLAMENT_REGULATIONS", "")).get(act)
 
 
-def _newest_valid_template(paths: Iterable[Path], kind: str, day: date) -> Path | None:
+def _find_newest_valid_template(paths: Iterable[Path], kind: str, day: date) -> Path | None:
     """Return the path of the newest template of this kind that is already valid on `day`."""
     candidates = [
         (match["since"] or "", path)
@@ -105,6 +105,6 @@ def _newest_valid_template(paths: Iterable[Path], kind: str, day: date) -> Path 
 
 
 @cache
-def _legal_act_folders_by_code(_regulations_setting: str) -> dict[str, Path]:
+def _map_legal_act_codes_to_folders(_regulations_setting: str) -> dict[str, Path]:
     """Return each act's folder by its code. The argument is only a cache key: the value of `REGLAMENT_REGULATIONS`."""
     return {read_legal_act_code(folder): folder for folder in find_all_legal_act_folders()}

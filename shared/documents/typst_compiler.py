@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from typst import Compiler, Fonts, TypstError
 
-BASE_MEMORY_BYTES = 2 << 30
+BASE_MEMORY_LIMIT_BYTES = 2 << 30
 INPUT_CHARACTERS_PER_EXTRA_CPU_SECOND = 2000
 EXTRA_MEMORY_BYTES_PER_INPUT_CHARACTER = 20_000
 """The CPU and memory limits grow with the input, because one document may hold a letter to each person on a long list."""
@@ -68,7 +68,7 @@ def serve_jobs() -> None:
         job, base_cpu_seconds = pickle.load(sys.stdin.buffer)  # noqa: S301 - only the parent writes to this pipe
         size = len(job.inputs_json)
         if hard_limit == resource.RLIM_INFINITY:
-            memory = BASE_MEMORY_BYTES + size * EXTRA_MEMORY_BYTES_PER_INPUT_CHARACTER
+            memory = BASE_MEMORY_LIMIT_BYTES + size * EXTRA_MEMORY_BYTES_PER_INPUT_CHARACTER
             resource.setrlimit(resource.RLIMIT_DATA, (memory, hard_limit))
         signal.setitimer(signal.ITIMER_PROF, base_cpu_seconds + size / INPUT_CHARACTERS_PER_EXTRA_CPU_SECOND)
         pickle.dump(compile_pdf(job), sys.stdout.buffer)

@@ -32,7 +32,7 @@ def to_bilingual_text(names: TrilingualName) -> BilingualText:
     return {"kk": names.kk, "ru": names.ru}
 
 
-def format_case_date(case: Case, at: datetime) -> BilingualText:
+def format_date_in_case_time_zone(case: Case, at: datetime) -> BilingualText:
     return format_local_date(at.astimezone(case.calendar.zone).date())
 
 
@@ -40,7 +40,7 @@ def format_local_date(local: date) -> BilingualText:
     return {"kk": spell_date(local, "kk"), "ru": spell_date(local, "ru")}
 
 
-def format_case_datetime(case: Case, at: datetime) -> BilingualText:
+def format_datetime_in_case_time_zone(case: Case, at: datetime) -> BilingualText:
     return format_local_datetime(at.astimezone(case.calendar.zone))
 
 
@@ -75,7 +75,7 @@ def build_signature_line_values(
     values = {
         "name": name or UNKNOWN_NAME_PLACEHOLDER,
         "role": role,
-        "at": format_case_datetime(case, at),
+        "at": format_datetime_in_case_time_zone(case, at),
         "dissent": dissent,
     }
     return {**values, "way": method, "by": account and str(account)}

@@ -16,7 +16,7 @@ from cryptography.hazmat.primitives.asymmetric import padding, rsa
 from cryptography.hazmat.primitives.serialization import load_der_public_key
 
 from shared.eds import gost
-from shared.eds.der import ASN1_PARSE_ERRORS, decode_to_der, get_original_bytes, load_asn1
+from shared.eds.der import ASN1_PARSE_ERRORS, decode_to_der, get_original_der_bytes, load_asn1
 from shared.eds.streebog import compute_streebog_hash
 
 GOST_HASH_OID = "1.2.398.3.10.1.3.3"
@@ -120,10 +120,13 @@ class Certificate:
 
     @cached_property
     def certificate_holder(self) -> CertificateHolder:
-        numbers = [*self._read_subject_texts("serial_number"), *self._read_subject_texts("organizational_unit_name")]
-        organisation = " ".join(self._read_subject_texts("organization_name"))
+        numbers = [
+            *self._read_subject_attribute_values("serial_number"),
+            *self._read_subject_attribute_values("organizational_unit_name"),
+        ]
+        organisation = " ".join(self._read_subject_attribute_values("organization_name"))
         return CertificateHolder(
-            name=" ".join(self._read_subject_texts("common_name")) or organisation,
+            name=" ".join(self._read_subject_attribute_values("common_name")) or organisation,
             iin=_find_iin_or_bin("IIN", numbers),
             bin=_find_iin_or_bin("BIN", numbers),
             organisation=organisation or None,
@@ -141,7 +144,7 @@ class Certificate:
         """
         if self.uses_gost_algorithm:
             return gost.verify_gost_signature(core.OctetString.load(self.public_key_bytes).native, content, signature)
-        key = load_der_public_key(get_original_bytes(self._public_key_info))
+        key = load_der_public_key(get_original_der_bytes(self._public_key_info))
         if not isinstance(key, rsa.RSAPublicKey) or hash_name not in HASH_ALGORITHM_BY_NAME:
             return False
         try:
@@ -155,14 +158,16 @@ class Certificate:
         body, algorithm = other.parsed_certificate["tbs_certificate"], other.parsed_certificate["signature_algorithm"]
         names_match = self.parsed_certificate.subject == other.parsed_certificate.issuer
         return names_match and self.verify_signature(
-            get_original_bytes(body),
+            get_original_der_bytes(body),
             other.parsed_certificate["signature_value"].native,
             get_hash_algorithm_name(algorithm),
         )
 
     @property
     def uses_gost_algorithm(self) -> bool:
-        return bool(core.Sequence.load(get_original_bytes(self._public_key_info[0]))[0].dotted.startswith(GOST_KEY_OID))
+        return bool(
+            core.Sequence.load(get_original_der_bytes(self._public_key_info[0]))[0].dotted.startswith(GOST_KEY_OID)
+        )
 
     @cached_property
     def _public_key_info(self) -> Any:
@@ -170,14 +175,14 @@ class Certificate:
         knows.
         """
         return core.Sequence.load(
-            get_original_bytes(self.parsed_certificate["tbs_certificate"]["subject_public_key_info"])
+            get_original_der_bytes(self.parsed_certificate["tbs_certificate"]["subject_public_key_info"])
         )
 
     @property
     def _extended_key_usages(self) -> list[str]:
         return list(self.read_extension("extended_key_usage") or ())
 
-    def _read_subject_texts(self, attribute: str) -> list[str]:
+    def _read_subject_attribute_values(self, attribute: str) -> list[str]:
         """Return every value of one attribute of the holder's name. Other attributes are not parsed."""
         parts = (part for group in self.parsed_certificate.subject.chosen for part in group)
         return [str(part["value"].native) for part in parts if part["type"].native == attribute]

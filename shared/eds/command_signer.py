@@ -79,7 +79,7 @@ class CommandSignatureRecorder:
             raise SignatureNeeded().attach_text_to_sign(cover or texts[0], organisation)
         signed = await self.notary.verify_signature(cover or texts[0], signature, at)
         self._require_expected_signer(signed.certificate_holder, organisation)
-        evidence = await self._collect_evidence(work, signed, cover)
+        evidence = await self._collect_signature_evidence(work, signed, cover)
         await work.load_person_keys([owner])
         if not work.key_ring.has_key(owner):  # intake creates a provider's key at startup
             raise DatabaseUnavailable
@@ -91,7 +91,7 @@ class CommandSignatureRecorder:
                 SignatureProof(by=work.actor.account, role=work.actor.role, at=at, kept=personal_evidence),
             )
 
-    async def _collect_evidence(
+    async def _collect_signature_evidence(
         self, work: UnitOfWork, signed: VerifiedSignature, cover: str | None
     ) -> DigitalSignatureEvidence:
         evidence = await self.notary.collect_signature_evidence(signed, work.now, work.store.pool, archive_lists=True)

@@ -16,8 +16,8 @@ from cryptography.exceptions import UnsupportedAlgorithm
 SEQUENCE_TAG = 0x30
 SET_TAG = 0x31
 LONG_LENGTH_FLAG = 0x80
-HIGH_BIT_TABLE = bytes(byte >> 7 for byte in range(256))
-MAX_HIGH_BIT_RUN_BYTES = 4096
+HIGH_BIT_BY_BYTE_VALUE = bytes(byte >> 7 for byte in range(256))
+MAX_CONSECUTIVE_BYTES_WITH_HIGH_BIT = 4096
 PEM_BLOCK_PATTERN = re.compile(rb"BEGIN [A-Z0-9 ]{1,64}-{4,5}([^-]*)-{4}")
 ASN1_PARSE_ERRORS = (
     ValueError,
@@ -46,15 +46,15 @@ def load_asn1(kind: Any, der: bytes) -> Any:
     The numbers in tags and OIDs go on for as long as their bytes have the high bit set, and asn1crypto needs quadratic
     time for them.
     """
-    if b"\1" * MAX_HIGH_BIT_RUN_BYTES in der.translate(HIGH_BIT_TABLE):
+    if b"\1" * MAX_CONSECUTIVE_BYTES_WITH_HIGH_BIT in der.translate(HIGH_BIT_BY_BYTE_VALUE):
         raise ValueError("a tag or an OID may be too long")
     return kind.load(der, strict=True)
 
 
-def get_original_bytes(value: Any) -> bytes:
+def get_original_der_bytes(value: Any) -> bytes:
     """Return the DER of a parsed value, with its contents exactly as they were read."""
     if isinstance(value, core.Choice):
-        return get_original_bytes(value.chosen)
+        return get_original_der_bytes(value.chosen)
     return bytes(parser.emit(value.class_, value.method, value.tag, value.contents))
 
 

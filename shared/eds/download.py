@@ -14,9 +14,9 @@ from shared.tls import allow_self_made_certificate_authority
 
 OCSP_TIMEOUT_SECONDS = 10.0
 MAX_OCSP_RESPONSE_BYTES = 100_000
-LIST_DOWNLOAD_TIMEOUT_SECONDS = 600.0
+REVOCATION_LIST_TIMEOUT_SECONDS = 600.0
 MAX_REVOCATION_LIST_BYTES = 200_000_000
-CONDITION_BY_VALIDATOR_HEADER = {"etag": "If-None-Match", "last-modified": "If-Modified-Since"}
+CONDITIONAL_HEADER_BY_RESPONSE_HEADER = {"etag": "If-None-Match", "last-modified": "If-Modified-Since"}
 
 
 class DownloadFailed(Exception):
@@ -48,7 +48,7 @@ async def post_ocsp_request(address: str, ocsp_request: bytes) -> bytes:
 
 async def download_revocation_list(address: str, conditions: dict[str, str]) -> Download:
     """Download a list, unless the conditions from its last download show that it is unchanged. Raise DownloadFailed."""
-    return await _send_request(address, conditions, None, LIST_DOWNLOAD_TIMEOUT_SECONDS, MAX_REVOCATION_LIST_BYTES)
+    return await _send_request(address, conditions, None, REVOCATION_LIST_TIMEOUT_SECONDS, MAX_REVOCATION_LIST_BYTES)
 
 
 async def _send_request(
@@ -71,7 +71,9 @@ async def _send_request(
                     raise DownloadFailed(f"sends more than {max_bytes} bytes")
     except (httpx.HTTPError, httpx.InvalidURL, TimeoutError) as error:
         raise DownloadFailed("does not respond") from error
-    validators = {name: response.headers.get(header, "") for header, name in CONDITION_BY_VALIDATOR_HEADER.items()}
+    validators = {
+        name: response.headers.get(header, "") for header, name in CONDITIONAL_HEADER_BY_RESPONSE_HEADER.items()
+    }
     return Download(bytes(content), {name: value for name, value in validators.items() if value and value.isascii()})
 
 
@@ -81,12 +83,12 @@ def _create_http_client() -> httpx.AsyncClient:
     Using the office's proxy is safe: the response is signed and the request contains no personal data.
     """
     try:
-        return TracedHttpClient(verify=_ssl_context(), timeout=OCSP_TIMEOUT_SECONDS, trust_env=True)
+        return TracedHttpClient(verify=_get_shared_ssl_context(), timeout=OCSP_TIMEOUT_SECONDS, trust_env=True)
     except (ImportError, ValueError, httpx.InvalidURL) as error:
         raise DownloadFailed("cannot be reached, because a proxy variable is invalid or names a SOCKS proxy") from error
 
 
 @cache
-def _ssl_context() -> SSLContext:
+def _get_shared_ssl_context() -> SSLContext:
     """Return a shared SSL context, because creating one takes longer than the request itself."""
     return allow_self_made_certificate_authority(httpx.create_ssl_context())

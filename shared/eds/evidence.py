@@ -14,7 +14,7 @@ from shared.eds.refusals import CertificateRevocationStatusUnknown, SignatureDoe
 from shared.eds.revocation_lists import (
     InvalidRevocationList,
     RevocationList,
-    require_certificate_not_listed,
+    require_not_on_revocation_lists,
     verify_revocation_list,
 )
 from shared.eds.verification import (
@@ -28,7 +28,7 @@ from shared.eds.verification import (
 
 MAX_OCSP_WAIT = timedelta(days=1)
 """How long a received signature may wait for the certification authority's response. The value is an assumption."""
-MAX_INCLUDED_LIST_BYTES = 50_000
+MAX_EMBEDDED_REVOCATION_LIST_BYTES = 50_000
 """A revocation list up to this size is copied into each signature's evidence. A larger one is stored once, separately."""
 
 
@@ -58,16 +58,18 @@ class RevocationListEvidence(BaseModel):
     contents: dict[str, str] = {}
 
     @classmethod
-    def from_lists(cls, lists: Sequence[RevocationList], at: datetime) -> "RevocationListEvidence":
+    def from_revocation_lists(cls, lists: Sequence[RevocationList], at: datetime) -> "RevocationListEvidence":
         included = {
-            each.digest: b64encode(each.der).decode() for each in lists if len(each.der) <= MAX_INCLUDED_LIST_BYTES
+            each.digest: b64encode(each.der).decode()
+            for each in lists
+            if len(each.der) <= MAX_EMBEDDED_REVOCATION_LIST_BYTES
         }
         return cls(checked_at=at.astimezone(UTC), digests=[each.digest for each in lists], contents=included)
 
-    def find_missing_digests(self, further_lists: Mapping[str, bytes]) -> list[str]:
+    def find_missing_revocation_list_digests(self, further_lists: Mapping[str, bytes]) -> list[str]:
         return [digest for digest in self.digests if digest not in self.contents and digest not in further_lists]
 
-    def repeat_check(self, signed: VerifiedSignature, further_lists: Mapping[str, bytes]) -> None:
+    def recheck_certificate_not_revoked(self, signed: VerifiedSignature, further_lists: Mapping[str, bytes]) -> None:
         """Check again that the recorded revocation lists do not contain the signer's certificate.
 
         Raise CertificateRevoked if one does, or CertificateRevocationStatusUnknown if a list is missing or invalid.
@@ -79,7 +81,7 @@ class RevocationListEvidence(BaseModel):
             raise CertificateRevocationStatusUnknown from error
         if not lists or [each.digest for each in lists] != self.digests:
             raise CertificateRevocationStatusUnknown
-        require_certificate_not_listed(signed.certificate, signed.issuer, lists, self.checked_at)
+        require_not_on_revocation_lists(signed.certificate, signed.issuer, lists, self.checked_at)
 
 
 @published_as("Evidence")
@@ -133,16 +135,16 @@ class DigitalSignatureEvidence(BaseModel):
         `further_lists` holds revocation lists that the evidence names but does not include, by digest. Raise the
         refusals of `verify_cms_signature` and `require_certificate_not_revoked`.
         """
-        signed, at = self.verify_without_revocation(text)
+        signed, at = self.verify_without_revocation_check(text)
         if self.crl:
-            self.crl.repeat_check(signed, further_lists or {})
+            self.crl.recheck_certificate_not_revoked(signed, further_lists or {})
         else:
             require_certificate_not_revoked(
                 signed.certificate, signed.issuer, b64decode(self.answer), at, is_stored=True
             )
         return signed, at
 
-    def verify_without_revocation(self, text: str) -> tuple[VerifiedSignature, datetime]:
+    def verify_without_revocation_check(self, text: str) -> tuple[VerifiedSignature, datetime]:
         """Verify the signature of this text as of the day it was made, without checking whether its certificate was revoked."""
         signature, answer = b64decode(self.signature), b64decode(self.answer)
         issuers = [Certificate(b64decode(each)) for each in (self.issuer, self.time_stamp_issuer) if each is not None]

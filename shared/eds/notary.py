@@ -15,7 +15,7 @@ from functools import cache
 from typing import TypeVar
 
 from shared.eds.evidence import DigitalSignatureEvidence, RevocationListEvidence
-from shared.eds.ocsp_memory import BadOcspStatusStore
+from shared.eds.ocsp_memory import NegativeOcspStatusStore
 from shared.eds.refusals import (
     CertificateRevocationStatusUnknown,
     DigitalSignaturesNotAccepted,
@@ -23,12 +23,12 @@ from shared.eds.refusals import (
 )
 from shared.eds.revocation_list_archive import archive_revocation_list
 from shared.eds.revocation_list_sources import load_revocation_lists
-from shared.eds.revocation_lists import RevocationList, require_certificate_not_listed
+from shared.eds.revocation_lists import RevocationList, require_not_on_revocation_lists
 from shared.eds.trust import SignatureTrustConfig
 from shared.eds.verification import (
     VerifiedSignature,
     decode_signature,
-    require_good_status,
+    require_good_ocsp_status,
     verify_cms_signature,
     verify_ocsp_status,
 )
@@ -52,7 +52,7 @@ class SignatureVerifier:
     """Verifies signatures in a worker process, against the installation's trusted certification authorities."""
 
     trust: SignatureTrustConfig
-    _ocsp_memory: BadOcspStatusStore = field(default_factory=BadOcspStatusStore, init=False, compare=False)
+    _ocsp_memory: NegativeOcspStatusStore = field(default_factory=NegativeOcspStatusStore, init=False, compare=False)
 
     async def verify_signature(self, text: str | bytes, signature: str | bytes, at: datetime) -> VerifiedSignature:
         """Verify a signature of this text as of the time `at`, without checking revocation.
@@ -61,7 +61,7 @@ class SignatureVerifier:
         """
         self.require_trusted_issuers()
         content = text.encode() if isinstance(text, str) else text
-        return await _run_in_worker(
+        return await _run_check_in_worker_process(
             SignatureDoesNotMatchText,
             verify_cms_signature,
             content,
@@ -81,23 +81,25 @@ class SignatureVerifier:
         """Check that the certificate is not revoked, by OCSP or else by revocation lists, and return the evidence.
 
         `pool` is the service's database. It remembers OCSP's refusals and, with `archive_lists`, keeps each list that
-        is too large to be part of the evidence. Raise the refusals of `require_good_status`.
+        is too large to be part of the evidence. Raise the refusals of `require_good_ocsp_status`.
         """
         crl = None
         try:
             ocsp_response = await self.trust.query_ocsp(signed.ocsp_request)
             arguments = signed.certificate, signed.issuer, ocsp_response, now
-            status = await _run_in_worker(CertificateRevocationStatusUnknown, verify_ocsp_status, *arguments)
+            status = await _run_check_in_worker_process(
+                CertificateRevocationStatusUnknown, verify_ocsp_status, *arguments
+            )
         except CertificateRevocationStatusUnknown:
-            lists = await self._confirm_by_lists(signed, now, pool)
-            ocsp_response, crl = b"", RevocationListEvidence.from_lists(lists, now)
+            lists = await self._check_against_revocation_lists(signed, now, pool)
+            ocsp_response, crl = b"", RevocationListEvidence.from_revocation_lists(lists, now)
             for each in lists:
                 if pool and archive_lists and each.digest not in crl.contents:
                     await archive_revocation_list(pool, each)
         else:
             if self.trust.revocation_lists:
                 await self._ocsp_memory.save_status(pool, signed.ocsp_request, status)
-            require_good_status(status)
+            require_good_ocsp_status(status)
         stamp_issuer = signed.time_stamp.issuer if signed.time_stamp else signed.issuer
         return DigitalSignatureEvidence(
             signature=b64encode(signed.signature).decode(),
@@ -107,19 +109,21 @@ class SignatureVerifier:
             time_stamp_issuer=None if stamp_issuer == signed.issuer else b64encode(stamp_issuer.der).decode(),
         )
 
-    async def _confirm_by_lists(
+    async def _check_against_revocation_lists(
         self, signed: VerifiedSignature, now: datetime, pool: DbPool | None
     ) -> list[RevocationList]:
         lists = await load_revocation_lists(self.trust.revocation_lists, signed.issuer)
         if not lists:
             raise CertificateRevocationStatusUnknown
         if last_status := await self._ocsp_memory.find_status(pool, signed.ocsp_request):
-            require_good_status(last_status)
-        await asyncio.to_thread(require_certificate_not_listed, signed.certificate, signed.issuer, lists, now)
+            require_good_ocsp_status(last_status)
+        await asyncio.to_thread(require_not_on_revocation_lists, signed.certificate, signed.issuer, lists, now)
         return lists
 
 
-async def _run_in_worker(crash_refusal: type[Refused], check: Callable[..., ResultT], *args: object) -> ResultT:
+async def _run_check_in_worker_process(
+    crash_refusal: type[Refused], check: Callable[..., ResultT], *args: object
+) -> ResultT:
     """Run a check in the shared worker process.
 
     That process may have been killed, possibly by another request's check. The check is then retried once in a new

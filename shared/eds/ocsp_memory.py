@@ -21,7 +21,7 @@ SELECT_STATUS_SQL = "select status from unconfirmed_certificates where digest = 
 
 
 @dataclass(frozen=True)
-class BadOcspStatusStore:
+class NegativeOcspStatusStore:
     """Stores the last OCSP status of each revoked or unknown certificate, by the digest of its OCSP request.
 
     The status is kept in memory, for the other services in this process. It is also kept in the service's database

@@ -15,9 +15,9 @@ from shared.telemetry.log import log
 
 DOWNLOAD_INTERVAL_SECONDS = 60
 """A URL is asked for a newer list at most this often, and only when a signature needs the list."""
-MAX_LOAD_WAIT_SECONDS = 10
+MAX_WAIT_FOR_REVOCATION_LIST_SECONDS = 10
 """How long the check of a signature waits for revocation lists. A slower download continues, for the next check."""
-MAX_VERIFY_IN_THREAD_BYTES = 200_000
+MAX_LIST_BYTES_TO_VERIFY_IN_THREAD = 200_000
 
 
 class RevocationListSource:
@@ -39,41 +39,43 @@ class RevocationListSource:
     def refresh(self) -> asyncio.Task[None]:
         """Start looking for a newer list, unless that is under way already, and return the task."""
         if self._loading is None or self._loading.done():
-            self._loading = asyncio.create_task(self._load())
+            self._loading = asyncio.create_task(self._load_revocation_list())
         return self._loading
 
-    async def _load(self) -> None:
+    async def _load_revocation_list(self) -> None:
         try:
             if isinstance(self.location, Path):
-                content = await asyncio.to_thread(self._read_changed_file, self.location)
+                content = await asyncio.to_thread(self._read_file_if_changed, self.location)
             else:
-                content = await self._download_changed_list(self.location)
+                content = await self._download_list_if_changed(self.location)
             if content is not None:
                 is_known = self.latest is not None and content == self.latest.der
                 if not is_known:
-                    self._keep_list(await verify_revocation_list_off_loop(content, self.issuers))
+                    self._accept_as_latest_revocation_list(
+                        await verify_revocation_list_without_blocking(content, self.issuers)
+                    )
                 self.problem = None
         except (OSError, BrokenProcessPool, DownloadFailed, InvalidRevocationList) as error:
             self._download_conditions = {}
             if not isinstance(error, InvalidRevocationList):
                 self._file_version = ()
-            self._report_problem(error)
+            self._report_loading_problem(error)
 
-    def _report_problem(self, error: Exception) -> None:
+    def _report_loading_problem(self, error: Exception) -> None:
         problem = f"it can't be read: {error.strerror}" if isinstance(error, OSError) else str(error)
         problem = f"the address {problem}" if isinstance(error, DownloadFailed) else problem
         if problem != self.problem:
             log("revocation-list-not-loaded", level=logging.WARNING, delta=self.is_delta, problem=problem)
         self.problem = problem
 
-    def _keep_list(self, found: RevocationList) -> None:
+    def _accept_as_latest_revocation_list(self, found: RevocationList) -> None:
         if (found.base_number is not None) != self.is_delta:
             raise InvalidRevocationList(f"it is {'not ' if self.is_delta else ''}a delta list")
         if self.latest and found.issuer == self.latest.issuer and found.is_older_than(self.latest):
             raise InvalidRevocationList("it is older than the list that was there before")
         self.latest = found
 
-    def _read_changed_file(self, path: Path) -> bytes | None:
+    def _read_file_if_changed(self, path: Path) -> bytes | None:
         status = path.stat()
         if (version := (status.st_ino, status.st_ctime_ns, status.st_size)) == self._file_version:
             return None
@@ -82,7 +84,7 @@ class RevocationListSource:
             raise InvalidRevocationList(f"it has more than {MAX_REVOCATION_LIST_BYTES} bytes")
         return path.read_bytes()
 
-    async def _download_changed_list(self, address: str) -> bytes | None:
+    async def _download_list_if_changed(self, address: str) -> bytes | None:
         if time.monotonic() < self._next_download_at:
             return None
         try:
@@ -105,7 +107,7 @@ async def load_revocation_lists(
     """
     loading = {source.refresh(): source.latest for sources in all_sources for source in sources}
     if awaited := [task for task, latest in loading.items() if latest is None or latest.issuer == issuer]:
-        await asyncio.wait(awaited, timeout=MAX_LOAD_WAIT_SECONDS)
+        await asyncio.wait(awaited, timeout=MAX_WAIT_FOR_REVOCATION_LIST_SECONDS)
     complete = []
     for sources in all_sources:
         lists = [source.latest for source in sources if source.latest and source.latest.issuer == issuer]
@@ -114,9 +116,9 @@ async def load_revocation_lists(
     return max(complete, key=lambda lists: max(each.this_update for each in lists), default=[])
 
 
-async def verify_revocation_list_off_loop(content: bytes, issuers: Sequence[Certificate]) -> RevocationList:
+async def verify_revocation_list_without_blocking(content: bytes, issuers: Sequence[Certificate]) -> RevocationList:
     """Verify a list without holding up other requests. A large one gets its own process. Raise InvalidRevocationList."""
-    if len(content) <= MAX_VERIFY_IN_THREAD_BYTES:
+    if len(content) <= MAX_LIST_BYTES_TO_VERIFY_IN_THREAD:
         return await asyncio.to_thread(verify_revocation_list, content, issuers)
     pool = start_projection_worker_pool(1)
     try:

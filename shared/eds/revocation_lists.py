@@ -18,11 +18,11 @@ from shared.eds.refusals import CertificateRevocationStatusUnknown, CertificateR
 
 MAX_CLOCK_DIFFERENCE = timedelta(minutes=10)
 """How far the authority's clock may be ahead of ours."""
-MAX_BODY_FIELDS = 7
+MAX_FIELDS_IN_REVOCATION_LIST_BODY = 7
 INTEGER_TAG = 0x02
 EXTENSIONS_TAG = 0xA0
 TIME_TAGS = (0x17, 0x18)
-UNDERSTOOD_EXTENSIONS = ("crl_number", "delta_crl_indicator", "authority_key_identifier")
+SUPPORTED_X509_EXTENSIONS = ("crl_number", "delta_crl_indicator", "authority_key_identifier")
 
 
 class InvalidRevocationList(Exception):
@@ -60,7 +60,7 @@ class RevocationList:
         is_same = (self.this_update, numbers) == (other.this_update, other_numbers)
         return self.this_update <= other.this_update and numbers <= other_numbers and not is_same
 
-    def is_continued_by(self, delta: "RevocationList") -> bool:
+    def is_compatible_with_delta_list(self, delta: "RevocationList") -> bool:
         """Return whether the delta list covers all revocations since this base list, so that the two can be used together."""
         numbers_fit = delta.base_number is not None and self.number is not None and delta.base_number <= self.number
         return numbers_fit and delta.issuer == self.issuer
@@ -87,23 +87,23 @@ def verify_revocation_list(content: bytes, issuers: Iterable[Certificate]) -> Re
         [der] = decode_to_der(content)
         [whole] = islice(iterate_der_elements(der), 2)
         body, algorithm, signature = islice(iterate_der_elements(der, whole), 4)
-        fields = [*islice(iterate_der_elements(der, body), MAX_BODY_FIELDS + 1)]
+        fields = [*islice(iterate_der_elements(der, body), MAX_FIELDS_IN_REVOCATION_LIST_BODY + 1)]
         _, name, *remaining_fields = fields[1:] if fields[0].tag == INTEGER_TAG else fields
-        issuer_name = _parse_element(x509.Name, der, name)
+        issuer_name = _parse_der_element(x509.Name, der, name)
         signed = (
             der[body.start : body.end],
-            _parse_element(core.OctetBitString, der, signature).native,
-            get_hash_algorithm_name(_parse_element(algos.SignedDigestAlgorithm, der, algorithm)),
+            _parse_der_element(core.OctetBitString, der, signature).native,
+            get_hash_algorithm_name(_parse_der_element(algos.SignedDigestAlgorithm, der, algorithm)),
         )
         for issuer in issuers:
             if issuer.parsed_certificate.subject == issuer_name and issuer.verify_signature(*signed):
-                return _read_verified_list(der, issuer, remaining_fields)
+                return _parse_verified_revocation_list(der, issuer, remaining_fields)
     except ASN1_PARSE_ERRORS:
         raise InvalidRevocationList("it is not a revocation list") from None
     raise InvalidRevocationList("none of the `issuers` has signed it")
 
 
-def require_certificate_not_listed(
+def require_not_on_revocation_lists(
     certificate: Certificate, issuer: Certificate, lists: Sequence[RevocationList], at: datetime
 ) -> None:
     """Check that the certificate is not revoked according to `lists`: a current base list, optionally followed by its delta list.
@@ -114,7 +114,7 @@ def require_certificate_not_listed(
     may_omit_expired = base.this_update > certificate.validity_period[1]
     if base.issuer != issuer or base.base_number is not None or may_omit_expired:
         raise CertificateRevocationStatusUnknown
-    if not all(each.is_current_at(at) for each in lists) or not all(map(base.is_continued_by, deltas)):
+    if not all(each.is_current_at(at) for each in lists) or not all(map(base.is_compatible_with_delta_list, deltas)):
         raise CertificateRevocationStatusUnknown
     try:
         reason = base.find_revocation_reason(certificate.serial_number)
@@ -130,9 +130,11 @@ def require_certificate_not_listed(
         raise CertificateRevoked
 
 
-def _read_verified_list(der: bytes, issuer: Certificate, fields: Sequence[DerElement]) -> RevocationList:
+def _parse_verified_revocation_list(der: bytes, issuer: Certificate, fields: Sequence[DerElement]) -> RevocationList:
     """Build a RevocationList from the fields that follow the issuer's name, once the list's signature has been verified."""
-    times = [_parse_element(x509.Time, der, each).native.astimezone(UTC) for each in fields if each.tag in TIME_TAGS]
+    times = [
+        _parse_der_element(x509.Time, der, each).native.astimezone(UTC) for each in fields if each.tag in TIME_TAGS
+    ]
     if len(times) == 1:
         raise InvalidRevocationList("it does not say when the next list is due")
     this_update, next_update = times
@@ -143,12 +145,14 @@ def _read_verified_list(der: bytes, issuer: Certificate, fields: Sequence[DerEle
     extensions = load_asn1(crl.TBSCertListExtensions, encoded) if encoded else ()
     for extension in extensions:
         name = extension["extn_id"].native
-        if name == "issuing_distribution_point" or (extension["critical"].native and name not in UNDERSTOOD_EXTENSIONS):
+        if name == "issuing_distribution_point" or (
+            extension["critical"].native and name not in SUPPORTED_X509_EXTENSIONS
+        ):
             raise InvalidRevocationList(f"it may cover only some certificates: it has the extension {name}")
     number, base_number = (find_extension_value(extensions, name) for name in ("crl_number", "delta_crl_indicator"))
     digest = hashlib.sha256(der).hexdigest()
     return RevocationList(der, digest, issuer, this_update, next_update, number, base_number, entries)
 
 
-def _parse_element(kind: Any, der: bytes, element: DerElement) -> Any:
+def _parse_der_element(kind: Any, der: bytes, element: DerElement) -> Any:
     return load_asn1(kind, der[element.start : element.end])

@@ -6,7 +6,7 @@ from typing import Any
 from asn1crypto import cms, parser
 
 from shared.eds.certificates import Certificate, compute_digest, get_hash_algorithm_name
-from shared.eds.der import SET_TAG, encode_der, get_original_bytes, join_octet_strings, load_asn1
+from shared.eds.der import SET_TAG, encode_der, get_original_der_bytes, join_octet_strings, load_asn1
 from shared.eds.refusals import SignatureHasSeveralSigners
 
 
@@ -68,7 +68,7 @@ def find_cms_attribute_values(attributes: Any, name: str) -> list[Any]:
 
 def _find_certificate(embedded: Any, signer_id: Any) -> Certificate:
     for entry in embedded:
-        candidate = Certificate(get_original_bytes(entry))
+        candidate = Certificate(get_original_der_bytes(entry))
         if signer_id.name == "issuer_and_serial_number":
             matches = (
                 candidate.serial_number == signer_id.chosen["serial_number"].native

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from asn1crypto import tsp
 
 from shared.eds.certificates import Certificate, compute_digest
-from shared.eds.der import ASN1_PARSE_ERRORS, get_original_bytes, load_asn1
+from shared.eds.der import ASN1_PARSE_ERRORS, get_original_der_bytes, load_asn1
 from shared.eds.refusals import SignatureHasSeveralSigners
 from shared.eds.signed_data import SignedData, find_cms_attribute_values
 
@@ -41,12 +41,16 @@ def verify_time_stamp(signature: SignedData, issuers: Iterable[Certificate]) -> 
     """
     try:
         token = find_cms_attribute_values(signature.signer_info["unsigned_attrs"], "signature_time_stamp_token")[0]
-        return _verify_token(SignedData.parse_der(get_original_bytes(token)), signature.signature_value, issuers)
+        return _verify_time_stamp_token(
+            SignedData.parse_der(get_original_der_bytes(token)), signature.signature_value, issuers
+        )
     except (*ASN1_PARSE_ERRORS, SignatureHasSeveralSigners):
         return None
 
 
-def _verify_token(token: SignedData, signature_value: bytes, issuers: Iterable[Certificate]) -> TimeStamp | None:
+def _verify_time_stamp_token(
+    token: SignedData, signature_value: bytes, issuers: Iterable[Certificate]
+) -> TimeStamp | None:
     content, service = token.attached_content or b"", token.certificate
     statement = load_asn1(tsp.TSTInfo, content)
     at, imprint = statement["gen_time"].native, statement["message_imprint"]

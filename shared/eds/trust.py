@@ -41,7 +41,7 @@ Raises CertificateRevocationStatusUnknown on failure.
 """
 DEMO_EXTENSION_OID = "2.25.166314705202637987793591768852030435089"
 """The extension that marks demonstration certificates, so that a real installation can reject them."""
-PRODUCTION_ROOT_DIGESTS = frozenset(
+PRODUCTION_ROOT_CERTIFICATE_DIGESTS = frozenset(
     {
         "af77725f8328bb24f89d81da3acdf7cee4324248538b7ba2cd2a860517fb9dca",
         "9ba06354b626641715182e4d07c9dbaa1777720fa795d03174ffc68876535dcd",
@@ -111,7 +111,7 @@ class SignatureTrustConfig:
         Only then can NCALayer check a user's key before signing with it.
         """
         digests = {hashlib.sha256(root.der).hexdigest() for root in self.roots}
-        return bool(digests) and digests <= PRODUCTION_ROOT_DIGESTS
+        return bool(digests) and digests <= PRODUCTION_ROOT_CERTIFICATE_DIGESTS
 
 
 async def raise_ocsp_unavailable(_: bytes) -> bytes:

@@ -12,7 +12,7 @@ from typing import Any, Literal, NamedTuple
 from asn1crypto import ocsp
 
 from shared.eds.certificates import Certificate, CertificateHolder, get_hash_algorithm_name
-from shared.eds.der import ASN1_PARSE_ERRORS, decode_to_der, get_original_bytes, load_asn1
+from shared.eds.der import ASN1_PARSE_ERRORS, decode_to_der, get_original_der_bytes, load_asn1
 from shared.eds.refusals import (
     CertificateExpired,
     CertificateIssuerNotTrusted,
@@ -27,7 +27,7 @@ from shared.eds.signed_data import SignedData
 from shared.eds.time_stamps import TimeStamp, has_time_stamp, verify_time_stamp
 
 MAX_OCSP_RESPONSE_AGE = timedelta(minutes=10)
-NEVER_ISSUED_REVOCATION_TIME = datetime(1970, 1, 1, tzinfo=UTC)
+REVOCATION_TIME_MEANING_NEVER_ISSUED = datetime(1970, 1, 1, tzinfo=UTC)
 """A responder says that it never issued a certificate by calling it revoked at this time (RFC 6960, section 2.2)."""
 OcspStatus = Literal["good", "revoked", "never-issued", "unknown"]
 
@@ -102,8 +102,8 @@ def _require_usable_certificate(certificate: Certificate, issuer: Certificate, a
 def require_certificate_not_revoked(
     certificate: Certificate, issuer: Certificate, ocsp_response: bytes, at: datetime, is_stored: bool = False
 ) -> None:
-    """Require an OCSP response that says the certificate is good. Raise the refusals of `require_good_status`."""
-    require_good_status(verify_ocsp_status(certificate, issuer, ocsp_response, at, is_stored))
+    """Require an OCSP response that says the certificate is good. Raise the refusals of `require_good_ocsp_status`."""
+    require_good_ocsp_status(verify_ocsp_status(certificate, issuer, ocsp_response, at, is_stored))
 
 
 def verify_ocsp_status(
@@ -119,17 +119,17 @@ def verify_ocsp_status(
         entry = _verify_and_find_ocsp_entry(certificate, issuer, ocsp_response, at)
         status = entry["cert_status"]
         if status.name == "revoked":
-            never_issued = status.chosen["revocation_time"].native == NEVER_ISSUED_REVOCATION_TIME
+            never_issued = status.chosen["revocation_time"].native == REVOCATION_TIME_MEANING_NEVER_ISSUED
             return "never-issued" if never_issued else "revoked"
         is_fresh = abs(at - get_ocsp_response_time(ocsp_response)) <= MAX_OCSP_RESPONSE_AGE
-        if is_fresh and (is_stored or _is_status_current(entry, at)):
+        if is_fresh and (is_stored or _is_ocsp_status_current(entry, at)):
             return "good" if status.name == "good" else "unknown"
     except ASN1_PARSE_ERRORS as error:  # the OCSP response is malformed, not the signature
         raise CertificateRevocationStatusUnknown from error
     raise CertificateRevocationStatusUnknown
 
 
-def require_good_status(status: OcspStatus) -> None:
+def require_good_ocsp_status(status: OcspStatus) -> None:
     """Raise CertificateRevoked, CertificateUnknownToAuthority or CertificateRevocationStatusUnknown unless the status is "good".
 
     "Unknown" gives a temporary error: the authority's responder may not know a new key yet, and the holder can try
@@ -143,7 +143,7 @@ def require_good_status(status: OcspStatus) -> None:
         raise CertificateRevocationStatusUnknown
 
 
-def _is_status_current(entry: Any, at: datetime) -> bool:
+def _is_ocsp_status_current(entry: Any, at: datetime) -> bool:
     """Return whether an OCSP status is valid at this time.
 
     A new response may repeat outdated data (RFC 6960, section 3.2).
@@ -173,14 +173,14 @@ def extract_signer_certificate(signature: bytes) -> Certificate:
 
 def build_ocsp_request(certificate: Certificate, issuer: Certificate) -> bytes:
     """Return an OCSP request for the certificate. It uses SHA-256, like all known responses of the real authority."""
-    cert_id = {"hash_algorithm": {"algorithm": "sha256"}, **_identify_certificate(certificate, issuer, "sha256")}
+    cert_id = {"hash_algorithm": {"algorithm": "sha256"}, **_build_ocsp_certificate_id(certificate, issuer, "sha256")}
     return bytes(ocsp.OCSPRequest({"tbs_request": {"request_list": [{"req_cert": cert_id}]}}).dump())
 
 
-def _identify_certificate(certificate: Certificate, issuer: Certificate, hash_name: str) -> dict[str, Any]:
+def _build_ocsp_certificate_id(certificate: Certificate, issuer: Certificate, hash_name: str) -> dict[str, Any]:
     """Return the fields that identify a certificate in OCSP (RFC 6960, section 4.1.1)."""
     return {
-        "issuer_name_hash": hashlib.new(hash_name, get_original_bytes(issuer.parsed_certificate.subject)).digest(),
+        "issuer_name_hash": hashlib.new(hash_name, get_original_der_bytes(issuer.parsed_certificate.subject)).digest(),
         "issuer_key_hash": hashlib.new(hash_name, issuer.public_key_bytes).digest(),
         "serial_number": certificate.serial_number,
     }
@@ -195,16 +195,20 @@ def _verify_and_find_ocsp_entry(
     """
     response = load_asn1(ocsp.OCSPResponse, ocsp_response)
     basic, data = response.basic_ocsp_response, response.response_data
-    embedded = (Certificate(get_original_bytes(entry)) for entry in basic["certs"] or ())
+    embedded = (Certificate(get_original_der_bytes(entry)) for entry in basic["certs"] or ())
     delegates = (each for each in embedded if each.is_ocsp_responder and each.is_valid_at(at))
-    signed = get_original_bytes(data), basic["signature"].native, get_hash_algorithm_name(basic["signature_algorithm"])
+    signed = (
+        get_original_der_bytes(data),
+        basic["signature"].native,
+        get_hash_algorithm_name(basic["signature_algorithm"]),
+    )
     is_authentic = any(
         each.verify_signature(*signed) and issuer.is_issuer_of(each) for each in delegates
     ) or issuer.verify_signature(*signed)
     if is_authentic:
         for entry in data["responses"]:
             cert_id = entry["cert_id"]  # evidence stored by earlier releases identifies the certificate by SHA-1
-            expected = _identify_certificate(certificate, issuer, cert_id["hash_algorithm"]["algorithm"].native)
+            expected = _build_ocsp_certificate_id(certificate, issuer, cert_id["hash_algorithm"]["algorithm"].native)
             if all(cert_id[name].native == value for name, value in expected.items()):
                 return entry
     raise CertificateRevocationStatusUnknown

@@ -14,14 +14,17 @@ import re
 from functools import cache
 from pathlib import Path
 
-DECORATION_PATTERN = re.compile(r"^[\W\d_]{1,6}(?=[^\W\d_])|(?<=[^\W\d_])[\W\d_]{1,6}$")
+DIGITS_OR_SIGNS_AT_ENDS_PATTERN = re.compile(r"^[\W\d_]{1,6}(?=[^\W\d_])|(?<=[^\W\d_])[\W\d_]{1,6}$")
 """Matches the few digits and signs that people put before or after a word, as in `dragon2024!`."""
 
 
 def is_password_common(password: str) -> bool:
     """Return True if the password is on the list, ignoring case and a few digits or signs around it."""
     folded = password.strip().casefold()
-    return any(f"\n{variant}\n" in _load_common_passwords() for variant in {folded, DECORATION_PATTERN.sub("", folded)})
+    return any(
+        f"\n{variant}\n" in _load_common_passwords()
+        for variant in {folded, DIGITS_OR_SIGNS_AT_ENDS_PATTERN.sub("", folded)}
+    )
 
 
 @cache

@@ -34,7 +34,7 @@ def compute_iin_or_bin_digest(secret: bytes, number: str) -> str:
     return compute_keyed_digest(secret, "holder", number)
 
 
-def derive_holder_id(holder: str) -> UUID:
+def derive_id_for_person_without_account(holder: str) -> UUID:
     """Return the id under which data about a person without an account is recorded. `holder` is the digest of their IIN or BIN.
 
     If the person gets an account later, the same id is derived from the account, so the earlier records can be found.
@@ -50,7 +50,7 @@ def compute_person_pseudonym(secret: bytes, number: str) -> str:
     return compute_keyed_digest(secret, "mark", number)
 
 
-def derive_portal_key(secret: bytes) -> str:
+def derive_portal_signing_key(secret: bytes) -> str:
     """Derive the key that signs the portal's forms and source addresses. The portal gets no other secret."""
     return compute_keyed_digest(secret, "portal")
 

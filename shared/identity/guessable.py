@@ -53,10 +53,10 @@ def is_password_guessable(password: str, context: Iterable[str] = ()) -> bool:
         reduced = reduced.replace(word, "*")
     reduced = REPETITION_PATTERN.sub(r"\1", COMMON_WORD_PATTERN.sub("*", reduced))
     pieces = 1 + sum(pair not in ADJACENT_CHARACTER_PAIRS for pair in pairwise(reduced))
-    return pieces < MIN_UNPREDICTABLE_PASSWORD_PARTS or _is_public_number(password)
+    return pieces < MIN_UNPREDICTABLE_PASSWORD_PARTS or _is_id_or_phone_number_or_date(password)
 
 
-def _is_public_number(password: str) -> bool:
+def _is_id_or_phone_number_or_date(password: str) -> bool:
     """Return True if the password is an IIN, a BIN, a phone number or a date."""
     digits = NUMBER_SEPARATOR_PATTERN.sub("", password)
     if re.fullmatch("[0-9]{12}", digits):

@@ -3,15 +3,38 @@
 import re
 
 from shared.identity.digests import compute_keyed_digest
-from shared.texts.spelling import is_within_typos, normalize_to_russian_letters, strip_diacritics
+from shared.texts.spelling import is_within_edit_distance, normalize_to_russian_letters, strip_diacritics
 
-_CYRILLIC_BY_LATIN_GROUP = {"shch": "ш", "sch": "ш", "zh": "ж", "kh": "х", "sh": "ш", "ch": "ч", "ts": "ц", "x": "кс"}
-_LATIN_GROUP_PATTERN = re.compile("|".join(_CYRILLIC_BY_LATIN_GROUP))
+_CYRILLIC_BY_LATIN_LETTER_GROUP = {
+    "shch": "ш",
+    "sch": "ш",
+    "zh": "ж",
+    "kh": "х",
+    "sh": "ш",
+    "ch": "ч",
+    "ts": "ц",
+    "x": "кс",
+}
+_LATIN_LETTER_GROUP_PATTERN = re.compile("|".join(_CYRILLIC_BY_LATIN_LETTER_GROUP))
 _CYRILLIC_BY_LATIN_LETTER = str.maketrans("abcdefghiıjklmnopqrstuvwyz", "абкдефгхиижклмнопкрстувуиз")
 _LETTER_BY_SIMILAR_SOUND = str.maketrans("ыэюяхщ", "иеуакш")
-_SOUND_GROUP_PATTERN = re.compile(r"д(?=ж)|и(?=[аеу])|(.)(?=\1)|(?<=...)(?<![ое]в)(?<!ин)а$")
+_PHONETICALLY_OPTIONAL_LETTER_PATTERN = re.compile(r"д(?=ж)|и(?=[аеу])|(.)(?=\1)|(?<=...)(?<![ое]в)(?<!ин)а$")
 """Matches letters that only some spellings have: Джумабаев, Алия and Aliya, Мухаммед, Гульнара."""
-_PARTICLES = ("ұлы", "қызы", "тегі", "немересі", "келіні", "оглы", "огли", "улы", "уулу", "гызы", "ван", "фон", "ип")
+_NAME_PARTICLES = (
+    "ұлы",
+    "қызы",
+    "тегі",
+    "немересі",
+    "келіні",
+    "оглы",
+    "огли",
+    "улы",
+    "уулу",
+    "гызы",
+    "ван",
+    "фон",
+    "ип",
+)
 """Words that unrelated people have in their names."""
 _WORD_DIGEST_LENGTH = 12
 
@@ -29,11 +52,11 @@ def can_be_same_person(first: str, second: str) -> bool:
     return all(any(_is_initial_or_typo_of(word, other) for other in longer) for word in shorter)
 
 
-def digest_name_words(secret: bytes, mark: str, name: str) -> tuple[str, ...]:
+def hash_each_word_of_name(secret: bytes, mark: str, name: str) -> tuple[str, ...]:
     """Return a keyed hash of each word of a name except initials, to compare it later without keeping the name.
 
     The hashes depend on the person's pseudonym, `mark`, so they do not show who else has the same name. They are stored in
-    events: a change of `_to_sound_key` makes earlier hashes of the affected words differ.
+    events: a change of `_to_phonetic_key` makes earlier hashes of the affected words differ.
     """
     words = {word for word in _extract_name_words(name) if len(word) > 1}
     return tuple(sorted(compute_keyed_digest(secret, "name-word", mark, word)[:_WORD_DIGEST_LENGTH] for word in words))
@@ -42,20 +65,22 @@ def digest_name_words(secret: bytes, mark: str, name: str) -> tuple[str, ...]:
 def _is_initial_or_typo_of(word: str, other: str) -> bool:
     if min(len(word), len(other)) == 1:
         return word[0] == other[0]
-    return min(len(word), len(other)) >= 4 and is_within_typos(word, other, 1)
+    return min(len(word), len(other)) >= 4 and is_within_edit_distance(word, other, 1)
 
 
 def _extract_name_words(name: str) -> list[str]:
     words = re.findall(r"[^\W\d_]+", re.sub("['’‘`ʼ?]", "", strip_diacritics(name)))
-    return [word for word in map(_to_sound_key, words) if word and word not in _PARTICLE_KEYS]
+    return [word for word in map(_to_phonetic_key, words) if word and word not in _PHONETIC_KEYS_OF_NAME_PARTICLES]
 
 
-def _to_sound_key(word: str) -> str:
+def _to_phonetic_key(word: str) -> str:
     """Return a key that the Kazakh, Russian and Latin spellings of a name share."""
     if not re.search("[\u0400-\u04ff]", word):
-        word = _LATIN_GROUP_PATTERN.sub(lambda match: _CYRILLIC_BY_LATIN_GROUP[match[0]], word)
+        word = _LATIN_LETTER_GROUP_PATTERN.sub(lambda match: _CYRILLIC_BY_LATIN_LETTER_GROUP[match[0]], word)
         word = word.translate(_CYRILLIC_BY_LATIN_LETTER)
-    return _SOUND_GROUP_PATTERN.sub("", normalize_to_russian_letters(word).translate(_LETTER_BY_SIMILAR_SOUND))
+    return _PHONETICALLY_OPTIONAL_LETTER_PATTERN.sub(
+        "", normalize_to_russian_letters(word).translate(_LETTER_BY_SIMILAR_SOUND)
+    )
 
 
-_PARTICLE_KEYS = frozenset(map(_to_sound_key, _PARTICLES))
+_PHONETIC_KEYS_OF_NAME_PARTICLES = frozenset(map(_to_phonetic_key, _NAME_PARTICLES))

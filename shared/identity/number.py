@@ -19,7 +19,7 @@ _JOINT_BUSINESS_TYPE_DIGIT = "6"
 
 No other digit says anything. Since decree 853 of 26 August 2013, an IIN need not contain a date of birth or a sex.
 """
-_NUMBER_HOLDERS_BY_APPLICANT_KIND = {
+_ID_HOLDER_KINDS_BY_APPLICANT_KIND = {
     "citizen": ("person",),
     "entrepreneur": ("person", "joint-business"),
     "legal-entity": ("legal-entity",),
@@ -83,7 +83,7 @@ def compute_check_digit(first_eleven: str) -> int | None:
     return None
 
 
-def get_number_holder(number: str) -> Literal["person", "joint-business", "legal-entity"]:
+def get_kind_of_id_number_holder(number: str) -> Literal["person", "joint-business", "legal-entity"]:
     """Return which kind of holder an identification number (IIN or BIN) is issued to, judging by its fifth digit.
 
     A joint business, such as a peasant farm, is not a legal entity.
@@ -93,8 +93,8 @@ def get_number_holder(number: str) -> Literal["person", "joint-business", "legal
     return "legal-entity" if is_bin(number) else "person"
 
 
-def can_number_belong_to(number: str, kind: Literal["citizen", "entrepreneur", "legal-entity"]) -> bool:
-    return get_number_holder(number) in _NUMBER_HOLDERS_BY_APPLICANT_KIND[kind]
+def can_id_number_belong_to(number: str, kind: Literal["citizen", "entrepreneur", "legal-entity"]) -> bool:
+    return get_kind_of_id_number_holder(number) in _ID_HOLDER_KINDS_BY_APPLICANT_KIND[kind]
 
 
 def find_iin_or_bin_warning(
@@ -104,7 +104,7 @@ def find_iin_or_bin_warning(
 
     Such a number is refused at filing, so only a list of recipients or an earlier release's case can have the warning.
     """
-    if can_number_belong_to(number, kind):
+    if can_id_number_belong_to(number, kind):
         return None
     return IdentificationNumberWarning(f"not-of-{'an' if kind == 'entrepreneur' else 'a'}-{kind}")
 

@@ -61,13 +61,13 @@ class SourceAddressMiddleware:
         self.app, self.key = app, key
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        token = _current_source.set(self._find_source(scope))
+        token = _current_source.set(self._find_client_address(scope))
         try:
             await self.app(scope, receive, send)
         finally:
             _current_source.reset(token)
 
-    def _find_source(self, scope: Scope) -> _SignedAddress | None:
+    def _find_client_address(self, scope: Scope) -> _SignedAddress | None:
         for name, value in scope.get("headers", ()):
             if name == SOURCE_ADDRESS_HEADER:
                 claimed = _sign_address(self.key, value.partition(b" ")[0][:64].decode("latin-1"))

@@ -54,11 +54,11 @@ class DatabaseDiskMonitor:
             store.commit_signal.set()
             await asyncio.sleep(RECHECK_INTERVAL_SECONDS)
             with suppress(*TRANSIENT_ERRORS):
-                await self._try_writing()
+                await self._try_test_write_to_database()
                 if not store.pool.disk_full_signal.is_set():
                     return
 
-    async def _try_writing(self) -> None:
+    async def _try_test_write_to_database(self) -> None:
         """Test for free space by creating a table and rolling it back.
 
         Writing to an existing table might only reuse free pages.

@@ -59,8 +59,8 @@ class OldestTransactionTracker:
 async def refresh_gauges_forever(store: EventStore, extra_updaters: Iterable[GaugeUpdater] = ()) -> None:
     """Update all gauges in a loop. Transient database errors are ignored until the next round."""
     updaters = [
-        lambda: _update_held_back_event_gauges(store),
-        lambda: _update_source_service_lag_gauge(store),
+        lambda: _update_gauges_of_held_back_events(store),
+        lambda: _update_lag_gauge_per_source_service(store),
         lambda: _update_subscription_lag(store),
         OldestTransactionTracker(store).update_gauge,
         *extra_updaters,
@@ -75,7 +75,7 @@ async def refresh_gauges_forever(store: EventStore, extra_updaters: Iterable[Gau
         await asyncio.sleep(GAUGE_REFRESH_INTERVAL_SECONDS)
 
 
-async def _update_held_back_event_gauges(store: EventStore) -> None:
+async def _update_gauges_of_held_back_events(store: EventStore) -> None:
     [counts] = await store.pool.fetch(COUNT_HELD_BACK_EVENTS_SQL)
     metrics.DEAD_LETTER_EVENTS.labels(store.service).set(counts["parked"])
     metrics.DEFERRED_EVENTS.labels(store.service).set(counts["waiting"])
@@ -85,7 +85,7 @@ async def _update_held_back_event_gauges(store: EventStore) -> None:
     )
 
 
-async def _update_source_service_lag_gauge(store: EventStore) -> None:
+async def _update_lag_gauge_per_source_service(store: EventStore) -> None:
     for row in await store.pool.fetch(SELECT_SOURCE_SERVICE_LAG_SQL):
         metrics.SOURCE_SERVICE_LAG_SECONDS_GAUGE.labels(store.service, row["source"]).set(row["seconds"])
 

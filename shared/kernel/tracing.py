@@ -21,10 +21,10 @@ from shared.telemetry.application_numbers import (
 )
 from shared.telemetry.spans import (
     REFUSAL_CODE_ATTRIBUTE,
-    add_application_numbers,
+    add_application_numbers_to_span,
     continue_event_trace,
-    describe_written_events,
-    get_event_attributes,
+    get_span_attributes_for_event,
+    get_span_attributes_for_written_events,
     is_recording_spans,
     mark_span_failed,
     start_span,
@@ -32,7 +32,7 @@ from shared.telemetry.spans import (
 from shared.telemetry.tracing import ensure_trace
 
 SELECT_REGISTRATIONS_SQL = "select subject, data from events where subject = any($1::text[]) and type = $2"
-NUMBER_LOOKUP_TIMEOUT_SECONDS = 1.0
+CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS = 1.0
 COMMAND_OUTCOME_ATTRIBUTE = "reglament.command.outcome"
 REACTION_OUTCOME_ATTRIBUTE = "reglament.reaction.outcome"
 
@@ -79,38 +79,38 @@ async def trace_command(
             else:
                 span.set_attribute(COMMAND_OUTCOME_ATTRIBUTE, "dry-run" if is_dry_run else "refused")
                 if span.is_recording():  # it may have been refused before it read the case
-                    await look_up_application_numbers(store, _list_unread_applications(label, progress.work))
+                    await look_up_application_numbers(store, _list_addressed_applications(label, progress.work))
             raise
         else:
             replayed = progress.result is not None and progress.result.is_replayed
             outcome = "dry-run" if is_dry_run else "replayed" if replayed else "accepted"
             span.set_attribute(COMMAND_OUTCOME_ATTRIBUTE, outcome)
             if replayed and span.is_recording():  # a replayed command has read no events
-                await look_up_application_numbers(store, _list_command_subjects(label, progress))
+                await look_up_application_numbers(store, _list_applications_touched_by_command(label, progress))
         finally:
             if span.is_recording():
-                add_application_numbers(span, _list_command_subjects(label, progress))
+                add_application_numbers_to_span(span, _list_applications_touched_by_command(label, progress))
 
 
-def _list_command_subjects(label: CommandLabel, progress: CommandProgress) -> list[str]:
+def _list_applications_touched_by_command(label: CommandLabel, progress: CommandProgress) -> list[str]:
     """Return the applications that a command addressed or wrote about. If there are none, return those that it read."""
     addressed = [label.application] if label.application else []
     if progress.result and progress.result.is_replayed:
-        return addressed or [_get_result_subject(progress.result)]
+        return addressed or [_get_subject_id_of_command_result(progress.result)]
     if (work := progress.work) is None:
         return addressed
     written = [row.subject for row in work.pending_rows if row.subject and get_application_number(row.subject)]
     return addressed + written or [*work.read_subjects, *work.list_applications_of_aggregates()]
 
 
-def _list_unread_applications(label: CommandLabel, work: UnitOfWork | None) -> list[str]:
+def _list_addressed_applications(label: CommandLabel, work: UnitOfWork | None) -> list[str]:
     """Return the applications that a command concerns even if it has not read their events."""
     if label.application:
         return [label.application]
     return work.list_applications_of_aggregates() if work else []
 
 
-def _get_result_subject(result: CommandResult) -> str:
+def _get_subject_id_of_command_result(result: CommandResult) -> str:
     """Return the subject of the last event that the command published, or else the id of its result."""
     return result.token.partition(":")[2].rpartition("@")[0] or result.result
 
@@ -122,7 +122,7 @@ async def look_up_application_numbers(store: EventStore, applications: Iterable[
     """
     if unknown := [application for application in applications if get_application_number(application) is None]:
         with suppress(TimeoutError, *TRANSIENT_ERRORS):
-            async with asyncio.timeout(NUMBER_LOOKUP_TIMEOUT_SECONDS):
+            async with asyncio.timeout(CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS):
                 rows = await store.pool.fetch(SELECT_REGISTRATIONS_SQL, unknown, REGISTRATION_EVENT_TYPE)
             for row in rows:
                 remember_application_number(row["subject"], row["data"])
@@ -131,14 +131,14 @@ async def look_up_application_numbers(store: EventStore, applications: Iterable[
 @contextmanager
 def trace_reaction(work: UnitOfWork, row: EventRow) -> Iterator[None]:
     """Run the `with` block in the span of a reaction to this event, within the event's trace."""
-    with continue_event_trace(row), _record_reaction(work, row) if is_recording_spans() else ensure_trace():
+    with continue_event_trace(row), _record_event_handler_span(work, row) if is_recording_spans() else ensure_trace():
         yield
 
 
 @contextmanager
-def _record_reaction(work: UnitOfWork, row: EventRow) -> Iterator[Span]:
+def _record_event_handler_span(work: UnitOfWork, row: EventRow) -> Iterator[Span]:
     first_new_row = len(work.pending_rows)  # the reactions of a batch share one unit of work
-    attributes = {**get_event_attributes(row), REACTION_OUTCOME_ATTRIBUTE: "failed"}
+    attributes = {**get_span_attributes_for_event(row), REACTION_OUTCOME_ATTRIBUTE: "failed"}
     with start_span(f"reaction {row.type}", attributes, expected=(EventDependencyMissing,)) as span:
         try:
             yield span
@@ -149,5 +149,5 @@ def _record_reaction(work: UnitOfWork, row: EventRow) -> Iterator[Span]:
             span.set_attribute(REACTION_OUTCOME_ATTRIBUTE, "handled")
         finally:
             written = work.pending_rows[first_new_row:]
-            span.set_attributes(describe_written_events(written))
-            add_application_numbers(span, [row.subject, *(new.subject for new in written)])
+            span.set_attributes(get_span_attributes_for_written_events(written))
+            add_application_numbers_to_span(span, [row.subject, *(new.subject for new in written)])

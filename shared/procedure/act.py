@@ -117,7 +117,7 @@ class LegalAct(RegulationModel):
         until = self.in_force.until
         return until is not None and until <= now.astimezone(get_time_zone(self.zone)).date()
 
-    def get_office_role_scope(self, code: str, unit: str | None) -> str:
+    def get_role_scope_for_office(self, code: str, unit: str | None) -> str:
         """Return the scope string that ties an official's role to this office.
 
         It is the office's code, such as `fire`. If each settlement has its own office, it is `code/unit`, such as
@@ -125,14 +125,14 @@ class LegalAct(RegulationModel):
         """
         return f"{code}/{unit}" if self.offices[code].per_unit else code
 
-    def list_office_role_scopes(self, *, office_code: str | None = None) -> list[str]:
+    def list_role_scopes_of_offices(self, *, office_code: str | None = None) -> list[str]:
         """Return the scope strings, such as `akim/taukent`, that tie officials' roles to the offices of this legal act.
 
         With `office_code`, return only the scopes of that office.
         """
         units_by_office = {code: self.units if office.per_unit else [None] for code, office in self.offices.items()}
         return [
-            self.get_office_role_scope(code, unit)
+            self.get_role_scope_for_office(code, unit)
             for code, units in units_by_office.items()
             if office_code in (None, code)
             for unit in units

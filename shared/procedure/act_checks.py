@@ -14,7 +14,7 @@ from shared.procedure.validation_messages import build_unknown_actor_message
 from shared.texts.sentences import TranslatedMessage, translate_message
 from shared.texts.strict_yaml import YamlKeyPath
 
-OFFICE_STEP_KINDS = ("register", "pass-on", "report", "determine", "notify")
+STEP_KINDS_DONE_BY_OFFICES = ("register", "pass-on", "report", "determine", "notify")
 """The kinds of steps that an office other than the provider can perform."""
 
 
@@ -62,7 +62,7 @@ def check_step_offices(act: LegalAct, procedure: Procedure) -> Iterator[Regulati
             *act.offices,
             PROVIDER_OFFICE_CODE if lists_counters else REGISTERING_OFFICE_CODE if has_several_counters else "",
         }
-        if step.office and (step.automatic or step.kind not in OFFICE_STEP_KINDS):
+        if step.office and (step.automatic or step.kind not in STEP_KINDS_DONE_BY_OFFICES):
             message = "{kind} is always done by the provider; leave the office out"
             yield RegulationFault((*loc, "office"), translate_message(message, kind=step.kind))
         elif step.kind == "register" and step.office and not lists_counters:
@@ -80,7 +80,7 @@ def check_step_offices(act: LegalAct, procedure: Procedure) -> Iterator[Regulati
             )
 
 
-def check_per_settlement_offices(act: LegalAct) -> Iterator[RegulationFault]:
+def check_settlements_match_local_offices(act: LegalAct) -> Iterator[RegulationFault]:
     """Check that a legal act lists settlements (towns or villages) exactly when it has an office in each settlement."""
     if act.units and not any(office.per_unit for office in act.offices.values()):
         yield RegulationFault(

@@ -1,6 +1,7 @@
 """Validates amounts in the files that an operator writes: sums in tenge, and multiples of the monthly calculation index.
 
-The checks apply only with the validation context `HANDWRITTEN_FILE`. A published edition is read back as it was stored.
+The checks apply only with the validation context `HANDWRITTEN_FILE_VALIDATION_CONTEXT`. A published edition is read back as
+it was stored.
 """
 
 import re
@@ -10,20 +11,20 @@ from pydantic import BeforeValidator, ValidationInfo
 
 from shared.texts.amounts import InvalidAmount, ThousandsMarkInAmount, parse_tenge
 from shared.texts.sentences import translate_message
-from shared.texts.strict_yaml import HANDWRITTEN_FILE, YamlFloat
+from shared.texts.strict_yaml import HANDWRITTEN_FILE_VALIDATION_CONTEXT, YamlFloat
 
-_AMBIGUOUS_MULTIPLE_PATTERN = re.compile(r"\+?[1-9][0-9_]*\.[0-9]{2}0")
+_AMBIGUOUS_MULTIPLIER_PATTERN = re.compile(r"\+?[1-9][0-9_]*\.[0-9]{2}0")
 """Matches `1.500`, which may be one and a half or fifteen hundred. A multiple such as `1.875` is a plain fraction."""
 
 
-def _get_written_text(value: object) -> object:
+def _get_number_as_written_in_yaml(value: object) -> object:
     return value.written if isinstance(value, YamlFloat) else value
 
 
-def _read_tenge(value: object, info: ValidationInfo) -> object:
-    if value is None or info.context is not HANDWRITTEN_FILE:
+def _parse_tenge_amount(value: object, info: ValidationInfo) -> object:
+    if value is None or info.context is not HANDWRITTEN_FILE_VALIDATION_CONTEXT:
         return value
-    written = _get_written_text(value)
+    written = _get_number_as_written_in_yaml(value)
     try:
         amount = parse_tenge(written)
     except ThousandsMarkInAmount:
@@ -36,14 +37,14 @@ def _read_tenge(value: object, info: ValidationInfo) -> object:
     return Decimal(repr(value)) if isinstance(value, float) else amount
 
 
-def _read_multiple(value: object, info: ValidationInfo) -> object:
-    written = str(_get_written_text(value)).strip()
-    if info.context is HANDWRITTEN_FILE and _AMBIGUOUS_MULTIPLE_PATTERN.fullmatch(written):
+def _reject_ambiguous_multiplier(value: object, info: ValidationInfo) -> object:
+    written = str(_get_number_as_written_in_yaml(value)).strip()
+    if info.context is HANDWRITTEN_FILE_VALIDATION_CONTEXT and _AMBIGUOUS_MULTIPLIER_PATTERN.fullmatch(written):
         message = "'{written}' is ambiguous: write {whole} or {fraction}"
         whole, fraction = written.replace(".", ""), written.rstrip("0").rstrip(".")
         raise ValueError(translate_message(message, written=written, whole=whole, fraction=fraction))
     return value
 
 
-READ_WRITTEN_TENGE = BeforeValidator(_read_tenge)
-READ_WRITTEN_MULTIPLE = BeforeValidator(_read_multiple)
+TENGE_AMOUNT_VALIDATOR = BeforeValidator(_parse_tenge_amount)
+MULTIPLIER_VALIDATOR = BeforeValidator(_reject_ambiguous_multiplier)

@@ -6,7 +6,7 @@ from typing import Annotated, Self
 
 from pydantic import Field, model_validator
 
-from shared.procedure.amounts import READ_WRITTEN_MULTIPLE, READ_WRITTEN_TENGE
+from shared.procedure.amounts import MULTIPLIER_VALIDATOR, TENGE_AMOUNT_VALIDATOR
 from shared.procedure.basics import RuleWithLegalSource
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount, round_to_tiyn
@@ -16,8 +16,8 @@ from shared.texts.sentences import translate_message
 class RequestedSumCeiling(RuleWithLegalSource):
     """The most that an applicant may request, either in monthly calculation indices (`mci`) or in `tenge`."""
 
-    mci: Annotated[Decimal | None, READ_WRITTEN_MULTIPLE] = Field(None, gt=0, lt=10**9)
-    tenge: Annotated[Decimal | None, READ_WRITTEN_TENGE] = Field(None, gt=0, decimal_places=2)
+    mci: Annotated[Decimal | None, MULTIPLIER_VALIDATOR] = Field(None, gt=0, lt=10**9)
+    tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, decimal_places=2)
 
     @model_validator(mode="after")
     def check_has_one_unit(self) -> Self:

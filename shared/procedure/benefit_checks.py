@@ -5,7 +5,7 @@ An official must decide on them. Every reference amount (such as the MCI) and ev
 
 from collections.abc import Iterator
 
-from shared.procedure.benefits import EVENT_DATE_FIELD
+from shared.procedure.benefits import LIFE_EVENT_DATE_FIELD
 from shared.procedure.checks import RegulationFault, find_duplicate_codes, iter_time_limit_start_points
 from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
@@ -79,6 +79,8 @@ def _check_start_dates_are_available(procedure: Procedure) -> Iterator[Regulatio
                 loc, translate_message("only a list of people is for a fixed day; name a time limit and its moment")
             )
     for i, benefit in enumerate(procedure.gives.what if procedure.gives else ()):
-        if benefit.within and EVENT_DATE_FIELD not in procedure.form.project.get("properties", {}):
+        if benefit.within and LIFE_EVENT_DATE_FIELD not in procedure.form.project.get("properties", {}):
             message = "within counts from the day of the event: let the form ask for {field}"
-            yield RegulationFault(("gives", "what", i, "within"), translate_message(message, field=EVENT_DATE_FIELD))
+            yield RegulationFault(
+                ("gives", "what", i, "within"), translate_message(message, field=LIFE_EVENT_DATE_FIELD)
+            )

@@ -14,14 +14,14 @@ from pydantic import Field, model_validator
 
 from shared.calendar.term import Term
 from shared.contracts.schema_names import published_as
-from shared.procedure.amounts import READ_WRITTEN_MULTIPLE, READ_WRITTEN_TENGE
+from shared.procedure.amounts import MULTIPLIER_VALIDATOR, TENGE_AMOUNT_VALIDATOR
 from shared.procedure.basics import MONTH_DAY_PATTERN, Code, RegulationModel, RuleWithLegalSource, TrilingualName
 from shared.texts.sentences import translate_message
 
 NON_LEAP_YEAR = 2015
 MONTHLY_CALCULATION_INDEX_CODE = "mci"
 """The code of the monthly calculation index (MCI), the unit in which acts state amounts."""
-EVENT_DATE_FIELD = "happened_on"
+LIFE_EVENT_DATE_FIELD = "happened_on"
 """The form field for the date of the life event that a benefit is claimed for, written as 15.11.2015.
 
 The time limit for applying (`within`) is counted from this date.
@@ -76,8 +76,8 @@ class BenefitDefinition(RuleWithLegalSource):
 
     code: Code
     title: TrilingualName
-    mci: Annotated[Decimal | None, READ_WRITTEN_MULTIPLE] = Field(None, gt=0)
-    tenge: Annotated[Decimal | None, READ_WRITTEN_TENGE] = Field(None, gt=0, decimal_places=2)
+    mci: Annotated[Decimal | None, MULTIPLIER_VALIDATOR] = Field(None, gt=0)
+    tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, decimal_places=2)
     valid: Term | None = None
     renew: Term | None = None
     up_to: bool = False
@@ -142,7 +142,7 @@ class BenefitRules(RegulationModel):
     def find_benefit(self, code: str | None) -> BenefitDefinition | None:
         return next((benefit for benefit in self.what if benefit.code == code), None)
 
-    def find_benefit_stop_reason(self, code: str) -> Stop | None:
+    def find_reason_to_stop_benefit(self, code: str) -> Stop | None:
         return next((stop for stop in self.stops if stop.code == code), None)
 
     def get_benefit(self, code: str) -> BenefitDefinition:
@@ -155,7 +155,7 @@ class BenefitRules(RegulationModel):
         return benefit
 
 
-def parse_event_date(text: str, zone: ZoneInfo) -> datetime | None:
+def parse_life_event_date(text: str, zone: ZoneInfo) -> datetime | None:
     """Parse the date of the life event from the form field `happened_on`. Return None if it is not a valid date."""
     try:
         return datetime.strptime(text, "%d.%m.%Y").replace(tzinfo=zone)

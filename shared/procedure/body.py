@@ -13,7 +13,7 @@ from shared.procedure.basics import Code, RegulationModel, RuleWithLegalSource, 
 from shared.procedure.scores import ScoringRules
 from shared.texts.sentences import translate_message
 
-SHARE_PATTERN = re.compile(r"[0-9]{1,3}/[1-9][0-9]{0,2}|[01](\.[0-9]{1,4})?")
+QUORUM_FRACTION_PATTERN = re.compile(r"[0-9]{1,3}/[1-9][0-9]{0,2}|[01](\.[0-9]{1,4})?")
 
 
 @published_as("Quorum")
@@ -31,21 +31,21 @@ class QuorumRule(RegulationModel):
 
     @field_validator("at_least", mode="before")
     @classmethod
-    def check_is_share(cls, value: object) -> str | None:
+    def check_is_valid_fraction(cls, value: object) -> str | None:
         if value is None:
             return None
-        if not (SHARE_PATTERN.fullmatch(share := str(value)) and 0 < Fraction(share) <= 1):
+        if not (QUORUM_FRACTION_PATTERN.fullmatch(share := str(value)) and 0 < Fraction(share) <= 1):
             raise ValueError(translate_message("write a share of the members above 0 and up to 1, such as 2/3 or 0.5"))
         return share
 
     @model_validator(mode="after")
-    def check_has_one_share(self) -> Self:
+    def check_exactly_one_threshold(self) -> Self:
         if (self.more_than is None) == (self.at_least is None):
             raise ValueError(translate_message("give exactly one of more_than and at_least"))
         return self
 
     @field_serializer("more_than", when_used="json")
-    def serialize_exclusive_share(self, more_than: Decimal | None) -> str:
+    def serialize_more_than_threshold(self, more_than: Decimal | None) -> str:
         """Always give `more_than` in a response, because released clients rely on it.
 
         For `at_least`, it is the next lower share with six decimals, which gives the same quorum in any real body.
@@ -98,7 +98,7 @@ class MinimumBodySizeRule(RuleWithLegalSource):
     members: int = Field(ge=1)
 
 
-ASSUMED_MINIMUM_BODY_SIZE = MinimumBodySizeRule(members=3, assumed=True)
+ASSUMED_MINIMUM_MEMBER_COUNT = MinimumBodySizeRule(members=3, assumed=True)
 """A commission's minimum size if the act names none. Three is the smallest in which the members can outvote the chair."""
 
 
@@ -122,4 +122,4 @@ class DecisionMakingBody(RegulationModel):
 
     @property
     def minimum_size_rule(self) -> MinimumBodySizeRule:
-        return self.minimum_size or ASSUMED_MINIMUM_BODY_SIZE
+        return self.minimum_size or ASSUMED_MINIMUM_MEMBER_COUNT

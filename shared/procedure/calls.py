@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, WithJsonSchema, field_validator, model_validator
 
 from shared.contracts.schema_names import published_as
-from shared.procedure.amounts import READ_WRITTEN_TENGE
+from shared.procedure.amounts import TENGE_AMOUNT_VALIDATOR
 from shared.procedure.basics import Code, RegulationModel, RuleWithLegalSource
 from shared.texts.sentences import translate_message
 
@@ -30,7 +30,7 @@ class Call(RegulationModel):
     code: Code
     opens: LocalDateTime
     closes: LocalDateTime
-    tenge: Annotated[Decimal | None, READ_WRITTEN_TENGE] = Field(None, gt=0, decimal_places=2)
+    tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, decimal_places=2)
 
     @field_validator("opens", "closes")
     @classmethod

@@ -22,12 +22,12 @@ from shared.procedure.messages import check_message_text
 from shared.texts.sentences import translate_message
 
 DECISION_STEP_KINDS = ("decide", "determine")
-FINAL_PROTOCOL_STEP_KINDS = ("sign-protocol", "approve-protocol")
+STEP_KINDS_THAT_FINALISE_PROTOCOL = ("sign-protocol", "approve-protocol")
 """The kinds of steps that complete the protocol (minutes) of a commission or council.
 
 After such a step, an official may decide on the basis of the commission's conclusion.
 """
-DECIDING_BODY_STEP_KINDS = {
+COMMISSION_OR_COUNCIL_STEP_KINDS = {
     "convene",
     "sit",
     "decide",
@@ -58,7 +58,7 @@ def check_procedure_consistency(procedure: Procedure) -> list[RegulationFault]:
     )
     result_checks = (
         _check_single_registration_step,
-        _check_result_step_order,
+        _check_order_of_result_steps,
         _check_parallel_steps_run_in_one_service,
         _check_action_results_and_case_endings,
         _check_deciding_body_steps,
@@ -83,11 +83,13 @@ def get_possible_step_outcomes(procedure: Procedure, step: ProcedureStep) -> set
         before = [get_possible_step_outcomes(procedure, procedure.steps[a.step][1]) for a in step.after]
         return declared & set().union(*before) or declared
     return (
-        _get_required_decision_outcomes(procedure, step) or declared if declared == set(DECISION_OUTCOMES) else declared
+        _get_decisions_needed_to_reach_step(procedure, step) or declared
+        if declared == set(DECISION_OUTCOMES)
+        else declared
     )
 
 
-def _get_required_decision_outcomes(procedure: Procedure, step: ProcedureStep) -> set[str]:
+def _get_decisions_needed_to_reach_step(procedure: Procedure, step: ProcedureStep) -> set[str]:
     """Return the decisions (`granted`, `refused`) that must have been made for a case to reach this step.
 
     They come from the preconditions of this step and of earlier steps. An empty set means that the step can follow any
@@ -263,7 +265,7 @@ def _check_single_registration_step(procedure: Procedure) -> Iterator[Regulation
         yield RegulationFault(loc, translate_message(message, step=step.code))
 
 
-def _check_result_step_order(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_order_of_result_steps(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check the order of the steps that produce the result documents.
 
     The decision comes first, then the preparation of the documents. Signing, registering and issuing come after that.
@@ -350,14 +352,14 @@ def _check_deciding_body_steps(procedure: Procedure) -> Iterator[RegulationFault
     after the protocol (minutes) is complete.
     """
     kinds = {step.kind: (loc, step) for loc, _, step in procedure.steps_with_key_paths}
-    if procedure.body is None and (body_kinds := kinds.keys() & DECIDING_BODY_STEP_KINDS):
+    if procedure.body is None and (body_kinds := kinds.keys() & COMMISSION_OR_COUNCIL_STEP_KINDS):
         loc, step = kinds[min(body_kinds)]
         message = "nobody can do {step}: the procedure has no body; add it, or let an official determine"
         yield RegulationFault(loc, translate_message(message, step=step.code))
     if procedure.body and "determine" in kinds:
         loc, step = kinds["determine"]
         if not {procedure.steps[code][1].kind for code in procedure.preceding_steps[step.code]} & set(
-            FINAL_PROTOCOL_STEP_KINDS
+            STEP_KINDS_THAT_FINALISE_PROTOCOL
         ):
             message = "a body decides here: let an official decide on its protocol, or leave the body out"
             yield RegulationFault(loc, translate_message(message))

@@ -56,8 +56,8 @@ def get_display_names(edition: RegulationEdition) -> DisplayNames:
     procedure = edition.procedure
     form_fields = procedure.form.project.get("properties", {})
     return DisplayNames(
-        short=_mark_name_if_example(edition, wording.procedures.get(procedure.code, procedure.title)),
-        service=_mark_name_if_example(edition, wording.services.get(procedure.code, procedure.title)),
+        short=_add_example_suffix_if_act_is_invented(edition, wording.procedures.get(procedure.code, procedure.title)),
+        service=_add_example_suffix_if_act_is_invented(edition, wording.services.get(procedure.code, procedure.title)),
         provider=wording.providers.get(procedure.provider.code, procedure.provider.title),
         documents={
             d.code: wording.documents.get(d.code) or DisplayNameWithHint(title=d.title) for d in procedure.documents
@@ -66,7 +66,7 @@ def get_display_names(edition: RegulationEdition) -> DisplayNames:
     )
 
 
-def _mark_name_if_example(edition: RegulationEdition, name: TrilingualName) -> TrilingualName:
+def _add_example_suffix_if_act_is_invented(edition: RegulationEdition, name: TrilingualName) -> TrilingualName:
     """Append "(example)" to a service's name if its act is invented.
 
     The word is added here and not in the act's files, so that a region's copy of the example does not inherit it.
@@ -121,11 +121,13 @@ def get_participant_title(edition: RegulationEdition, participant: str) -> Trili
         return office.title
     if participant == "provider":
         return get_display_names(edition).provider
-    return get_custom_display_names(edition).participants.get(participant) or _built_in_participant_title(participant)
+    return get_custom_display_names(edition).participants.get(participant) or _get_built_in_participant_title(
+        participant
+    )
 
 
 @cache
-def _built_in_participant_title(participant: str) -> TrilingualName:
+def _get_built_in_participant_title(participant: str) -> TrilingualName:
     title = load_display_names("roles").get(participant) or load_display_names("participants")[participant]
     return TrilingualName(**title.model_dump())
 

@@ -27,7 +27,7 @@ from shared.procedure.benefit_checks import check_benefit_definitions
 from shared.procedure.fee_checks import check_fee
 from shared.procedure.form_checks import check_application_form_schema
 from shared.procedure.format import Procedure
-from shared.procedure.score_checks import check_competition
+from shared.procedure.score_checks import check_competition_rules
 from shared.procedure.validation_messages import describe_regulation_error
 from shared.texts.sentences import TranslatedMessage, translate_message
 
@@ -132,7 +132,10 @@ def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
     models = run_loaders_and_collect_errors(loaders)
     (act,) = (model for model in models if isinstance(model, LegalAct))
     procedures = [model for model in models if isinstance(model, Procedure)]
-    act_faults = (*act_checks.check_provider_codes(act, procedures), *act_checks.check_per_settlement_offices(act))
+    act_faults = (
+        *act_checks.check_provider_codes(act, procedures),
+        *act_checks.check_settlements_match_local_offices(act),
+    )
     errors = [add_line_number_to_fault(folder / "act.yaml", fault) for fault in act_faults]
     errors += _check_procedure_files(act, paths, procedures)
     errors += [
@@ -247,11 +250,11 @@ def load_all_editions() -> dict[str, PublishedEdition]:
         strict=True,
     )
     loaded = [(folder, published) for folder, editions in editions_by_folder for published in editions]
-    check_codes_and_prefixes_are_unique((folder, published.edition) for folder, published in loaded)
+    check_codes_and_number_prefixes_unique((folder, published.edition) for folder, published in loaded)
     return {published.edition.code: published for _, published in loaded}
 
 
-def check_codes_and_prefixes_are_unique(editions: Iterable[tuple[Path, RegulationEdition]]) -> None:
+def check_codes_and_number_prefixes_unique(editions: Iterable[tuple[Path, RegulationEdition]]) -> None:
     """Raise InvalidRegulation if two procedures or legal acts share a code.
 
     Also raise it if two service providers use the same prefix for application numbers.
@@ -272,7 +275,7 @@ def check_codes_and_prefixes_are_unique(editions: Iterable[tuple[Path, Regulatio
             sentence = translate_message(message, act=edition.act.code, folder=str(folder_by_act[edition.act.code]))
             errors.append(RegulationFileFault(folder, None, "code", sentence))
         if prefixes.setdefault(provider.number_prefix, provider.code) != provider.code:
-            sentence = build_duplicate_number_prefix_message(provider.number_prefix, prefixes[provider.number_prefix])
+            sentence = describe_duplicate_number_prefix(provider.number_prefix, prefixes[provider.number_prefix])
             errors.append(
                 RegulationFileFault(folder, None, f"{edition.procedure.code}: provider.number_prefix", sentence)
             )
@@ -281,7 +284,7 @@ def check_codes_and_prefixes_are_unique(editions: Iterable[tuple[Path, Regulatio
         raise InvalidRegulation(errors)
 
 
-def build_duplicate_number_prefix_message(prefix: str, provider: str) -> TranslatedMessage:
+def describe_duplicate_number_prefix(prefix: str, provider: str) -> TranslatedMessage:
     """Return the error message for an application number prefix that another service provider already uses."""
     return translate_message(
         "the prefix {prefix} is already used by {provider}; choose another", prefix=prefix, provider=provider
@@ -313,7 +316,7 @@ def _check_procedure(procedure: Procedure) -> list[checks.RegulationFault]:
     The rules of a competition refer to form fields, so they need a valid form first.
     """
     form_faults = list(check_application_form_schema(procedure))
-    return [*checks.check_procedure_consistency(procedure), *(form_faults or check_competition(procedure))]
+    return [*checks.check_procedure_consistency(procedure), *(form_faults or check_competition_rules(procedure))]
 
 
 def add_line_number_to_fault(path: Path, fault: checks.RegulationFault) -> RegulationFileFault:

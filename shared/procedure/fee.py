@@ -6,7 +6,7 @@ from typing import Annotated, Literal, Self
 
 from pydantic import Field, model_validator
 
-from shared.procedure.amounts import READ_WRITTEN_MULTIPLE, READ_WRITTEN_TENGE
+from shared.procedure.amounts import MULTIPLIER_VALIDATOR, TENGE_AMOUNT_VALIDATOR
 from shared.procedure.basics import Code, RuleWithLegalSource
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, find_reference_amount, round_to_tiyn
@@ -21,8 +21,8 @@ class ServiceFee(RuleWithLegalSource):
       For the others, the official who checks the application decides.
     """
 
-    mci: Annotated[Decimal | None, READ_WRITTEN_MULTIPLE] = Field(None, gt=0, lt=10**9)
-    tenge: Annotated[Decimal | None, READ_WRITTEN_TENGE] = Field(None, gt=0, lt=10**12, decimal_places=2)
+    mci: Annotated[Decimal | None, MULTIPLIER_VALIDATOR] = Field(None, gt=0, lt=10**9)
+    tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, lt=10**12, decimal_places=2)
     ground: Code
     refuses: tuple[Literal["paper", "portal"], ...] = ("paper", "portal")
 
@@ -32,7 +32,7 @@ class ServiceFee(RuleWithLegalSource):
             raise ValueError(translate_message("state the fee either in mci or in tenge"))
         return self
 
-    def find_tenge(self, day: date, entered: OperatorEnteredReferenceAmounts) -> Decimal | None:
+    def find_fee_in_tenge(self, day: date, entered: OperatorEnteredReferenceAmounts) -> Decimal | None:
         """Return the fee in tenge on this day, or None if it depends on a monthly calculation index that is not entered yet."""
         if self.mci is None:
             return self.tenge

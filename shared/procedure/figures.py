@@ -15,7 +15,7 @@ from typing import Annotated
 from pydantic import BeforeValidator, Field
 
 from shared.operator_files import RegulationFileFault, locate_fault_in_file, read_operator_file
-from shared.procedure.amounts import READ_WRITTEN_TENGE
+from shared.procedure.amounts import TENGE_AMOUNT_VALIDATOR
 from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.procedure.validation_messages import describe_regulation_error
 from shared.refusal import Refused
@@ -38,7 +38,7 @@ class ReferenceAmount(RegulationModel):
     source.
     """
 
-    tenge: Annotated[Decimal, Field(gt=0, decimal_places=2), READ_WRITTEN_TENGE]
+    tenge: Annotated[Decimal, Field(gt=0, decimal_places=2), TENGE_AMOUNT_VALIDATOR]
     source: Annotated[TrilingualName, BeforeValidator(_expand_to_all_languages)]
     assumed: bool = False
 

@@ -86,7 +86,7 @@ class GeneralLaw(RegulationModel):
 
     @field_validator("hearing", "complaint", "carry_out", mode="before")
     @classmethod
-    def inherit_unchanged_values(cls, changes: Mapping[date, dict[str, Any]]) -> dict[date, dict[str, Any]]:
+    def inherit_values_from_earlier_version(cls, changes: Mapping[date, dict[str, Any]]) -> dict[date, dict[str, Any]]:
         rules, rule = {}, dict[str, Any]()
         for day in sorted(changes):
             rules[day] = rule = rule | changes[day]
@@ -94,9 +94,13 @@ class GeneralLaw(RegulationModel):
 
     @field_validator("grounds", mode="before")
     @classmethod
-    def inherit_unchanged_grounds(cls, changes: Mapping[date, list[dict[str, Any]]]) -> dict[date, list[Any]]:
+    def inherit_grounds_from_earlier_version(
+        cls, changes: Mapping[date, list[dict[str, Any]]]
+    ) -> dict[date, list[Any]]:
         by_code = {day: {ground.get("code", ""): ground for ground in grounds} for day, grounds in changes.items()}
-        return {day: list(grounds.values()) for day, grounds in cls.inherit_unchanged_values(by_code).items()}
+        return {
+            day: list(grounds.values()) for day, grounds in cls.inherit_values_from_earlier_version(by_code).items()
+        }
 
 
 def find_hearing_rule(day: date) -> HearingRule | None:
@@ -107,11 +111,11 @@ def find_complaint_rule(day: date) -> ComplaintRule | None:
     return _find_rule_in_force(_load_general_law().complaint, day)
 
 
-def find_carry_out_rule(day: date) -> CarryOutRule | None:
+def find_rule_for_carrying_out_decision(day: date) -> CarryOutRule | None:
     return _find_rule_in_force(_load_general_law().carry_out, day)
 
 
-def list_general_grounds(day: date) -> tuple[GeneralGroundForRefusal, ...]:
+def list_general_refusal_grounds(day: date) -> tuple[GeneralGroundForRefusal, ...]:
     """Return the grounds on which any service can be refused on this day."""
     return _find_rule_in_force(_load_general_law().grounds, day) or ()
 

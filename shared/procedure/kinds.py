@@ -61,7 +61,7 @@ STEP_KINDS: dict[str, StepKind] = {
 }
 
 DeadlineBesideStepsCode = Literal["pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out"]
-DEADLINE_BESIDE_STEPS_CODES: tuple[str, ...] = get_args(DeadlineBesideStepsCode)
+CODES_OF_DEADLINES_WITHOUT_STEP: tuple[str, ...] = get_args(DeadlineBesideStepsCode)
 """The deadlines that belong to no step. A procedure's own codes have no underscore, so they never collide with these."""
 
 PARTICIPANT_ROLES = tuple(

@@ -17,8 +17,8 @@ from shared.procedure.paths import (
     MAX_PROCEDURE_PATHS_TO_CHECK,
     OutcomesByStepCode,
     are_preconditions_met,
-    find_first_end,
-    list_branches_taken,
+    find_first_case_ending_on_path,
+    list_branches_taken_on_path,
     list_outcomes_of_step_kinds,
     walk_procedure_paths,
 )
@@ -29,7 +29,7 @@ def check_all_procedure_paths(procedure: Procedure) -> list[RegulationFault]:
     """Check every possible sequence of steps in a procedure that has passed the basic checks.
 
     Each place in the YAML file is reported once, for the first sequence that fails there. A procedure with too many
-    paths to check is reported by `check_procedure_is_playable`.
+    paths to check is reported by `check_cases_can_be_completed`.
     """
     fault_by_loc: dict[object, RegulationFault] = {}
     for path in islice(walk_procedure_paths(procedure, ["done"]), MAX_PROCEDURE_PATHS_TO_CHECK):
@@ -37,7 +37,7 @@ def check_all_procedure_paths(procedure: Procedure) -> list[RegulationFault]:
             fault_by_loc.setdefault(fault.loc, fault)
     return [
         *_check_single_official_decision(procedure),
-        *_check_later_documents_are_optional(procedure),
+        *_check_documents_brought_later_optional(procedure),
         *fault_by_loc.values(),
     ]
 
@@ -71,7 +71,7 @@ def _check_single_official_decision(procedure: Procedure) -> Iterator[Regulation
             )
 
 
-def _check_later_documents_are_optional(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_documents_brought_later_optional(procedure: Procedure) -> Iterator[RegulationFault]:
     for loc, _, step in procedure.steps_with_key_paths:
         if required_codes := [d.code for d in procedure.documents if d.required and d.code in step.documents]:
             message = "{document} is brought later, yet no application is taken without it; mark it required: false"
@@ -81,8 +81,8 @@ def _check_later_documents_are_optional(procedure: Procedure) -> Iterator[Regula
 def check_path_ends_as_decided(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
     """Check that a case which follows this path reaches an end, and that the end matches the decision (granted or refused)."""
     beginnings = (dict(islice(path.items(), length)) for length in range(1, len(path) + 1))
-    path = next((steps for steps in beginnings if find_first_end(procedure, steps)), path)
-    end, forks = find_first_end(procedure, path), list_branches_taken(path)
+    path = next((steps for steps in beginnings if find_first_case_ending_on_path(procedure, steps)), path)
+    end, forks = find_first_case_ending_on_path(procedure, path), list_branches_taken_on_path(path)
     if end is None:
         yield RegulationFault(
             ("ends",),

@@ -42,12 +42,12 @@ def list_outcomes_of_step_kinds(procedure: Procedure, path: OutcomesByStepCode, 
     return [outcome for code, outcome in path.items() if outcome and procedure.steps[code][1].kind in kinds]
 
 
-def list_branches_taken(path: OutcomesByStepCode) -> list[str]:
+def list_branches_taken_on_path(path: OutcomesByStepCode) -> list[str]:
     """Return the outcomes that identify a path to the author of a regulation, such as `check.refused`."""
     return [f"{code}.{outcome}" for code, outcome in path.items() if outcome not in (None, "done")] or list(path)
 
 
-def select_awaited_steps(
+def select_prerequisite_steps_on_path(
     procedure: Procedure, path: OutcomesByStepCode, awaited: Iterable[StepPrecondition]
 ) -> OutcomesByStepCode:
     """Return the part of a path that a step or an end waits for, directly or indirectly."""
@@ -55,7 +55,7 @@ def select_awaited_steps(
     return {code: outcome for code, outcome in path.items() if code in codes}
 
 
-def find_first_end(procedure: Procedure, path: OutcomesByStepCode) -> CaseEndingRule | None:
+def find_first_case_ending_on_path(procedure: Procedure, path: OutcomesByStepCode) -> CaseEndingRule | None:
     return next((end for end in procedure.ends if are_preconditions_met(path, end.after)), None)
 
 
@@ -63,7 +63,8 @@ def _can_step_come_next(procedure: Procedure, path: OutcomesByStepCode, step: Pr
     if step.code in path or not are_preconditions_met(path, step.after):
         return False
     return not (
-        find_first_end(procedure, path) and find_first_end(procedure, select_awaited_steps(procedure, path, step.after))
+        find_first_case_ending_on_path(procedure, path)
+        and find_first_case_ending_on_path(procedure, select_prerequisite_steps_on_path(procedure, path, step.after))
     )
 
 

@@ -16,9 +16,9 @@ from shared.procedure.paths import (
     MAX_PROCEDURE_PATHS_TO_CHECK,
     OutcomesByStepCode,
     are_preconditions_met,
-    list_branches_taken,
+    list_branches_taken_on_path,
     list_outcomes_of_step_kinds,
-    select_awaited_steps,
+    select_prerequisite_steps_on_path,
     walk_procedure_paths,
 )
 from shared.texts.sentences import translate_message
@@ -36,9 +36,9 @@ REQUIRED_EARLIER_STEP_KIND = {
 ONCE_PER_CASE_STEP_KINDS = ("sign-contract", "pay")
 
 
-def check_procedure_is_playable(procedure: Procedure) -> list[RegulationFault]:
+def check_cases_can_be_completed(procedure: Procedure) -> list[RegulationFault]:
     """Check a procedure that has passed all other checks. Each place in its file is reported once."""
-    if faults := [*_check_step_parts(procedure), *_check_form_asks_for_amount(procedure)]:
+    if faults := [*_check_only_signing_steps_have_parts(procedure), *_check_form_asks_for_amount(procedure)]:
         return faults
     paths = list(islice(_walk_all_paths(procedure), MAX_PROCEDURE_PATHS_TO_CHECK + 1))
     if len(paths) > MAX_PROCEDURE_PATHS_TO_CHECK:
@@ -47,22 +47,22 @@ def check_procedure_is_playable(procedure: Procedure) -> list[RegulationFault]:
     paths = [path for path in paths if _are_path_decisions_possible(procedure, path)]
     fault_by_loc: dict[object, RegulationFault] = {}
     for path in paths:
-        for fault in _check_path(procedure, path):
+        for fault in _check_path_through_procedure(procedure, path):
             fault_by_loc.setdefault(fault.loc, fault)
-    return list(fault_by_loc.values()) or list(_check_every_end_is_reached(procedure, paths))
+    return list(fault_by_loc.values()) or list(_check_every_case_ending_is_reachable(procedure, paths))
 
 
-def list_paths_to_end(procedure: Procedure, end: CaseEndingRule) -> list[OutcomesByStepCode]:
+def list_paths_to_case_ending(procedure: Procedure, end: CaseEndingRule) -> list[OutcomesByStepCode]:
     """Return the paths on which a case can reach this end."""
     paths = (path for path in _walk_all_paths(procedure) if _are_path_decisions_possible(procedure, path))
-    return [path for path in paths if _can_path_reach_end(procedure, path, end)]
+    return [path for path in paths if _can_path_reach_case_ending(procedure, path, end)]
 
 
 def _walk_all_paths(procedure: Procedure) -> Iterator[OutcomesByStepCode]:
     return walk_procedure_paths(procedure, STEP_KINDS["sign-protocol"].outcomes)
 
 
-def _check_step_parts(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_only_signing_steps_have_parts(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that the signing steps, and no others, have `parts` (one per signer).
 
     Another step could never complete its parts.
@@ -100,7 +100,7 @@ def _are_path_decisions_possible(procedure: Procedure, path: OutcomesByStepCode)
         step = procedure.steps[code][1]
         if step.kind not in ("check", "determine"):
             continue
-        earlier = select_awaited_steps(procedure, path, step.after)
+        earlier = select_prerequisite_steps_on_path(procedure, path, step.after)
         done = {code: outcome for code, outcome in earlier.items() if outcome}
         grounds = (g for g in procedure.refusal_grounds if not g.shown_by or are_preconditions_met(done, [g.shown_by]))
         if outcome == "refused" and not any(grounds):
@@ -111,16 +111,20 @@ def _are_path_decisions_possible(procedure: Procedure, path: OutcomesByStepCode)
     return True
 
 
-def _check_path(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
+def _check_path_through_procedure(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
     yield from check_path_ends_as_decided(procedure, path)
     yield from _check_one_service_at_a_time(procedure, path)
     for loc, _, step in procedure.steps_with_key_paths:
         if path.get(step.code) and (message := _explain_why_step_cannot_be_done(procedure, path, step)):
             yield RegulationFault(loc, message)
     for i, end in enumerate(procedure.ends):
-        if _can_path_reach_end(procedure, path, end) and (kind := _find_unfinished_sitting_step(procedure, path, end)):
+        if _can_path_reach_case_ending(procedure, path, end) and (
+            kind := _find_unfinished_sitting_step(procedure, path, end)
+        ):
             message = "after {way} the case ends before {kind}, which the other cases of its sitting need; end it later"
-            yield RegulationFault(("ends", i), translate_message(message, way=list_branches_taken(path), kind=kind))
+            yield RegulationFault(
+                ("ends", i), translate_message(message, way=list_branches_taken_on_path(path), kind=kind)
+            )
 
 
 def _check_one_service_at_a_time(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
@@ -138,7 +142,7 @@ def _check_one_service_at_a_time(procedure: Procedure, path: OutcomesByStepCode)
 
 
 def _explain_why_step_cannot_be_done(procedure: Procedure, path: OutcomesByStepCode, step: ProcedureStep) -> str | None:
-    earlier, way = select_awaited_steps(procedure, path, step.after), list_branches_taken(path)
+    earlier, way = select_prerequisite_steps_on_path(procedure, path, step.after), list_branches_taken_on_path(path)
     required = REQUIRED_EARLIER_STEP_KIND.get(step.kind)
     if step.kind == "sign-contract" and _has_step_of_kind(procedure, "approve-protocol"):
         required = "approve-protocol"
@@ -154,7 +158,7 @@ def _explain_why_step_cannot_be_done(procedure: Procedure, path: OutcomesByStepC
         if not list_outcomes_of_step_kinds(procedure, reported, *NOTIFIABLE_STEP_KINDS):
             return translate_message("a notice reports a check, an approval or a determination; let it follow one")
     if step.kind in SITTING_STEP_KINDS:
-        return _explain_why_sitting_cannot_go_on(procedure, path, step)
+        return _explain_why_case_gets_stuck_at_sitting(procedure, path, step)
     decisions = list_outcomes_of_step_kinds(procedure, earlier, *DECISION_STEP_KINDS)
     if step.kind in ("sign-contract", "pay") and decisions[-1:] != ["granted"]:
         message = "after {way} nothing is granted, so nobody can do {step}; let it follow the outcome granted"
@@ -165,7 +169,7 @@ def _explain_why_step_cannot_be_done(procedure: Procedure, path: OutcomesByStepC
     return None
 
 
-def _explain_why_sitting_cannot_go_on(
+def _explain_why_case_gets_stuck_at_sitting(
     procedure: Procedure, path: OutcomesByStepCode, step: ProcedureStep
 ) -> str | None:
     """Return a message if a case could get stuck at this step of a commission's sitting, or else None.
@@ -177,9 +181,9 @@ def _explain_why_sitting_cannot_go_on(
         return translate_message("a case can have only one step of kind {kind}; leave one out", kind=step.kind)
     if step.kind != "decide":
         return None
-    for code, outcome in select_awaited_steps(procedure, path, step.after).items():
+    for code, outcome in select_prerequisite_steps_on_path(procedure, path, step.after).items():
         between = procedure.steps[code][1]
-        before = select_awaited_steps(procedure, path, between.after)
+        before = select_prerequisite_steps_on_path(procedure, path, between.after)
         is_elsewhere = get_service_responsible_for_step_kind(between.kind) not in (None, STEP_KINDS["sit"].service)
         if outcome and is_elsewhere and list_outcomes_of_step_kinds(procedure, before, "convene"):
             message = (
@@ -191,7 +195,7 @@ def _explain_why_sitting_cannot_go_on(
 
 def _find_unfinished_sitting_step(procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule) -> str | None:
     """Return the kind of a sitting's step, such as signing the protocol, that a voted case would skip by reaching this end."""
-    awaited = select_awaited_steps(procedure, path, end.after)
+    awaited = select_prerequisite_steps_on_path(procedure, path, end.after)
     if not list_outcomes_of_step_kinds(procedure, awaited, "decide"):
         return None
     kinds = (kind for kind in SITTING_STEP_KINDS if _has_step_of_kind(procedure, kind))
@@ -202,19 +206,21 @@ def _has_step_of_kind(procedure: Procedure, kind: str) -> bool:
     return any(step.kind == kind for _, step in procedure.steps.values())
 
 
-def _can_path_reach_end(procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule) -> bool:
+def _can_path_reach_case_ending(procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule) -> bool:
     """Return whether the steps that this end waits for lead to it, and to no other end first."""
-    awaited = select_awaited_steps(procedure, path, end.after)
+    awaited = select_prerequisite_steps_on_path(procedure, path, end.after)
     reached = [other for other in procedure.ends if are_preconditions_met(awaited, other.after)]
     return (
         bool(reached)
         and reached[0] is end
-        and all(select_awaited_steps(procedure, path, other.after) == awaited for other in reached)
+        and all(select_prerequisite_steps_on_path(procedure, path, other.after) == awaited for other in reached)
     )
 
 
-def _check_every_end_is_reached(procedure: Procedure, paths: list[OutcomesByStepCode]) -> Iterator[RegulationFault]:
+def _check_every_case_ending_is_reachable(
+    procedure: Procedure, paths: list[OutcomesByStepCode]
+) -> Iterator[RegulationFault]:
     for i, end in enumerate(procedure.ends):
-        if not any(_can_path_reach_end(procedure, path, end) for path in paths):
+        if not any(_can_path_reach_case_ending(procedure, path, end) for path in paths):
             message = "this end can never be reached; name step outcomes that can occur"
             yield RegulationFault(("ends", i), translate_message(message))

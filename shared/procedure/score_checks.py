@@ -10,24 +10,24 @@ from shared.texts.sentences import translate_message
 SCORES_KEY_PATH = ("body", "scores")
 
 
-def check_competition(procedure: Procedure) -> Iterator[RegulationFault]:
+def check_competition_rules(procedure: Procedure) -> Iterator[RegulationFault]:
     calls = procedure.calls.announced if procedure.calls else ()
     scores = procedure.scores
     for i, call in enumerate(calls):
         if call.tenge is not None and not procedure.awards_sum:
             message = "no commission grants a requested sum here, so the call has no money to share; leave tenge out"
             yield RegulationFault(("calls", "announced", i, "tenge"), translate_message(message))
-        elif call.tenge is None and procedure.needs_call_money and procedure.awards_sum:
+        elif call.tenge is None and procedure.requires_budget_per_call and procedure.awards_sum:
             message = "the winners share the money of the call {call}; state it in tenge"
             yield RegulationFault(("calls", "announced", i), translate_message(message, call=call.code))
     if scores or any(call.tenge for call in calls):
         yield from find_duplicate_codes([call.code for call in calls], "calls", "announced")
     if scores:
-        yield from _check_scores(procedure, scores)
-        yield from _check_winners(procedure, scores)
+        yield from _check_scoring_rules(procedure, scores)
+        yield from _check_rule_for_choosing_winners(procedure, scores)
 
 
-def _check_scores(procedure: Procedure, scores: ScoringRules) -> Iterator[RegulationFault]:
+def _check_scoring_rules(procedure: Procedure, scores: ScoringRules) -> Iterator[RegulationFault]:
     yield from find_duplicate_codes([criterion.code for criterion in scores.criteria], *SCORES_KEY_PATH, "criteria")
     if scores.at_least > scores.most:
         message = "the criteria give at most {most} points together, so nobody could win; lower at_least"
@@ -43,7 +43,7 @@ def _check_scores(procedure: Procedure, scores: ScoringRules) -> Iterator[Regula
         yield RegulationFault(SCORES_KEY_PATH, translate_message(message))
 
 
-def _check_winners(procedure: Procedure, scores: ScoringRules) -> Iterator[RegulationFault]:
+def _check_rule_for_choosing_winners(procedure: Procedure, scores: ScoringRules) -> Iterator[RegulationFault]:
     required, field = procedure.form.project.get("required", ()), scores.winners.one_for
     if field and field not in required:
         message = "every application must name its lot: add {field} to the form, and list it under required"

@@ -68,13 +68,13 @@ def validate_workbook_archive(archive: WorkbookArchive) -> WorkbookParts:
     """
     entries = archive.infolist()
     if len(entries) > MAX_XLSX_ZIP_ENTRIES or sum(entry.file_size for entry in entries) > MAX_UNPACKED_BYTES:
-        raise _unsafe_workbook_error()
+        raise _build_unsafe_workbook_error()
     with report_errors_as_damaged_file():
         parts = find_workbook_parts(archive, partial(parse_xml_part, archive))
         streamed = set(parts.worksheets.values()) - {parts.shared_strings}
         for entry in entries:
             if entry.filename not in streamed and entry.file_size > MAX_IN_MEMORY_ZIP_ENTRY_BYTES:
-                raise _unsafe_workbook_error()
+                raise _build_unsafe_workbook_error()
             _reject_unsafe_xml(archive, entry, max_tags=entry.file_size)
     return parts
 
@@ -83,7 +83,7 @@ def parse_xml_part(archive: WorkbookArchive, part: str) -> Element:
     """Parse a small part of a workbook into a tree. Raise UnsafeWorkbook if it is too large for that."""
     entry = archive.getinfo(part)
     if entry.file_size > MAX_IN_MEMORY_ZIP_ENTRY_BYTES:
-        raise _unsafe_workbook_error()
+        raise _build_unsafe_workbook_error()
     _reject_unsafe_xml(archive, entry, MAX_TAGS_PER_XML_TREE)
     return fromstring(archive.read(entry))  # noqa: S314 (checked above)
 
@@ -115,14 +115,14 @@ def _reject_unsafe_xml(archive: ZipFile, part: ZipInfo, max_tags: int) -> None:
             parser.Parse(text)
             bytes_fed, tags = bytes_fed + len(text), tags + text.count(b"<")
             if tags > max_tags or bytes_fed - parser.CurrentByteIndex >= MAX_XML_TAG_BYTES:
-                raise _unsafe_workbook_error()
+                raise _build_unsafe_workbook_error()
 
 
 def _reject_xml_doctype(*_doctype: object) -> None:
-    raise _unsafe_workbook_error()
+    raise _build_unsafe_workbook_error()
 
 
-def _unsafe_workbook_error() -> UnsafeWorkbook:
+def _build_unsafe_workbook_error() -> UnsafeWorkbook:
     return UnsafeWorkbook(megabytes=MAX_UNPACKED_BYTES // MEGABYTE)
 
 

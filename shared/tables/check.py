@@ -12,13 +12,13 @@ from pydantic import BaseModel
 
 from shared.tables import delimited, refusals, workbook
 from shared.tables.columns import TableDefinition
-from shared.tables.fill_down import CellFiller
+from shared.tables.fill_down import DittoAndMergedCellFiller
 from shared.tables.headings import (
     MAX_ROWS_TO_SEARCH_FOR_HEADER,
     SheetHeadings,
-    find_overflow_column_positions,
+    find_columns_with_spilled_values,
     is_template_help_row,
-    match_headings,
+    match_headings_to_columns,
 )
 from shared.tables.rows import CellError, TableRowReader
 from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, MAX_ROWS, TableSheet, is_zip_file
@@ -129,7 +129,7 @@ def read_validated_rows(path: Path, model: type[RowModelT]) -> Iterator[RowModel
             yield model.model_validate_json(line)
 
 
-def iter_batches(rows: Iterator[RowModelT], size: int) -> Iterator[list[RowModelT]]:
+def iter_row_batches(rows: Iterator[RowModelT], size: int) -> Iterator[list[RowModelT]]:
     """Yield the rows in lists of at most `size`, so that each list can be imported by its own command."""
     while part := list(islice(rows, size)):
         yield part
@@ -153,7 +153,7 @@ class _TableChecker(Generic[RowModelT]):
         has_headings = False
         for sheet in sheets:
             self.sheet, self.rows_expected = sheet.name, self.rows_seen + sheet.length
-            sheet_headings = self._find_headings(sheet)
+            sheet_headings = self._find_header_row(sheet)
             has_headings = has_headings or sheet_headings is not None
             if sheet_headings and not sheet_headings.missing_columns():
                 yield from self._parse_rows(sheet, sheet_headings)
@@ -161,7 +161,7 @@ class _TableChecker(Generic[RowModelT]):
         if not self.problems and not self.rows:
             self._record_table_error(None, None, self.table.no_rows() if has_headings else self.table.no_headings())
 
-    def _find_headings(self, sheet: TableSheet) -> SheetHeadings | None:
+    def _find_header_row(self, sheet: TableSheet) -> SheetHeadings | None:
         """Find a worksheet's header row.
 
         Record an error if the worksheet has content but no header row. The template's help sheet is exempt.
@@ -171,7 +171,7 @@ class _TableChecker(Generic[RowModelT]):
             self._count_row_and_report_progress()
             if row.is_blank or is_template_help_row(row, self.table):
                 continue
-            if row.number <= MAX_ROWS_TO_SEARCH_FOR_HEADER and (columns := match_headings(row, self.table)):
+            if row.number <= MAX_ROWS_TO_SEARCH_FOR_HEADER and (columns := match_headings_to_columns(row, self.table)):
                 sheet_headings = SheetHeadings(self.table, row, columns)
                 for cell, refused in sheet_headings.iter_errors():
                     self._record_table_error(sheet.name, cell, refused)
@@ -185,8 +185,8 @@ class _TableChecker(Generic[RowModelT]):
 
     def _parse_rows(self, sheet: TableSheet, sheet_headings: SheetHeadings) -> Iterator[RowModelT]:
         filler, spill_positions = (
-            CellFiller(sheet_headings, sheet.merged),
-            find_overflow_column_positions(sheet, sheet_headings),
+            DittoAndMergedCellFiller(sheet_headings, sheet.merged),
+            find_columns_with_spilled_values(sheet, sheet_headings),
         )
         for merged in filler.unclear_ranges:
             self._record_table_error(sheet.name, merged, refusals.MergedCells())
@@ -205,7 +205,9 @@ class _TableChecker(Generic[RowModelT]):
             if parsed is not None and not self.problems:
                 yield parsed
         self.ignored_columns += (
-            IgnoredColumn(sheet.name, get_column_letter(position + 1), sheet_headings.get_extra_heading(position))
+            IgnoredColumn(
+                sheet.name, get_column_letter(position + 1), sheet_headings.get_heading_of_unknown_column(position)
+            )
             for position in sorted(extra_positions)
         )
 

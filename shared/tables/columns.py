@@ -9,7 +9,7 @@ from typing import Any
 from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.tables.cells import CellValue, clean_text
 from shared.tables.refusals import TableImportError
-from shared.texts.spelling import is_within_typos, normalize_to_russian_letters
+from shared.texts.spelling import is_within_edit_distance, normalize_to_russian_letters
 
 _CYRILLIC_TO_LATIN = str.maketrans("ёәөіасеорухкмтнвһ", "eəɵiaceopyxkmthbh")
 """Maps Cyrillic letters to Latin letters that look the same in lower or upper case.
@@ -69,7 +69,7 @@ class ColumnDefinition(RegulationModel):
             typos = 1 + (len(known) >= 8) + (len(known) >= 20)
             # In a short word, another first letter makes another word: «Село» and «Дело», «ИИК» and «БИК».
             is_comparable = len(known) >= 5 or known[0] == words[:1]
-            if is_comparable and is_within_typos(known, words, typos):
+            if is_comparable and is_within_edit_distance(known, words, typos):
                 return True
         return False
 

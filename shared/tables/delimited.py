@@ -10,7 +10,7 @@ from typing import TextIO
 
 from shared.tables.cells import MAX_CELL_LENGTH, CellValue
 from shared.tables.columns import TableDefinition
-from shared.tables.headings import MAX_ROWS_TO_SEARCH_FOR_HEADER, match_headings
+from shared.tables.headings import MAX_ROWS_TO_SEARCH_FOR_HEADER, match_headings_to_columns
 from shared.tables.refusals import (
     FormulaInCell,
     InvalidCsvQuoting,
@@ -47,7 +47,7 @@ def read_sheets(file: Path, table: TableDefinition) -> Iterator[TableSheet]:
     Raise UnsupportedTableFileFormat, UnknownEncoding, MixedTextEncodings or TableFileDamaged.
     """
     encoding = _detect_encoding(file)
-    separator = max(CSV_SEPARATORS, key=lambda candidate: _count_headings(file, encoding, candidate, table))
+    separator = max(CSV_SEPARATORS, key=lambda candidate: _count_recognised_headings(file, encoding, candidate, table))
     yield TableSheet(None, _iter_rows(file, encoding, separator), _count_lines(file), separator=separator)
 
 
@@ -58,14 +58,14 @@ def _detect_encoding(file: Path) -> str:
         raise UnsupportedTableFileFormat
     bom_encoding = next((encoding for bom, encoding in ENCODING_BY_BOM.items() if start.startswith(bom)), None)
     for encoding in [bom_encoding] if bom_encoding else ["utf-8", KAZAKH_ENCODING]:
-        if _can_decode(file, encoding):
-            if encoding == KAZAKH_ENCODING and _contains_utf8(file):
+        if _can_decode_file(file, encoding):
+            if encoding == KAZAKH_ENCODING and _contains_some_utf8_text(file):
                 raise MixedTextEncodings
             return encoding
     raise UnknownEncoding
 
 
-def _contains_utf8(file: Path) -> bool:
+def _contains_some_utf8_text(file: Path) -> bool:
     """Return whether a file that is not valid UTF-8 contains some UTF-8 text, as when two files were concatenated."""
     with file.open("rb") as stream:
         overlap = b""
@@ -76,7 +76,7 @@ def _contains_utf8(file: Path) -> bool:
     return False
 
 
-def _can_decode(file: Path, encoding: str) -> bool:
+def _can_decode_file(file: Path, encoding: str) -> bool:
     with file.open(encoding=encoding) as stream:
         try:
             while stream.read(_CHUNK_SIZE):
@@ -86,13 +86,13 @@ def _can_decode(file: Path, encoding: str) -> bool:
     return True
 
 
-def _count_headings(file: Path, encoding: str, separator: str, table: TableDefinition) -> int:
+def _count_recognised_headings(file: Path, encoding: str, separator: str, table: TableDefinition) -> int:
     """Return how many column headings are recognised when the file is split with this separator."""
     try:
         top_rows = list(islice(_iter_rows(file, encoding, separator), MAX_ROWS_TO_SEARCH_FOR_HEADER))
     except TableFileDamaged:
         return 0
-    return max((len(match_headings(row, table)) for row in top_rows), default=0)
+    return max((len(match_headings_to_columns(row, table)) for row in top_rows), default=0)
 
 
 def _iter_rows(file: Path, encoding: str, separator: str) -> Iterator[TableRow]:
@@ -108,7 +108,7 @@ def _iter_rows(file: Path, encoding: str, separator: str) -> Iterator[TableRow]:
                 continue
             if cells is None:
                 return
-            yield build_row(number, [_cell_value(cell) for cell in cells])
+            yield build_row(number, [_parse_csv_cell(cell) for cell in cells])
 
 
 class _BoundedLineReader:
@@ -137,7 +137,9 @@ class _BoundedLineReader:
 def _parse_misquoted_row(row_text: str, separator: str) -> list[CellValue | UnreadableCell]:
     """Parse a row with ambiguous quotes and mark the offending cell as unreadable. Raise TableFileDamaged if that fails."""
     try:
-        cells = [_cell_value(cell) for cell in next(csv.reader(StringIO(row_text, newline=""), delimiter=separator))]
+        cells = [
+            _parse_csv_cell(cell) for cell in next(csv.reader(StringIO(row_text, newline=""), delimiter=separator))
+        ]
     except csv.Error as error:
         raise TableFileDamaged from error
     cell_pattern = re.compile(_WELL_QUOTED_CELL_PATTERN.format(re.escape(separator)))
@@ -149,7 +151,7 @@ def _parse_misquoted_row(row_text: str, separator: str) -> list[CellValue | Unre
     return cells
 
 
-def _cell_value(cell: str) -> CellValue | UnreadableCell:
+def _parse_csv_cell(cell: str) -> CellValue | UnreadableCell:
     return UnreadableCell(FormulaInCell) if cell.startswith("=") else cell
 
 

@@ -15,7 +15,7 @@ from shared.tables.refusals import DittoMarkNotResolved
 from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, TableRow, UnreadableCell, is_blank
 
 
-class CellFiller:
+class DittoAndMergedCellFiller:
     """Fills the cells of one worksheet. Pass it every row below the headings, in order."""
 
     def __init__(self, headings: SheetHeadings, merged: tuple[str, ...]) -> None:
@@ -37,7 +37,7 @@ class CellFiller:
                 cells[position] = above
             elif isinstance(cell, str) and is_ditto(cell):
                 cells[position] = UnreadableCell(DittoMarkNotResolved) if is_blank(above) else above
-            self._above[position] = None if row.numbers_its_columns else cells[position]
+            self._above[position] = None if row.contains_only_column_numbers else cells[position]
         self._merged_until_row |= self._last_row_by_top_cell.get(row.number, {})
         return row if row.is_blank else row._replace(cells=tuple(cells))
 

@@ -48,10 +48,10 @@ class SheetHeadings:
 
     def get_column_position(self, code: str) -> int:
         """Return a column's zero-based position, or 0 if the sheet does not have it."""
-        return self._first_position_by_code.get(code, 0)
+        return self._first_position_by_column_code.get(code, 0)
 
     @cached_property
-    def _first_position_by_code(self) -> dict[str, int]:
+    def _first_position_by_column_code(self) -> dict[str, int]:
         return {column.code: position for position, column in reversed(list(self.columns.items()))}
 
     @cached_property
@@ -69,30 +69,35 @@ class SheetHeadings:
     def iter_errors(self) -> Iterator[tuple[str, refusals.TableImportError]]:
         """Yield each error in the header row with the address of its cell."""
         for position, cell in enumerate(self.row.cells):
-            if position not in self.columns and (meant := self._find_resembling_column(cell)):
-                yield cell_address(position, self.row), refusals.MisspeltHeading(column=meant.trilingual_heading)
+            if position not in self.columns and (meant := self._find_column_with_similar_heading(cell)):
+                yield format_cell_address(position, self.row), refusals.MisspeltHeading(column=meant.trilingual_heading)
         if self.row.has_extra_columns:
-            yield cell_address(MAX_COLUMNS, self.row), refusals.TooManyColumns(columns=MAX_COLUMNS)
+            yield format_cell_address(MAX_COLUMNS, self.row), refusals.TooManyColumns(columns=MAX_COLUMNS)
         first_positions: dict[str, int] = {}
         parts = {column.part_of: position for position, column in self.columns.items()}
         for position, column in self.columns.items():
             if (other := first_positions.setdefault(column.code, position)) != position:
-                yield cell_address(position, self.row), refusals.RepeatedHeading(other=cell_address(other, self.row))
+                yield (
+                    format_cell_address(position, self.row),
+                    refusals.RepeatedHeading(other=format_cell_address(other, self.row)),
+                )
             if column.code in parts:
                 yield (
-                    cell_address(position, self.row),
-                    refusals.BothCombinedAndSplitColumnsPresent(other=cell_address(parts[column.code], self.row)),
+                    format_cell_address(position, self.row),
+                    refusals.BothCombinedAndSplitColumnsPresent(
+                        other=format_cell_address(parts[column.code], self.row)
+                    ),
                 )
         if absent := self.missing_columns():
             heading_list = "; ".join(column.trilingual_heading for column in absent)
-            yield cell_address(0, self.row), refusals.MissingColumns(columns=heading_list)
+            yield format_cell_address(0, self.row), refusals.MissingColumns(columns=heading_list)
 
-    def get_extra_heading(self, position: int) -> str | None:
+    def get_heading_of_unknown_column(self, position: int) -> str | None:
         """Return the heading of a column that the table does not define, or None if the column has none."""
         cell = self.row.cells[position] if position < len(self.row.cells) else None
         return None if is_blank(cell) or isinstance(cell, UnreadableCell) else text(cell)[:MAX_QUOTED_HEADING_LENGTH]
 
-    def _find_resembling_column(self, heading: CellValue | UnreadableCell) -> ColumnDefinition | None:
+    def _find_column_with_similar_heading(self, heading: CellValue | UnreadableCell) -> ColumnDefinition | None:
         """Return the missing column of which this unknown heading may be a misspelling.
 
         Ignoring the heading would lose its values.
@@ -105,7 +110,7 @@ class SheetHeadings:
         return next((column for column in absent if column.resembles_heading(heading)), None)
 
 
-def match_headings(row: TableRow, table: TableDefinition) -> dict[int, ColumnDefinition]:
+def match_headings_to_columns(row: TableRow, table: TableDefinition) -> dict[int, ColumnDefinition]:
     """Treat a row as a header row, and return the columns that it names, keyed by position.
 
     Return nothing if the row lacks the heading of the table's key column.
@@ -146,12 +151,12 @@ def quote_heading(heading: str) -> str:
     return f"«{heading}»"
 
 
-def cell_address(position: int, row: TableRow) -> str:
+def format_cell_address(position: int, row: TableRow) -> str:
     """Return a cell's address, for example `B7` for position 1 in row 7."""
     return f"{get_column_letter(position + 1)}{row.number}"
 
 
-def find_overflow_column_positions(sheet: TableSheet, headings: SheetHeadings) -> set[int]:
+def find_columns_with_spilled_values(sheet: TableSheet, headings: SheetHeadings) -> set[int]:
     """Return the positions of unheaded columns that hold part of a neighbouring column's values, and so must not be ignored.
 
     They lie under a merged heading, or just past the last heading of a CSV file whose separator also occurs in values.

@@ -23,14 +23,14 @@ class WorkbookArchive(ZipFile):
 
     def __init__(self, file: Path) -> None:
         super().__init__(file)
-        self._entry_by_key = {_to_part_key(entry.filename): entry for entry in self.infolist()}
+        self._entry_by_key = {_normalize_zip_entry_name(entry.filename): entry for entry in self.infolist()}
 
     def getinfo(self, name: str) -> ZipInfo:
-        return self._entry_by_key[_to_part_key(name)]
+        return self._entry_by_key[_normalize_zip_entry_name(name)]
 
     def find_part(self, name: str) -> str | None:
         """Return the name under which the archive stores this part, or None if it has no such part."""
-        entry = self._entry_by_key.get(_to_part_key(name))
+        entry = self._entry_by_key.get(_normalize_zip_entry_name(name))
         return entry.filename if entry else None
 
 
@@ -95,5 +95,5 @@ def _read_relationships(archive: WorkbookArchive, source: str, parse_part: XmlPa
     ]
 
 
-def _to_part_key(name: str) -> str:
+def _normalize_zip_entry_name(name: str) -> str:
     return posixpath.normpath("/" + unquote(name).replace("\\", "/").lstrip("/")).casefold()

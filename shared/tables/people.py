@@ -17,7 +17,7 @@ from shared.refusal import Refused
 from shared.tables.cells import CellValue, clean_text, read_iin_or_bin_digits, tenge, text
 from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows, TableValidationResult
 from shared.tables.columns import ColumnDefinition, TableDefinition
-from shared.tables.placeholders import is_empty_placeholder
+from shared.tables.placeholders import is_placeholder_for_no_value
 from shared.tables.refusals import ErrorInCell, TableImportError
 from shared.tables.rows import TableRowReader
 from shared.tables.sheets import UnreadableCell
@@ -25,7 +25,7 @@ from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.pasted import compact_pasted_number
 
 NAME_COLUMN_CODES = ("name", "surname", "given-name", "patronymic")
-_IIN_WITHOUT_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])(0[1-9]|[12][0-9]|3[01])[056][0-9]{5}")
+_IIN_WITHOUT_LEADING_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])(0[1-9]|[12][0-9]|3[01])[056][0-9]{5}")
 """Matches the IIN of a person born in 2000 to 2009 after a spreadsheet dropped its leading zeros.
 
 Other short numbers are not padded: they more likely lack a digit, and one in eleven would pass as another person's IIN.
@@ -40,7 +40,7 @@ _NAME_PATTERN = re.compile(r"(?=.*[^\W_])([^\W_]|[-–.,'’` ])+")
 Do not add a Unicode letter to the pattern's list of punctuation marks. The apostrophe ʼ, for example, counts as a
 letter. It would match both alternatives of the pattern and cause catastrophic backtracking.
 """
-_ERROR_VALUE_PATTERN = re.compile(r"#(N/A|Н/Д|[^\W\d][\w/]+[!?]|#+)")
+_SPREADSHEET_ERROR_PATTERN = re.compile(r"#(N/A|Н/Д|[^\W\d][\w/]+[!?]|#+)")
 """Matches what a spreadsheet program writes into a CSV file for a failed formula, such as `#REF!`."""
 
 
@@ -97,7 +97,7 @@ class NameLocation(NamedTuple):
         return cls(row.sheet, cell, row.headings.get_heading_above_cell(cell))
 
 
-def reject_differing_names(locations: Iterable[NameLocation]) -> None:
+def reject_names_differing_from_stored(locations: Iterable[NameLocation]) -> None:
     """Raise TableHasInvalidRows with the error `name-differs` for each of these cells. Do nothing if there are none."""
     code = NameDiffersFromKnown.code()
     if problems := tuple(TableErrorWithLocation(at.sheet, at.cell, code, {}, at.heading) for at in locations):
@@ -106,17 +106,17 @@ def reject_differing_names(locations: Iterable[NameLocation]) -> None:
 
 def iin(cell: CellValue) -> Iin:
     """Read an IIN, restoring dropped leading zeros. The check digit confirms that they were restored correctly."""
-    return parse_iin(read_iin_or_bin_digits(cell, _IIN_WITHOUT_ZEROS_PATTERN))
+    return parse_iin(read_iin_or_bin_digits(cell, _IIN_WITHOUT_LEADING_ZEROS_PATTERN))
 
 
 def words(cell: CellValue) -> str:
     """Read a cell with optional text. A dash or a word such as «нет» (none) is read as an empty value."""
     value = clean_text(text(cell))
-    if _ERROR_VALUE_PATTERN.fullmatch(value):
+    if _SPREADSHEET_ERROR_PATTERN.fullmatch(value):
         raise ErrorInCell
     if re.search(r"\?[^\W\d]", value):
         raise KazakhLettersLostInEncoding
-    return "" if is_empty_placeholder(value) else value
+    return "" if is_placeholder_for_no_value(value) else value
 
 
 def name(cell: CellValue) -> str:
@@ -128,10 +128,10 @@ def name(cell: CellValue) -> str:
     value = text(cell)
     parts = value.split()
     for start in range(2, len(parts))[-3:]:
-        if not parts[-1].istitle() and is_empty_placeholder(" ".join(parts[start:]), may_be_name=True):
+        if not parts[-1].istitle() and is_placeholder_for_no_value(" ".join(parts[start:]), may_be_name=True):
             value = " ".join(parts[:start])
             break
-    if is_empty_placeholder(value, may_be_name=True):
+    if is_placeholder_for_no_value(value, may_be_name=True):
         return ""
     if re.search(r"\d", value):
         raise DigitInName
@@ -149,7 +149,7 @@ def patronymic(cell: CellValue) -> str:
     """
     value = text(cell)
     is_short_name = len(value) <= 3 and value.istitle() and value.rstrip(".").isalpha()
-    return "" if is_empty_placeholder(value, may_be_name=is_short_name or "?" in value) else name(cell)
+    return "" if is_placeholder_for_no_value(value, may_be_name=is_short_name or "?" in value) else name(cell)
 
 
 def account(cell: CellValue) -> str:
@@ -164,11 +164,11 @@ def account(cell: CellValue) -> str:
 
 def amount(cell: CellValue) -> Decimal | None:
     """Read a sum in tenge. Return None for a dash or a word such as «нет» (none), but not for zero."""
-    is_nothing = isinstance(cell, str) and not re.search(r"\d", cell) and is_empty_placeholder(cell)
+    is_nothing = isinstance(cell, str) and not re.search(r"\d", cell) and is_placeholder_for_no_value(cell)
     return None if is_nothing else tenge(cell)
 
 
-def is_account_number(cell: object) -> bool:
+def is_bank_account_number(cell: object) -> bool:
     """Return whether a cell holds nothing but something in the form of a Kazakh IBAN."""
     return isinstance(cell, str) and bool(_IBAN_PATTERN.fullmatch(_compact_iban(cell)))
 
@@ -196,7 +196,7 @@ def is_person_row(row: TableRowReader) -> bool:
     Record an error for a hidden or struck-through row, and for an IIN outside the table, whose person would be lost.
     """
     for position, cell in row.extra_cells.items():
-        is_unexplained = "iin" not in row.cells or not row.headings.get_extra_heading(position)
+        is_unexplained = "iin" not in row.cells or not row.headings.get_heading_of_unknown_column(position)
         if is_unexplained and _is_iin(cell):
             row.add_error_at(position, IinOutsideItsColumn())
     if _has_only_row_or_column_numbers(row):
@@ -221,4 +221,4 @@ def _has_only_row_or_column_numbers(row: TableRowReader) -> bool:
     if row.cells.keys() <= {"position"}:
         number = row.cells.get("position")
         return not isinstance(number, str) or bool(_ROW_NUMBER_PATTERN.fullmatch(number))
-    return row.row.numbers_its_columns
+    return row.row.contains_only_column_numbers

@@ -6,7 +6,7 @@ from functools import lru_cache
 from shared.texts.spelling import normalize_to_russian_letters
 
 _DASHES = "-‐‑‒–—―−_"
-_WORDS_FOR_NOTHING = """
+_WORDS_MEANING_NO_VALUE = """
     нет, нету, не имеет, не имеется, отсутствует, отсутствуют, отсутств, отсут, не указано, не указан, не указана,
     неизвестно, неизвестен, неизвестна, не установлено, не заполнено, не предоставлен, не предоставлено, не применимо,
     не открыт, пусто, прочерк, нет данных, данных нет, данные отсутствуют, нет сведений, сведений нет, нет информации,
@@ -17,14 +17,14 @@ _WORDS_FOR_NOTHING = """
     not applicable, not available, not specified, not given, no data, unknown, missing, absent, empty, undefined,
     no patronymic, no middle name, no address, no account
 """
-_SHORT_WORDS_FOR_NOTHING = "отс, нд, бо, бн, ну, нп, бос, na, nd, no, nil, nan, none, null, net, x, xx, xxx, 0"
+_SHORT_WORDS_MEANING_NO_VALUE = "отс, нд, бо, бн, ну, нп, бос, na, nd, no, nil, nan, none, null, net, x, xx, xxx, 0"
 """Short words for "none" that can also be a name or initials, such as Na or «Н.Д.», unless written with a slash («н/д»)."""
-_WORDS_FOR_SAME = """
+_WORDS_MEANING_SAME_AS_ABOVE = """
     то же, то же самое, тот же, та же, те же, там же, так же, тот же адрес, адрес тот же, как выше, см выше, аналогично,
     сондай, сондай-ақ, сол сияқты, сол жерде, сол мекенжай, дәл сондай, дәл солай, жоғарыдағыдай, жоғарыдай, бұл да сол,
     ditto, the same, same as above, as above, see above, idem, ibid, ibidem
 """
-_SHORT_WORDS_FOR_SAME = "сол, солай, бұл да, same, do"
+_SHORT_WORDS_MEANING_SAME_AS_ABOVE = "сол, солай, бұл да, same, do"
 """Short words for "same as above" that can also be a name."""
 _DITTO_SIGN = r"""(?:/{2,3}|\\{2}|\|{2}|["“”„‟«»″ʺ＂〃]{1,2}|['’‘`′,]{2}|[↑^])"""
 _DITTO_MARK_PATTERN = re.compile(
@@ -36,24 +36,29 @@ _MAX_PLACEHOLDER_LENGTH = 30
 
 
 @lru_cache(maxsize=4096)
-def _to_key(text: str) -> str:
+def _normalize_placeholder_text(text: str) -> str:
     return "".join(filter(str.isalnum, normalize_to_russian_letters(text)))
 
 
 _NOTHING, _SHORT_NOTHING, _SAME, _SHORT_SAME = (
-    frozenset(map(_to_key, words.split(",")))
-    for words in (_WORDS_FOR_NOTHING, _SHORT_WORDS_FOR_NOTHING, _WORDS_FOR_SAME, _SHORT_WORDS_FOR_SAME)
+    frozenset(map(_normalize_placeholder_text, words.split(",")))
+    for words in (
+        _WORDS_MEANING_NO_VALUE,
+        _SHORT_WORDS_MEANING_NO_VALUE,
+        _WORDS_MEANING_SAME_AS_ABOVE,
+        _SHORT_WORDS_MEANING_SAME_AS_ABOVE,
+    )
 )
 
 
-def is_empty_placeholder(text: str, *, may_be_name: bool = False) -> bool:
+def is_placeholder_for_no_value(text: str, *, may_be_name: bool = False) -> bool:
     """Return whether a cell's text says that there is no value.
 
     With `may_be_name`, a word that could be a name does not count.
     """
     if len(text) > _MAX_PLACEHOLDER_LENGTH:
         return not text.strip(_DASHES)
-    key = _to_key(text)
+    key = _normalize_placeholder_text(text)
     if not may_be_name:
         return not key or key in _NOTHING or key in _SHORT_NOTHING
     has_slash = "/" in text or "\\" in text
@@ -67,7 +72,9 @@ def is_ditto(text: str, *, may_be_name: bool = False) -> bool:
     """
     if len(text) > _MAX_PLACEHOLDER_LENGTH:
         return False
-    key = "" if _DIGIT_PATTERN.search(text) else _to_key(text)  # None of the words has a digit, and folding is slow.
+    key = (
+        "" if _DIGIT_PATTERN.search(text) else _normalize_placeholder_text(text)
+    )  # None of the words has a digit, and folding is slow.
     return (
         key in _SAME
         or (key in _SHORT_SAME and not may_be_name)

@@ -10,7 +10,7 @@ from shared.refusal import Refused
 from shared.tables import refusals
 from shared.tables.cells import validate_cell
 from shared.tables.columns import ColumnDefinition
-from shared.tables.headings import SheetHeadings, cell_address
+from shared.tables.headings import SheetHeadings, format_cell_address
 from shared.tables.placeholders import contains_ditto
 from shared.tables.sheets import MAX_COLUMNS, TableRow, UnreadableCell, is_blank
 
@@ -77,14 +77,14 @@ class TableRowReader:
 
     def add_error_at(self, position: int, refused: Refused) -> None:
         """Record an error for the cell at this zero-based position, which may be in an unknown column."""
-        self._errors.append(CellError.from_refusal(cell_address(position, self.row), refused))
+        self._errors.append(CellError.from_refusal(format_cell_address(position, self.row), refused))
 
     def has_column(self, column: ColumnDefinition) -> bool:
         return column in self.headings.columns.values()
 
     def get_cell_address(self, code: str) -> str:
         """Return the address, such as `B7`, of this row's cell in the column with this code."""
-        return cell_address(self.headings.get_column_position(code), self.row)
+        return format_cell_address(self.headings.get_column_position(code), self.row)
 
     def get_cell_address_with_sheet(self, code: str) -> str:
         """Return a cell's address with its sheet name, for example `Facts!B7`."""

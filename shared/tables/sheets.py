@@ -39,7 +39,7 @@ class TableRow(NamedTuple):
         return not self.has_extra_columns and all(is_blank(cell) for cell in self.cells)
 
     @property
-    def numbers_its_columns(self) -> bool:
+    def contains_only_column_numbers(self) -> bool:
         """Whether the row reads 1, 2, 3 and so on, as official forms have below their headings."""
         filled = (cell for cell in self.cells if not is_blank(cell))
         return all(str(cell).strip() == str(number) for number, cell in enumerate(filled, 1))

@@ -64,7 +64,9 @@ class _WorkbookReader:
         ]
         if parts.shared_strings:
             with archive.open(parts.shared_strings) as stream:
-                self._strings = [_read_text(item).replace("x005F_", "") for item in _iter_elements(stream, "si")]
+                self._strings = [
+                    _read_plain_cell_text(item).replace("x005F_", "") for item in _iter_xml_elements(stream, "si")
+                ]
         if parts.styles:
             styles_tree: Any = parse_xml_part(archive, parts.styles)
             styles: Any = Stylesheet.from_tree(styles_tree)
@@ -77,21 +79,21 @@ class _WorkbookReader:
         last_number = 0
         with report_errors_as_damaged_file(), self._archive.open(part) as stream:
             parser: Any = WorkSheetParser(stream, self._strings, **self._date_options)
-            for element in _iter_elements(stream, "row"):
+            for element in _iter_xml_elements(stream, "row"):
                 number, cells = _parse_row(parser, element)
                 if number <= last_number:
                     raise TableFileDamaged
                 yield from (TableRow(missing, ()) for missing in range(last_number + 1, number))
-                last_number, row = number, build_row(number, _arrange_values(cells))
-                yield row._replace(set_aside=True) if number in hidden or self._has_struck_cell(cells) else row
+                last_number, row = number, build_row(number, _arrange_cell_values_by_column(cells))
+                yield row._replace(set_aside=True) if number in hidden or self._has_struck_through_cell(cells) else row
 
-    def _has_struck_cell(self, cells: list[_ParsedCell]) -> bool:
+    def _has_struck_through_cell(self, cells: list[_ParsedCell]) -> bool:
         return bool(self._is_struck_by_style) and any(
             cell["value"] is not None and self._is_struck_by_style[cell["style_id"]] for cell in cells
         )
 
 
-def _iter_elements(stream: IO[bytes], name: str) -> Iterator[Element]:
+def _iter_xml_elements(stream: IO[bytes], name: str) -> Iterator[Element]:
     """Yield each complete element with this name, and free its content afterwards."""
     tag = _NAMESPACE + name
     for _, element in iterparse(stream):  # noqa: S314 (validate_workbook_archive has checked the XML)
@@ -109,19 +111,19 @@ def _parse_row(parser: Any, row: Element) -> tuple[int, list[_ParsedCell]]:
         if cell.get("t") == "inlineStr" and (inline := cell.find(_NAMESPACE + "is")) is not None:
             cell.set("t", "str")
             cell.insert(0, value := Element(_NAMESPACE + "v"))
-            value.text = _read_text(inline)
+            value.text = _read_plain_cell_text(inline)
     parsed: tuple[int, list[_ParsedCell]] = parser.parse_row(row)
     parser.row_dimensions.clear()  # It would keep every row's height.
     return parsed
 
 
-def _read_text(item: Element) -> str:
+def _read_plain_cell_text(item: Element) -> str:
     """Return a string without its formatting and its phonetic hints."""
     runs = item.findall(_NAMESPACE + "r")
     return "".join([part.findtext(_NAMESPACE + "t", "") for part in (item, *runs)])
 
 
-def _arrange_values(cells: list[_ParsedCell]) -> list[CellValue | UnreadableCell]:
+def _arrange_cell_values_by_column(cells: list[_ParsedCell]) -> list[CellValue | UnreadableCell]:
     """Return the cells' values by position, with None for each cell that the file leaves out."""
     values: list[CellValue | UnreadableCell] = [None] * max([cell["column"] for cell in cells], default=0)
     for cell in cells:

@@ -21,15 +21,15 @@ from shared.tables.xlsx import workbook_to_bytes
 StreamedCell = str | int | Decimal | date
 DATE_FORMAT = "dd.mm.yyyy"
 AMOUNT_FORMAT = "0.00"
-_FIRST_SHEET_PART = "xl/worksheets/sheet1.xml"
-_END_OF_ROWS = b"</sheetData>"
+_FIRST_SHEET_ZIP_ENTRY = "xl/worksheets/sheet1.xml"
+_END_OF_ROWS_XML_TAG = b"</sheetData>"
 _DIMENSION_PATTERN = re.compile(rb"<dimension [^>]*>")
 _SPECIAL_CHARACTER_PATTERN = re.compile("[&<>\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 _ESCAPE_BY_CHARACTER = {"&": "&amp;", "<": "&lt;", ">": "&gt;"}
 """The XML escapes. Control characters cannot be written in XML at all, so they become spaces."""
 
 
-class _PendingBytes(RawIOBase):
+class _DrainableByteBuffer(RawIOBase):
     """A file that keeps what was written until it is taken. It cannot seek, so ZipFile writes strictly forwards."""
 
     def __init__(self) -> None:
@@ -58,11 +58,11 @@ class WorkbookStream:
         amount_sample.number_format, date_sample.number_format = AMOUNT_FORMAT, DATE_FORMAT
         self._amount_style, self._date_style = amount_sample.style_id, date_sample.style_id
         sheet.delete_rows(self._last_row + 1)
-        with self._render_book() as parts:
-            head, _, self._sheet_tail = parts.read(_FIRST_SHEET_PART).partition(_END_OF_ROWS)
-        self._output = _PendingBytes()
+        with self._render_workbook_as_zip() as parts:
+            head, _, self._sheet_tail = parts.read(_FIRST_SHEET_ZIP_ENTRY).partition(_END_OF_ROWS_XML_TAG)
+        self._output = _DrainableByteBuffer()
         self._archive = ZipFile(cast("IO[bytes]", self._output), "w", ZIP_DEFLATED, compresslevel=1)
-        self._sheet = self._archive.open(_FIRST_SHEET_PART, "w")
+        self._sheet = self._archive.open(_FIRST_SHEET_ZIP_ENTRY, "w")
         self._sheet.write(_DIMENSION_PATTERN.sub(b"", head))  # Some readers would stop at the stated last row.
 
     def append_rows(self, rows: Iterable[Sequence[StreamedCell]]) -> bytes:
@@ -82,11 +82,11 @@ class WorkbookStream:
 
     def finish(self) -> bytes:
         """End the first sheet, and write the rest of the workbook as it is now."""
-        self._sheet.write(_END_OF_ROWS + self._sheet_tail)
+        self._sheet.write(_END_OF_ROWS_XML_TAG + self._sheet_tail)
         self._sheet.close()
-        with self._render_book() as parts, self._archive:
+        with self._render_workbook_as_zip() as parts, self._archive:
             for name in parts.namelist():
-                if name != _FIRST_SHEET_PART:
+                if name != _FIRST_SHEET_ZIP_ENTRY:
                     self._archive.writestr(name, parts.read(name))
         return self._output.take()
 
@@ -95,7 +95,7 @@ class WorkbookStream:
         self._sheet.close()
         self._archive.close()
 
-    def _render_book(self) -> ZipFile:
+    def _render_workbook_as_zip(self) -> ZipFile:
         return ZipFile(BytesIO(workbook_to_bytes(self._book)))
 
     def _format_cell(self, reference: str, value: StreamedCell) -> str:

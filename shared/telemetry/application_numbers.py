@@ -11,7 +11,7 @@ from pydantic_core import from_json
 from shared.contracts.intake import AnyRegistered
 
 REGISTRATION_EVENT_TYPE = AnyRegistered.name()
-MAX_REMEMBERED_NUMBERS = 50_000
+MAX_CACHED_APPLICATION_NUMBERS = 50_000
 
 _numbers_by_application = OrderedDict[str, str]()
 
@@ -25,7 +25,7 @@ def remember_application_number(application: str, registration_json: str) -> Non
     """Remember the number in a registration event's body. The oldest number is forgotten if there are too many."""
     if application not in _numbers_by_application and (number := from_json(registration_json).get("number")):
         _numbers_by_application[application] = number
-        if len(_numbers_by_application) > MAX_REMEMBERED_NUMBERS:
+        if len(_numbers_by_application) > MAX_CACHED_APPLICATION_NUMBERS:
             _numbers_by_application.popitem(last=False)
 
 

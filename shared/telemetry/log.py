@@ -15,12 +15,12 @@ from shared.telemetry.log_file import LogFileHandler
 from shared.telemetry.service import current_service
 from shared.telemetry.tracing import current_traceparent
 
-KAFKA_REPEAT_INTERVAL_SECONDS = 10.0
+REPEATED_KAFKA_LINE_INTERVAL_SECONDS = 10.0
 
 _LOGGER = logging.getLogger("reglament")
 
 
-class KafkaRepeatFilter(logging.Filter):
+class RepeatedKafkaLogLineFilter(logging.Filter):
     """Drops repeats of a log line from the Kafka client within an interval.
 
     While a broker is down, the client logs every attempt to reach it. That is hundreds of lines a second, which would
@@ -35,7 +35,7 @@ class KafkaRepeatFilter(logging.Filter):
     def filter(self, record: logging.LogRecord) -> bool:
         if not record.name.startswith("aiokafka"):
             return True
-        if abs(record.created - self._interval_start) >= KAFKA_REPEAT_INTERVAL_SECONDS:
+        if abs(record.created - self._interval_start) >= REPEATED_KAFKA_LINE_INTERVAL_SECONDS:
             self._interval_start, self._seen = record.created, set()
         line = current_service(), f"{record.msg} {record.args}"
         is_new = line not in self._seen
@@ -63,7 +63,7 @@ class JsonLinesFormatter(logging.Formatter):
 
 def configure_logging(level: int = logging.INFO) -> None:
     """Send the process's logs to standard error as JSON lines, unless they already go to a file."""
-    _install_handler(_find_log_file_handler() or logging.StreamHandler(sys.stderr), level)
+    _install_as_only_log_handler(_find_log_file_handler() or logging.StreamHandler(sys.stderr), level)
 
 
 def log_to_file(path: Path) -> None:
@@ -71,17 +71,17 @@ def log_to_file(path: Path) -> None:
 
     A line that cannot be written goes to the standard error stream as of this call.
     """
-    _install_handler(LogFileHandler(path), logging.INFO)
+    _install_as_only_log_handler(LogFileHandler(path), logging.INFO)
 
 
 def _find_log_file_handler() -> LogFileHandler | None:
     return next((handler for handler in logging.root.handlers if isinstance(handler, LogFileHandler)), None)
 
 
-def _install_handler(handler: logging.Handler, level: int) -> None:
+def _install_as_only_log_handler(handler: logging.Handler, level: int) -> None:
     """Make this the only handler. Libraries log only warnings, because their info lines contain URLs."""
     handler.setFormatter(JsonLinesFormatter())
-    handler.filters = [KafkaRepeatFilter()]
+    handler.filters = [RepeatedKafkaLogLineFilter()]
     if logging.root.handlers != [handler]:
         logging.basicConfig(handlers=[handler], level=logging.WARNING, force=True)
     _LOGGER.setLevel(level)

@@ -35,7 +35,7 @@ class LogFileHandler(logging.Handler):
             self.handleError(record)
             return
         try:
-            self._report_missing_lines()
+            self._report_lost_log_lines()
             self._append(line)
         except OSError as error:
             if not self._missing_count:
@@ -63,7 +63,7 @@ class LogFileHandler(logging.Handler):
             written = self._file.write(rest)
             self._ends_inside_line, rest = not rest[:written].endswith(b"\n"), rest[written:]
 
-    def _report_missing_lines(self) -> None:
+    def _report_lost_log_lines(self) -> None:
         if self._missing_count:
             fields = {"count": self._missing_count, **self._first_failure}
             record = {"name": "reglament", "levelname": "WARNING", "msg": "log-lines-missing", "fields": fields}
@@ -82,7 +82,7 @@ class LogFileHandler(logging.Handler):
         self._is_retry_scheduled = False
         self.acquire()
         try:
-            self._report_missing_lines()
+            self._report_lost_log_lines()
         except OSError:
             self._schedule_retry()
         finally:

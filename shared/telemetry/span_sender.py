@@ -21,7 +21,7 @@ from opentelemetry.sdk.trace.export import SpanExportResult
 from opentelemetry.trace import Tracer
 from requests.adapters import HTTPAdapter
 
-from shared.proxy import may_go_by_proxy
+from shared.proxy import may_use_http_proxy
 from shared.telemetry.log import log
 from shared.tls import allow_self_made_certificate_authority
 
@@ -32,16 +32,16 @@ MAX_BUFFERED_SPANS = 8192
 SPANS_PER_BATCH = 512
 
 
-class _ProxyRuleHttpAdapter(HTTPAdapter):
+class _SelectiveProxyHttpAdapter(HTTPAdapter):
     """A `requests` adapter that uses the proxy from the environment only for HTTPS requests to another machine."""
 
     def send(self, request: requests.PreparedRequest, *args: Any, **kwargs: Any) -> requests.Response:
-        if not may_go_by_proxy(request.url or ""):
+        if not may_use_http_proxy(request.url or ""):
             kwargs["proxies"] = {}
         return super().send(request, *args, **kwargs)
 
 
-class _PrivateCaHttpAdapter(_ProxyRuleHttpAdapter):
+class _PrivateCaHttpAdapter(_SelectiveProxyHttpAdapter):
     """Lets `requests` trust an OpenTelemetry collector whose TLS certificate comes from a private certificate
     authority.
     """
@@ -63,7 +63,7 @@ class SpanSender(SpanProcessor):
     def __init__(self, address: str) -> None:
         logging.getLogger("opentelemetry.exporter").setLevel(logging.CRITICAL)  # it logs every single attempt
         session = requests.Session()
-        session.mount("http://", _ProxyRuleHttpAdapter())
+        session.mount("http://", _SelectiveProxyHttpAdapter())
         session.mount("https://", _PrivateCaHttpAdapter())
         self._exporter = OTLPSpanExporter(address, timeout=SEND_TIMEOUT_SECONDS, session=session)
         self._version = version("reglament")

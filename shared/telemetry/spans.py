@@ -121,7 +121,7 @@ def _record_span(
             mark_span_failed(current_span, type(error).__qualname__)
             raise
         finally:
-            add_application_numbers(current_span, subjects)
+            add_application_numbers_to_span(current_span, subjects)
 
 
 @contextmanager
@@ -139,9 +139,9 @@ def trace_events(specs: Iterable[EventSpanSpec]) -> Iterator[list[Span]]:
             mark_span_failed(event_span, type(error).__qualname__)
         raise
     finally:
-        learn_application_numbers(event for event, _ in started)
+        cache_application_numbers_from_events(event for event, _ in started)
         for event, event_span in started:
-            add_application_numbers(event_span, [event.subject])
+            add_application_numbers_to_span(event_span, [event.subject])
             event_span.end()
 
 
@@ -152,7 +152,7 @@ def _start_event_span(tracer_factory: TracerFactory, spec: EventSpanSpec) -> Spa
         spec.name,
         trace.set_span_in_context(trace.NonRecordingSpan(parent)),
         spec.kind,
-        {**get_event_attributes(spec.event), **spec.attributes},
+        {**get_span_attributes_for_event(spec.event), **spec.attributes},
         [Link(spec.producer)] if spec.producer else None,
     )
 
@@ -179,14 +179,14 @@ def link_event_spans(events: Iterable[TracedEvent]) -> None:
             current_span.add_link(origin_span, {"reglament.fact": str(event.id), "reglament.type": event.type})
 
 
-def learn_application_numbers(events: Iterable[TracedEvent]) -> None:
+def cache_application_numbers_from_events(events: Iterable[TracedEvent]) -> None:
     """Remember the numbers in the registration events among these stored events, if spans are being recorded."""
     for event in events if _tracer_factory else ():
         if event.type == REGISTRATION_EVENT_TYPE and event.subject:
             remember_application_number(event.subject, event.data)
 
 
-def add_application_numbers(span: Span, subjects: Iterable[str | None]) -> None:
+def add_application_numbers_to_span(span: Span, subjects: Iterable[str | None]) -> None:
     """Give a span the number of the application among these subjects.
 
     If there are several, each gets a child span `application`, because not every trace viewer can search in a list.
@@ -202,12 +202,12 @@ def add_application_numbers(span: Span, subjects: Iterable[str | None]) -> None:
         tracer.start_span("application", parent, attributes={APPLICATION_NUMBER_ATTRIBUTE: number}).end()
 
 
-def get_event_attributes(event: TracedEvent) -> SpanAttributes:
+def get_span_attributes_for_event(event: TracedEvent) -> SpanAttributes:
     """Return the span attributes that identify an event."""
     return {"reglament.fact": str(event.id), "reglament.stream": event.stream, "reglament.version": event.version}
 
 
-def describe_written_events(events: Sequence[TracedEvent]) -> SpanAttributes:
+def get_span_attributes_for_written_events(events: Sequence[TracedEvent]) -> SpanAttributes:
     """Return the span attributes that say how many events were written, and of which types.
 
     The result is empty for no events.
@@ -217,17 +217,19 @@ def describe_written_events(events: Sequence[TracedEvent]) -> SpanAttributes:
 
 
 @contextmanager
-def trace_append(events: Sequence[TracedEvent]) -> Iterator[None]:
+def trace_event_store_append(events: Sequence[TracedEvent]) -> Iterator[None]:
     """Run the `with` block in the span of a write to the event store, named after its first integration event."""
     if _tracer_factory is None:
         yield
         return
     first = next((event for event in events if event.subject), events[0] if events else None)
     subjects = {event.subject for event in events if event.subject}
-    with start_span(f"append {first.type}" if first else "append", describe_written_events(events)) as span:
+    with start_span(
+        f"append {first.type}" if first else "append", get_span_attributes_for_written_events(events)
+    ) as span:
         yield
-        learn_application_numbers(events)  # only now, because a retried registration gets another number
-        add_application_numbers(span, subjects if len(subjects) == 1 else ())  # the parent span lists several
+        cache_application_numbers_from_events(events)  # only now, because a retried registration gets another number
+        add_application_numbers_to_span(span, subjects if len(subjects) == 1 else ())  # the parent span lists several
 
 
 def mark_span_failed(span: Span, error_type: str) -> None:

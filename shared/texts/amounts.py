@@ -14,7 +14,7 @@ _CURRENCY_PATTERN = re.compile(r"^(₸|kzt) ?| ?(тг|тнг|тенге|теңг
 _AMOUNT_PATTERN = re.compile(
     r"[-+]?(?=[.,]?[0-9])([0-9]*|[0-9]{1,3}([ _][0-9]{3})+)([.,](?P<fraction>[0-9]*))?(?P<exponent>[eE][-+]?[0-9]{1,2})?"
 )
-_THOUSANDS_MARK_PATTERN = re.compile(r"[-+]?[1-9][0-9 _]*([.,] ?[0-9]{3})+([.,][0-9]{1,2})?")
+_THOUSANDS_SEPARATOR_PATTERN = re.compile(r"[-+]?[1-9][0-9 _]*([.,] ?[0-9]{3})+([.,][0-9]{1,2})?")
 
 
 class InvalidAmount(ValueError):
@@ -52,7 +52,7 @@ def parse_tenge(value: object) -> Decimal:
     if len(written := str(value)) > MAX_AMOUNT_TEXT_LENGTH:
         raise AmountTooLong
     text = _CURRENCY_PATTERN.sub("", normalize_pasted_text(written))
-    if _THOUSANDS_MARK_PATTERN.fullmatch(text):
+    if _THOUSANDS_SEPARATOR_PATTERN.fullmatch(text):
         raise ThousandsMarkInAmount
     if not (match := _AMOUNT_PATTERN.fullmatch(text)):
         raise InvalidAmount
@@ -73,7 +73,7 @@ def validate_tenge(value: object) -> Decimal:
         raise PydanticCustomError(error.error_type, message, {"decimal_places": TIYN_DIGITS}) from None
 
 
-def reject_currency(value: object) -> object:
+def reject_currency_sign(value: object) -> object:
     """Refuse a currency sign in a quantity field.
 
     Otherwise `100 тг` would be granted as 100 monthly calculation indices.

@@ -21,7 +21,7 @@ def remove_invisible_characters(text: str) -> str:
     return _INVISIBLE_LETTER_PATTERN.sub("", text)
 
 
-def join_into_line(text: str) -> str:
+def join_text_into_one_line(text: str) -> str:
     """Return the text on one line, without invisible characters or control characters."""
     return " ".join(_CONTROL_CHARACTER_PATTERN.sub(" ", remove_invisible_characters(text)).split())
 

@@ -7,7 +7,7 @@ from shared.texts.pasted import remove_invisible_characters
 
 _RUSSIAN_LETTER_BY_VARIANT = str.maketrans("әғқңөұүһіəɵiabcehkmopxty", "агкноуухиаоиавсенкморхту", "ьъ")
 """Maps Kazakh letters, and Latin letters that look like Cyrillic ones, to Russian letters."""
-_MARK_PATTERN = re.compile("[\u0300-\u036f]")
+_COMBINING_MARK_PATTERN = re.compile("[\u0300-\u036f]")
 _SEARCH_LETTER_BY_VARIANT = str.maketrans("ыэх", "иек")
 """Merges the letters in which Kazakh and Russian spell one name differently, as in Ысқақ and Искак, or Бақыт and Бахыт."""
 _REPEATED_LETTER_PATTERN = re.compile(r"([^\W\d_])\1+")
@@ -16,7 +16,7 @@ _WORD_PATTERN = re.compile(r"[^\W_]+")
 
 def strip_diacritics(text: str) -> str:
     """Return the text in lower case without diacritics and invisible characters. «й» becomes «и», and «ё» «е»."""
-    return _MARK_PATTERN.sub("", normalize("NFKD", remove_invisible_characters(text)).casefold())
+    return _COMBINING_MARK_PATTERN.sub("", normalize("NFKD", remove_invisible_characters(text)).casefold())
 
 
 def normalize_to_russian_letters(text: str) -> str:
@@ -36,7 +36,7 @@ def split_into_search_words(text: str) -> list[str]:
     return _WORD_PATTERN.findall(_REPEATED_LETTER_PATTERN.sub(r"\1", folded))
 
 
-def is_within_typos(first: str, second: str, typos: int) -> bool:
+def is_within_edit_distance(first: str, second: str, typos: int) -> bool:
     """Return whether at most this many added, dropped, replaced or swapped letters turn one text into the other."""
     if abs(len(first) - len(second)) > typos:
         return False
@@ -47,4 +47,4 @@ def is_within_typos(first: str, second: str, typos: int) -> bool:
     rests = [(first[1:], second), (first, second[1:]), (first[1:], second[1:])]
     if first[:2] == second[1::-1]:
         rests.append((first[2:], second[2:]))
-    return typos > 0 and any(is_within_typos(*rest, typos - 1) for rest in rests)
+    return typos > 0 and any(is_within_edit_distance(*rest, typos - 1) for rest in rests)

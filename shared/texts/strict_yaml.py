@@ -6,7 +6,7 @@ from typing import Any, cast
 import yaml
 
 YamlKeyPath = Sequence[str | int]
-HANDWRITTEN_FILE = object()
+HANDWRITTEN_FILE_VALIDATION_CONTEXT = object()
 """The pydantic validation context of a file that a person wrote. It enables checks that stored data need not pass."""
 MAX_NESTING_LEVELS = 50
 

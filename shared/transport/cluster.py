@@ -156,7 +156,7 @@ async def create_missing_topics(cluster: KafkaCluster, topics: Sequence[NewTopic
     while True:
         try:
             async with open_admin_client(cluster, request_timeout_ms=ADMIN_REQUEST_TIMEOUT_MS) as admin:
-                await _request_topics(admin, topics)
+                await _request_topic_creation(admin, topics)
                 await _create_offsets_topic(admin)
                 return
         except CLUSTER_NOT_READY_ERRORS:
@@ -165,7 +165,7 @@ async def create_missing_topics(cluster: KafkaCluster, topics: Sequence[NewTopic
         await asyncio.sleep(0.1)
 
 
-async def _request_topics(admin: AIOKafkaAdminClient, topics: Sequence[NewTopic]) -> None:
+async def _request_topic_creation(admin: AIOKafkaAdminClient, topics: Sequence[NewTopic]) -> None:
     """Create the topics, ignoring those that already exist. Raises KafkaError."""
     try:
         response = await admin.create_topics(topics)

@@ -14,7 +14,7 @@ from aiokafka import AIOKafkaConsumer
 from aiokafka.errors import KafkaError
 
 from shared.transport.cluster import CLUSTER_POLL_SECONDS, KafkaCluster, cluster_id
-from shared.transport.workarounds.consumer_health import fetch_task_has_ended, last_metadata_refresh
+from shared.transport.workarounds.consumer_health import fetch_task_has_ended, get_last_metadata_refresh_time
 
 METADATA_REFRESH_SECONDS = 5.0
 """How often a consumer refreshes the cluster's metadata."""
@@ -28,10 +28,10 @@ async def wait_until_kafka_consumer_stalls(cluster: KafkaCluster, consumer: AIOK
     """
     while not fetch_task_has_ended(consumer):
         await asyncio.sleep(CLUSTER_POLL_SECONDS)
-        last_refresh_at = last_metadata_refresh(consumer)
+        last_refresh_at = get_last_metadata_refresh_time(consumer)
         if time.time() - last_refresh_at > 2 * METADATA_REFRESH_SECONDS:
             with suppress(KafkaError, OSError):
                 await cluster_id(cluster)
                 await asyncio.sleep(2 * METADATA_REFRESH_SECONDS)
-                if last_metadata_refresh(consumer) == last_refresh_at:
+                if get_last_metadata_refresh_time(consumer) == last_refresh_at:
                     return

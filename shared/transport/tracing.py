@@ -11,8 +11,8 @@ from shared.kernel.store.event_store import EventRow, NewEventRow
 from shared.telemetry.spans import EventSpanSpec, SpanAttributes, TracedEvent, trace_events
 from shared.telemetry.tracing import parse_traceparent
 
-KAFKA_SYSTEM = "kafka"
-EMBEDDED_SYSTEM = "reglament.embedded"
+KAFKA_MESSAGING_SYSTEM = "kafka"
+EMBEDDED_MESSAGING_SYSTEM = "reglament.embedded"
 """The messaging system's name when events are copied between event stores in one process."""
 SPAN_KINDS_BY_OPERATION = {"send": SpanKind.PRODUCER, "process": SpanKind.CONSUMER}
 
@@ -20,7 +20,9 @@ SPAN_KINDS_BY_OPERATION = {"send": SpanKind.PRODUCER, "process": SpanKind.CONSUM
 def describe_kafka_producer_span(service: str, row: EventRow, prefix: str) -> EventSpanSpec:
     """Describe the span in which the outbox relay sends an event to Kafka."""
     topic = prefix + _get_topic_name(service, row)
-    return _describe_span(KAFKA_SYSTEM, "send", topic, row, {"messaging.kafka.message.key": row.subject or ""})
+    return _describe_messaging_span(
+        KAFKA_MESSAGING_SYSTEM, "send", topic, row, {"messaging.kafka.message.key": row.subject or ""}
+    )
 
 
 def describe_kafka_consumer_span(record: ConsumerRecord, row: NewEventRow, group: str) -> EventSpanSpec:
@@ -31,7 +33,9 @@ def describe_kafka_consumer_span(record: ConsumerRecord, row: NewEventRow, group
         "messaging.consumer.group.name": group,
     }
     producer = parse_traceparent(dict(record.headers).get("traceparent", b"").decode())
-    return _describe_span(KAFKA_SYSTEM, "process", record.topic, row, attributes)._replace(producer=producer)
+    return _describe_messaging_span(KAFKA_MESSAGING_SYSTEM, "process", record.topic, row, attributes)._replace(
+        producer=producer
+    )
 
 
 def describe_kafka_position(partition: int, offset: int) -> SpanAttributes:
@@ -42,11 +46,18 @@ def describe_kafka_position(partition: int, offset: int) -> SpanAttributes:
 @contextmanager
 def trace_event_copies(source: str, target: str, rows: Sequence[EventRow]) -> Iterator[None]:
     """Record the spans of a copy in embedded mode: the source's producer spans, and the target's consumer spans."""
-    sends = (_describe_span(EMBEDDED_SYSTEM, "send", _get_topic_name(source, row), row, {}) for row in rows)
+    sends = (
+        _describe_messaging_span(EMBEDDED_MESSAGING_SYSTEM, "send", _get_topic_name(source, row), row, {})
+        for row in rows
+    )
     with trace_events(spec._replace(service=source) for spec in sends) as producers:
         consumers = [
-            _describe_span(
-                EMBEDDED_SYSTEM, "process", _get_topic_name(source, row), row, {"messaging.consumer.group.name": target}
+            _describe_messaging_span(
+                EMBEDDED_MESSAGING_SYSTEM,
+                "process",
+                _get_topic_name(source, row),
+                row,
+                {"messaging.consumer.group.name": target},
             )._replace(producer=producer.get_span_context(), service=target)
             for row, producer in zip(rows, producers, strict=False)
             if producer.is_recording()
@@ -55,7 +66,9 @@ def trace_event_copies(source: str, target: str, rows: Sequence[EventRow]) -> It
         yield
 
 
-def _describe_span(system: str, operation: str, topic: str, event: TracedEvent, more: SpanAttributes) -> EventSpanSpec:
+def _describe_messaging_span(
+    system: str, operation: str, topic: str, event: TracedEvent, more: SpanAttributes
+) -> EventSpanSpec:
     attributes = {
         "messaging.system": system,
         "messaging.operation.name": operation,

@@ -65,7 +65,7 @@ class WatermarkTracker:
 
     async def _fetch_end_offsets(self, consumer: AIOKafkaConsumer) -> None:
         found = {
-            source: self._get_source_service_partitions(source, consumer)
+            source: self._get_partitions_of_source_service(source, consumer)
             for source in self.received.keys() - self.pending
         }
         sources = {source: partitions for source, partitions in found.items() if partitions is not None}
@@ -86,7 +86,7 @@ class WatermarkTracker:
             await save_event_delivery_watermarks(self.offsets.store.pool, reached)
             self.pending = {source: entry for source, entry in self.pending.items() if source not in reached}
 
-    def _get_source_service_partitions(self, source: str, consumer: AIOKafkaConsumer) -> list[TopicPartition] | None:
+    def _get_partitions_of_source_service(self, source: str, consumer: AIOKafkaConsumer) -> list[TopicPartition] | None:
         """Return the partitions of the source's event topics, or None while the metadata of any topic is missing."""
         names = [self.topic_prefix + topic.name for topic in topics_of(source)]
         topics = {name: consumer.partitions_for_topic(name) for name in names}

@@ -15,7 +15,7 @@ def group_people_by_case(people: Iterable[DisclosedPerson]) -> dict[UUID, list[U
     return people_by_case
 
 
-async def publish_names_disclosed(work: UnitOfWork, agency: str, people: Iterable[DisclosedPerson]) -> str:
+async def record_names_disclosed_event(work: UnitOfWork, agency: str, people: Iterable[DisclosedPerson]) -> str:
     """Publish `NamesDisclosed`, unless the agency has read exactly these people before."""
     ordered = tuple(sorted(set(people), key=lambda disclosed: (disclosed.application, disclosed.person)))
     event = NamesDisclosed(happened_at=work.now, agency=agency, people=ordered)

@@ -11,7 +11,7 @@ from fastapi.responses import FileResponse, HTMLResponse
 
 from shared.web.access import allow_anyone
 
-START_SCRIPT = (
+SWAGGER_UI_INIT_SCRIPT = (
     'SwaggerUIBundle({url: "openapi.json", dom_id: "#docs", deepLinking: true, '
     "showExtensions: true, validatorUrl: null})"
 )
@@ -21,9 +21,9 @@ PAGE_HTML = (
     '<body><noscript><a href="openapi.json">The OpenAPI description</a></noscript><div id="docs"></div>'
     '<script src="docs/swagger-ui-bundle.js"></script><script>{script}</script></body></html>'
 )
-START_SCRIPT_DIGEST = base64.b64encode(sha256(START_SCRIPT.encode()).digest()).decode()
+SWAGGER_UI_SCRIPT_DIGEST = base64.b64encode(sha256(SWAGGER_UI_INIT_SCRIPT.encode()).digest()).decode()
 PAGE_HEADERS = {
-    "Content-Security-Policy": f"default-src 'none'; script-src 'self' 'sha256-{START_SCRIPT_DIGEST}'; style-src 'self';"
+    "Content-Security-Policy": f"default-src 'none'; script-src 'self' 'sha256-{SWAGGER_UI_SCRIPT_DIGEST}'; style-src 'self';"
     " img-src data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 }
 SWAGGER_UI_FILE_HEADERS = {"Cache-Control": "public, max-age=86400"}
@@ -35,7 +35,7 @@ def build_api_docs_router(title: str, prefix: str) -> APIRouter:
 
     @router.get("")
     async def show_api_docs() -> HTMLResponse:
-        return HTMLResponse(PAGE_HTML.format(title=escape(title), script=START_SCRIPT), headers=PAGE_HEADERS)
+        return HTMLResponse(PAGE_HTML.format(title=escape(title), script=SWAGGER_UI_INIT_SCRIPT), headers=PAGE_HEADERS)
 
     @router.get("/{name}")
     async def download_swagger_ui_file(name: Literal["swagger-ui-bundle.js", "swagger-ui.css"]) -> FileResponse:

@@ -22,7 +22,7 @@ MAX_BYTES_PER_BASE64_CHARACTER = 2
 """JSON writers escape only a few characters of base64, such as `/` and line breaks."""
 MAX_SCALAR_BYTES = 100
 """Enough for a number, a boolean, an id or a date."""
-LAYOUT_BYTES_PER_ENTRY = 64
+JSON_FORMATTING_BYTES_PER_ENTRY = 64
 """Room for the quotes, separators and indentation around one field or item."""
 SHORT_STRING_FORMATS = ("uuid", "date", "date-time", "time")
 FIXED_LENGTH_PATTERN = re.compile(r"\^\[[^\]]+\]\{(?:\d+,)?(\d+)\}\$")
@@ -34,7 +34,7 @@ ValidationErrorDetails = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
-class ValueBounds:
+class JsonSizeBounds:
     """Upper bounds of a valid JSON value.
 
     - `max_bytes`: the size of its JSON text. It is infinite if the schema sets no bound.
@@ -45,42 +45,46 @@ class ValueBounds:
 
     max_bytes: float = inf
     max_entries: int = MAX_ENTRIES_WITHOUT_STATED_LIMIT
-    fields: Mapping[str, "ValueBounds"] = field(default_factory=dict)
-    entry: "ValueBounds | None" = None
+    fields: Mapping[str, "JsonSizeBounds"] = field(default_factory=dict)
+    entry: "JsonSizeBounds | None" = None
 
 
-UNKNOWN_VALUE_BOUNDS = ValueBounds()
+UNKNOWN_VALUE_BOUNDS = JsonSizeBounds()
 
 
-def derive_value_bounds(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> ValueBounds:
+def derive_size_bounds_from_schema(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> JsonSizeBounds:
     """Return the bounds of the values that a schema accepts. `definitions` holds the schemas that `$ref` names."""
     if "$ref" in schema:
         name = schema["$ref"].rpartition("/")[2]
-        return derive_value_bounds(definitions[name], {**definitions, name: {}})  # A recursive model has no bound.
+        return derive_size_bounds_from_schema(
+            definitions[name], {**definitions, name: {}}
+        )  # A recursive model has no bound.
     if "type" not in schema and (variants := schema.get("anyOf") or schema.get("oneOf")):
-        return _merge_bounds([derive_value_bounds(variant, definitions) for variant in variants])
+        return _merge_bounds([derive_size_bounds_from_schema(variant, definitions) for variant in variants])
     match schema.get("type"):
         case "object":
             return _derive_object_bounds(schema, definitions)
         case "array":
-            item = derive_value_bounds(schema.get("items", {}), definitions)
-            size = schema.get("maxItems", inf) * (item.max_bytes + LAYOUT_BYTES_PER_ENTRY)
-            return ValueBounds(size, schema.get("maxItems", MAX_ENTRIES_WITHOUT_STATED_LIMIT), entry=item)
+            item = derive_size_bounds_from_schema(schema.get("items", {}), definitions)
+            size = schema.get("maxItems", inf) * (item.max_bytes + JSON_FORMATTING_BYTES_PER_ENTRY)
+            return JsonSizeBounds(size, schema.get("maxItems", MAX_ENTRIES_WITHOUT_STATED_LIMIT), entry=item)
         case "string":
-            return ValueBounds(_calculate_max_string_bytes(schema), 0)
+            return JsonSizeBounds(_calculate_max_string_bytes(schema), 0)
         case "integer" | "number" | "boolean" | "null":
-            return ValueBounds(MAX_SCALAR_BYTES, 0)
+            return JsonSizeBounds(MAX_SCALAR_BYTES, 0)
     return UNKNOWN_VALUE_BOUNDS
 
 
-def _derive_object_bounds(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> ValueBounds:
-    fields = {name: derive_value_bounds(inner, definitions) for name, inner in schema.get("properties", {}).items()}
+def _derive_object_bounds(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> JsonSizeBounds:
+    fields = {
+        name: derive_size_bounds_from_schema(inner, definitions) for name, inner in schema.get("properties", {}).items()
+    }
     other_entries = schema.get("additionalProperties", True)
     if other_entries is False and "patternProperties" not in schema:
-        size = sum(len(name) + bounds.max_bytes + LAYOUT_BYTES_PER_ENTRY for name, bounds in fields.items())
-        return ValueBounds(size, 0, fields)
-    entry = derive_value_bounds(other_entries, definitions) if isinstance(other_entries, Mapping) else None
-    return ValueBounds(inf, schema.get("maxProperties", MAX_ENTRIES_WITHOUT_STATED_LIMIT), fields, entry)
+        size = sum(len(name) + bounds.max_bytes + JSON_FORMATTING_BYTES_PER_ENTRY for name, bounds in fields.items())
+        return JsonSizeBounds(size, 0, fields)
+    entry = derive_size_bounds_from_schema(other_entries, definitions) if isinstance(other_entries, Mapping) else None
+    return JsonSizeBounds(inf, schema.get("maxProperties", MAX_ENTRIES_WITHOUT_STATED_LIMIT), fields, entry)
 
 
 def _calculate_max_string_bytes(schema: JsonSchema) -> float:
@@ -93,11 +97,11 @@ def _calculate_max_string_bytes(schema: JsonSchema) -> float:
     return length * (MAX_BYTES_PER_BASE64_CHARACTER if schema.get("format") == "signature" else MAX_BYTES_PER_CHARACTER)
 
 
-def _merge_bounds(variants: Sequence[ValueBounds]) -> ValueBounds:
+def _merge_bounds(variants: Sequence[JsonSizeBounds]) -> JsonSizeBounds:
     """Return bounds that hold for every variant of a union."""
     names = {name for variant in variants for name in variant.fields}
     entries = [variant.entry for variant in variants if variant.entry]
-    return ValueBounds(
+    return JsonSizeBounds(
         max(variant.max_bytes for variant in variants),
         max(variant.max_entries for variant in variants),
         {name: _merge_bounds([v.fields[name] for v in variants if name in v.fields]) for name in names},
@@ -105,19 +109,19 @@ def _merge_bounds(variants: Sequence[ValueBounds]) -> ValueBounds:
     )
 
 
-def find_excess_entries(body: object, bounds: ValueBounds) -> list[ValidationErrorDetails]:
+def find_oversized_lists_and_objects(body: object, bounds: JsonSizeBounds) -> list[ValidationErrorDetails]:
     """Return the errors of a body that has an overlong list or very many unknown fields, or else an empty list.
 
     A few unknown fields are left to validation, which reports them together with the other mistakes. Raises
     RequestNestedTooDeeply.
     """
-    errors = list(islice(_iter_excess_entries(body, bounds, ("body",)), MAX_REPORTED_FIELD_ERRORS))
+    errors = list(islice(_iter_oversized_lists_and_objects(body, bounds, ("body",)), MAX_REPORTED_FIELD_ERRORS))
     is_excessive = len(errors) == MAX_REPORTED_FIELD_ERRORS or any(error["type"] == "too_long" for error in errors)
     return errors if is_excessive else []
 
 
-def _iter_excess_entries(
-    value: object, bounds: ValueBounds, location: tuple[str | int, ...]
+def _iter_oversized_lists_and_objects(
+    value: object, bounds: JsonSizeBounds, location: tuple[str | int, ...]
 ) -> Iterator[ValidationErrorDetails]:
     if not isinstance(value, list | dict):
         return
@@ -132,4 +136,4 @@ def _iter_excess_entries(
         if has_fixed_fields and key not in bounds.fields:
             yield {"type": "extra_forbidden", "loc": (*location, key), "input": None}
         inner_bounds = bounds.fields.get(str(key)) or bounds.entry or UNKNOWN_VALUE_BOUNDS
-        yield from _iter_excess_entries(inner, inner_bounds, (*location, key))
+        yield from _iter_oversized_lists_and_objects(inner, inner_bounds, (*location, key))

@@ -1,6 +1,6 @@
 """Read each request body once and bound it, before the route parses it.
 
-A JSON route's size limit follows from its request model. An upload route declares its limit with `limit_upload`.
+A JSON route's size limit follows from its request model. An upload route declares its limit with `declare_upload_size_limit`.
 """
 
 import json
@@ -23,7 +23,12 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from shared.refusal import InvalidInput, MalformedRequestBody, RequestBodyTooLarge, RequestNestedTooDeeply
 from shared.texts.languages import choose_locale
 from shared.web.access import RoleGuard, find_token_error
-from shared.web.body_bounds import MAX_NESTING_LEVELS, ValueBounds, derive_value_bounds, find_excess_entries
+from shared.web.body_bounds import (
+    MAX_NESTING_LEVELS,
+    JsonSizeBounds,
+    derive_size_bounds_from_schema,
+    find_oversized_lists_and_objects,
+)
 from shared.web.field_errors import describe_refusal_as_field_error, translate_validation_errors
 from shared.web.problem import MAX_REPORTED_FIELD_ERRORS, build_problem_response
 from shared.web.route_inspection import iter_dependencies
@@ -36,17 +41,17 @@ WHITESPACE_ALLOWANCE_BYTES = 2000
 """Added to the size that a model allows, for blanks around the values."""
 FORM_OVERHEAD_BYTES = BYTES_PER_MEGABYTE
 """Extra size allowed for the multipart form around an uploaded file."""
-MAX_DISCARDED_BYTES = 200 * BYTES_PER_MEGABYTE
+MAX_OVERSIZED_BODY_BYTES_TO_DRAIN = 200 * BYTES_PER_MEGABYTE
 """How much of an oversized body is read and discarded, because a client that is still sending would not see the error."""
-MAX_BODY_BYTES_EXTENSION = "x-max-body-bytes"
+OPENAPI_MAX_BODY_BYTES_KEY = "x-max-body-bytes"
 """The field of an OpenAPI operation that states its size limit."""
 _THREE_DECIMALS_PATTERN = re.compile(rb"\.[0-9]{2}0\s*[,}\]]")
 _STRING_OR_NUMBER_PATTERN = re.compile(rb'"(?:[^"\\]|\\.)*+"?|(-?[0-9]++\.[0-9]{2}0)(?![0-9eE])|[0-9.]+', re.DOTALL)
 
 
-def limit_upload(megabytes: int) -> dict[str, int]:
+def declare_upload_size_limit(megabytes: int) -> dict[str, int]:
     """Return the `openapi_extra` of a route that accepts a file of up to this size."""
-    return {MAX_BODY_BYTES_EXTENSION: megabytes * BYTES_PER_MEGABYTE}
+    return {OPENAPI_MAX_BODY_BYTES_KEY: megabytes * BYTES_PER_MEGABYTE}
 
 
 @dataclass
@@ -65,17 +70,17 @@ class RouteBodyRules:
         return any(isinstance(call, RoleGuard) for call in iter_dependencies(self.route.dependant))
 
     @cached_property
-    def json_bounds(self) -> ValueBounds | None:
+    def json_bounds(self) -> JsonSizeBounds | None:
         """The bounds of the route's JSON body, or None if the route takes a form or no body."""
         body = self.route.body_field
         if body is None or isinstance(body.field_info, Form):
             return None
         schema = TypeAdapter(body.field_info.annotation).json_schema()
-        return derive_value_bounds(schema, schema.get("$defs", {}))
+        return derive_size_bounds_from_schema(schema, schema.get("$defs", {}))
 
     @cached_property
     def max_bytes(self) -> int:
-        if declared := (self.route.openapi_extra or {}).get(MAX_BODY_BYTES_EXTENSION):
+        if declared := (self.route.openapi_extra or {}).get(OPENAPI_MAX_BODY_BYTES_KEY):
             return int(declared)
         if self.json_bounds is None:
             return DEFAULT_MAX_BODY_BYTES
@@ -112,7 +117,7 @@ class BodyLimitMiddleware:
         if scope["type"] != "http":
             return await self.app(scope, receive, send)
         request = Request(scope)
-        rules = self._find_rules(scope)
+        rules = self._find_body_rules_for_request(scope)
         is_anonymous = rules is not None and rules.requires_login and find_token_error(request) is not None
         max_bytes = rules.max_bytes if rules else DEFAULT_MAX_BODY_BYTES
         try:
@@ -123,7 +128,11 @@ class BodyLimitMiddleware:
             too_large = RequestBodyTooLarge(megabytes=f"{max_bytes / BYTES_PER_MEGABYTE:g}")
             refusal: Response | None = build_problem_response(scope, too_large, headers={"Connection": "close"})
         else:
-            refusal = _check_json(request, body, rules.json_bounds) if body and rules and rules.json_bounds else None
+            refusal = (
+                _check_json_size_and_depth(request, body, rules.json_bounds)
+                if body and rules and rules.json_bounds
+                else None
+            )
         if refusal:
             scope["route"] = rules and rules.route.original_route  # the request log needs the route
             return await refusal(scope, receive, send)
@@ -132,7 +141,7 @@ class BodyLimitMiddleware:
         del body
         return await self.app(scope, _build_asgi_receive_replaying_body(state, receive), send)
 
-    def _find_rules(self, scope: Scope) -> RouteBodyRules | None:
+    def _find_body_rules_for_request(self, scope: Scope) -> RouteBodyRules | None:
         """Return the rules of the route that will handle the request. GET routes parse no body, so they have none."""
         candidates = () if scope["method"] == "GET" else self._rules_by_method.get(scope["method"], ())
         return next((rules for rules in candidates if rules.path_pattern.match(scope["path"])), None)
@@ -143,7 +152,7 @@ def _add_form_overhead(request: Request, max_bytes: int) -> int:
     return max_bytes + FORM_OVERHEAD_BYTES if is_upload else max_bytes
 
 
-def _check_json(request: Request, body: bytes, bounds: ValueBounds) -> Response | None:
+def _check_json_size_and_depth(request: Request, body: bytes, bounds: JsonSizeBounds) -> Response | None:
     """Return the refusal of a JSON body that has too many entries or is nested too deeply, or else None.
 
     Most bodies have too few commas and brackets for either, and are not parsed here.
@@ -153,7 +162,7 @@ def _check_json(request: Request, body: bytes, bounds: ValueBounds) -> Response 
     language = choose_locale(request.headers.get("accept-language"))
     try:
         value = json.loads(body)
-        errors = find_excess_entries(value, bounds)
+        errors = find_oversized_lists_and_objects(value, bounds)
     except ValueError:
         return None  # The route reports invalid JSON.
     except (RecursionError, RequestNestedTooDeeply):
@@ -179,7 +188,7 @@ async def _read_request_body(receive: Receive, max_bytes: int) -> bytes | None:
     """Return the whole request body, or None if it exceeds the size limit."""
     chunks: list[bytes] = []
     length, has_more = 0, True
-    while has_more and length <= MAX_DISCARDED_BYTES:
+    while has_more and length <= MAX_OVERSIZED_BODY_BYTES_TO_DRAIN:
         message = await receive()
         if message["type"] == "http.disconnect":
             raise ClientDisconnect

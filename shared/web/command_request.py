@@ -31,7 +31,7 @@ from shared.web.idempotency import (
 )
 from shared.web.own_case_guard import OwnCaseGuard
 from shared.web.portal_limits import require_case_open_to_portal
-from shared.web.request_span import get_application_in_path
+from shared.web.request_span import get_application_id_in_path
 
 HandlerParams = ParamSpec("HandlerParams")
 
@@ -87,7 +87,7 @@ class CommandRequest:
 
     def build_command_label(self, handler: Callable[..., object]) -> CommandLabel:
         """Return the command's name and application id for its tracing span."""
-        return CommandLabel(get_command_name(handler), get_application_in_path(self.request.scope))
+        return CommandLabel(get_command_name(handler), get_application_id_in_path(self.request.scope))
 
     @property
     def own_case_guard(self) -> OwnCaseGuard:

@@ -17,14 +17,14 @@ from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.procedure.format import ProcedureStep
 from shared.texts.amounts import validate_tenge
-from shared.texts.pasted import join_into_line, normalize_pasted_text
+from shared.texts.pasted import join_text_into_one_line, normalize_pasted_text
 from shared.web.etag import ETagVersions, require_expected_version
 
 STORABLE_TEXT_PATTERN = r"^[^\x00]*$"
 """Matches any text that PostgreSQL can store, which means any text without NUL."""
 NORMALIZE_PASTED_TEXT = BeforeValidator(lambda value: normalize_pasted_text(value) if isinstance(value, str) else value)
 """A validator that drops invisible characters and replaces unusual digits, spaces and dashes with plain ones."""
-JOIN_INTO_LINE = BeforeValidator(lambda value: join_into_line(value) if isinstance(value, str) else value)
+JOIN_INTO_LINE = BeforeValidator(lambda value: join_text_into_one_line(value) if isinstance(value, str) else value)
 """A validator that joins a text into one line and drops invisible characters, before the text's length is checked."""
 PlausibleDatetime = Annotated[
     AwareDatetime,
@@ -35,8 +35,8 @@ PlausibleDatetime = Annotated[
 
 It needs a UTC offset and a year for which deadlines can be calculated.
 """
-EARLIEST_DATE = date(2000, 1, 1)
-PlausibleDate = Annotated[date, Field(ge=EARLIEST_DATE, lt=date(2099, 1, 1)), NORMALIZE_PASTED_TEXT]
+EARLIEST_ACCEPTED_DATE = date(2000, 1, 1)
+PlausibleDate = Annotated[date, Field(ge=EARLIEST_ACCEPTED_DATE, lt=date(2099, 1, 1)), NORMALIZE_PASTED_TEXT]
 """A date from 2000 to 2098. Any other date is treated as a typing error."""
 InputDate = Annotated[date, NORMALIZE_PASTED_TEXT]
 """A date in a command whose own rules limit its range."""
@@ -62,15 +62,15 @@ Signature = Annotated[
 """The user's electronic signature over the text that must be signed for this command."""
 
 
-STORED_INPUT = object()
+STORED_INPUT_VALIDATION_CONTEXT = object()
 """The validation context of a draft or a queued command, which an earlier release may have accepted under looser rules."""
 
 
-def _parse_new_amount(value: object, info: ValidationInfo) -> object:
-    return value if info.context is STORED_INPUT else validate_tenge(value)
+def _parse_amount_unless_already_stored(value: object, info: ValidationInfo) -> object:
+    return value if info.context is STORED_INPUT_VALIDATION_CONTEXT else validate_tenge(value)
 
 
-PARSE_TENGE = BeforeValidator(_parse_new_amount)
+PARSE_TENGE = BeforeValidator(_parse_amount_unless_already_stored)
 """The validator of every amount of money in a request."""
 
 

@@ -5,7 +5,7 @@ import resource
 
 from starlette.responses import Response
 
-FILE_LIMIT_TO_RESERVE_RATIO = 4
+RATIO_OF_FILE_LIMIT_TO_RESERVED_FILES = 4
 """One quarter of all file descriptors is reserved for requests, database connections and files."""
 RECONNECT_DELAY_SECONDS = 15
 """How long a browser page waits before it reconnects to its stream of live updates."""
@@ -28,7 +28,7 @@ def has_connection_capacity() -> bool:
     except OSError:
         return False
     os.close(lowest_free_fd)
-    return lowest_free_fd < limit - limit // FILE_LIMIT_TO_RESERVE_RATIO
+    return lowest_free_fd < limit - limit // RATIO_OF_FILE_LIMIT_TO_RESERVED_FILES
 
 
 def build_retry_later_response() -> Response:

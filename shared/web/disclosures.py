@@ -21,7 +21,7 @@ from shared.identity.digests import compute_keyed_digest
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.access_log import AccessLogPosition, Disclosure, list_disclosures
+from shared.kernel.store.access_log import AccessLogPosition, Disclosure, list_personal_data_reads
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
 from shared.procedure.basics import TrilingualName
 from shared.refusal import NotFound
@@ -34,7 +34,7 @@ from shared.web.language import RequestLanguage
 from shared.web.operations.access_log import describe_route
 
 DISCLOSURES_PATH = "/accounts/me/disclosures"
-MAX_APPLICATIONS = 500
+MAX_SIGNED_APPLICATION_IDS = 500
 """How many of a person's latest applications the list covers. Their ids must fit into a URL."""
 UUID_BYTES = 16
 
@@ -73,7 +73,7 @@ def build_disclosures_router(prefix: str) -> APIRouter:
     ) -> Page[DisclosureItem]:
         ids = _verify_application_ids(request.app.state.secret, caller, applications) if applications else []
         work = await get_service_node(request).begin_unit_of_work()
-        return await build_personal_data_access_page(work, caller.account, ids, language, cursor, limit)
+        return await build_page_of_personal_data_reads(work, caller.account, ids, language, cursor, limit)
 
     return router
 
@@ -98,7 +98,7 @@ def _compute_signature(secret: bytes, caller: Caller, packed: str) -> str:
     return compute_keyed_digest(secret, "disclosures", str(caller.account), scope, packed)
 
 
-async def build_personal_data_access_page(
+async def build_page_of_personal_data_reads(
     work: UnitOfWork,
     account: UUID,
     applications: Sequence[UUID],
@@ -113,7 +113,7 @@ async def build_personal_data_access_page(
     """
     own_ids = {account, holder_id or account}
     before = decode_cursor(cursor, tuple[AwareDatetime, AccessLogPosition]) if cursor else None
-    found = await list_disclosures(work.store.pool, account, [*own_ids, *applications], before, limit + 1)
+    found = await list_personal_data_reads(work.store.pool, account, [*own_ids, *applications], before, limit + 1)
     opened = {disclosure.subject for disclosure in found} - own_ids
     await work.prefetch_events(map(str, opened))
     cases = {application: await load_case(work, application) for application in opened}
@@ -128,7 +128,7 @@ async def build_personal_data_access_page(
 def _build_disclosure_item(
     disclosure: Disclosure, case: Case | None, titles: Mapping[str, TrilingualName], language: Language
 ) -> DisclosureItem:
-    grants = _select_relevant_grants(disclosure.grants, case)
+    grants = _select_reader_roles_to_show(disclosure.grants, case)
     roles = dict.fromkeys(get_display_name_for_code("roles", grant.role, language) for grant in grants)
     offices = dict.fromkeys(
         getattr(titles[g.provider], language) for g in grants if g.provider and g.provider in titles
@@ -149,7 +149,7 @@ def _build_disclosure_item(
     )
 
 
-def _select_relevant_grants(grants: Sequence[AccountRoleGrant], case: Case | None) -> Sequence[AccountRoleGrant]:
+def _select_reader_roles_to_show(grants: Sequence[AccountRoleGrant], case: Case | None) -> Sequence[AccountRoleGrant]:
     """Return the roles under which to show a reader to the citizen.
 
     Prefer roles in the offices that work on the case, then roles that belong to no office. Failing both, return all.

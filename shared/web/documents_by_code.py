@@ -29,7 +29,7 @@ from shared.web.language import RequestLanguage
 ANONYMOUS_ACCOUNT = UUID(int=0)
 READ_ONLY_POST = [Depends(allow_without_idempotency_key)]
 """The dependencies of a POST route that changes nothing, and therefore needs no idempotency key."""
-DECIDING_DOCUMENT_KINDS = ("refusal", "decision", "notice", "extract", "protocol-annex", "cover-letter")
+DOCUMENT_KINDS_THAT_STATE_DECISION = ("refusal", "decision", "notice", "extract", "protocol-annex", "cover-letter")
 DocumentFinder = Callable[..., Awaitable[PdfDocument]]
 """A function that loads the current state of a document, for a lookup by verification code.
 
@@ -97,7 +97,7 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     @router.get("/{code}", name="show", summary="Look up a document by a code in the URL", deprecated=True)
     async def describe_document_by_code(request: Request, code: str, language: RequestLanguage) -> PaperShown:
         """Use `POST /papers/codes/searches`, because proxies and browsers keep URLs."""
-        document, _, case = await _find_document(request, finders, code)
+        document, _, case = await _find_document_by_verification_code(request, finders, code)
         return _summarize_document(document, case, language)
 
     @router.get(
@@ -109,7 +109,7 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     )
     async def download_document_by_code(request: Request, code: str) -> Response:
         """Use `POST /papers/codes/downloads`, because proxies and browsers keep URLs."""
-        document, issued, _ = await _find_document(request, finders, code)
+        document, issued, _ = await _find_document_by_verification_code(request, finders, code)
         return await serve_pdf(
             request, replace(document, code=derive_document_lookup_code(request.app.state.secret, issued.place)), issued
         )
@@ -128,7 +128,7 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     return router
 
 
-async def _find_document(
+async def _find_document_by_verification_code(
     request: Request, finders: Mapping[str, DocumentFinder], code: str
 ) -> tuple[PdfDocument, IssuedDocument, Case | None]:
     """Return the document with this code, its record, and its case if it is about a single one."""
@@ -146,9 +146,11 @@ async def _find_document(
     return document, issued, next((case for case in loaded if isinstance(case, Case)), None)
 
 
-def _describe_cancellation(document: PdfDocument, case: Case | None) -> DocumentCancellationResponse | None:
+def _describe_decision_cancellation(document: PdfDocument, case: Case | None) -> DocumentCancellationResponse | None:
     if not (
-        case and document.kind in DECIDING_DOCUMENT_KINDS and (cancellation := find_decision_cancelled_event(case))
+        case
+        and document.kind in DOCUMENT_KINDS_THAT_STATE_DECISION
+        and (cancellation := find_decision_cancelled_event(case))
     ):
         return None
     day = case.calendar.to_local_date(cancellation.happened_at)
@@ -163,7 +165,7 @@ def _summarize_document(document: PdfDocument, case: Case | None, language: Lang
         number=document.number,
         provider=getattr(document.edition.procedure.provider.title, language),
         drawn=document.issued_on,
-        cancelled=_describe_cancellation(document, case),
+        cancelled=_describe_decision_cancellation(document, case),
         signed=[
             SignatureShown(name=s["name"], at=s["at"][document_language]) for s in document.values.get("signed", ())
         ],

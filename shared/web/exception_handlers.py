@@ -10,7 +10,7 @@ from fastapi.params import Form
 from starlette.exceptions import HTTPException
 
 from shared.kernel.commands.dry_run import DryRunSucceeded
-from shared.kernel.postgres.pool import find_cause
+from shared.kernel.postgres.pool import find_error_in_cause_chain
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 from shared.refusal import (
     DatabaseUnavailable,
@@ -28,7 +28,7 @@ from shared.texts.languages import choose_locale
 from shared.web.access import find_authentication_error
 from shared.web.field_errors import list_field_errors_of_refusal, list_fields_with_nul, translate_validation_errors
 from shared.web.problem import build_problem_response
-from shared.web.refusal_log import record_refusal
+from shared.web.refusal_log import log_denied_access
 from shared.web.route_inspection import list_allowed_methods
 
 # Values that PostgreSQL cannot store, such as NUL in a text. They are client errors.
@@ -53,8 +53,8 @@ def add_exception_handlers(app: FastAPI) -> None:
 async def _handle_refused_request(request: Request, error: Exception) -> Response:
     assert isinstance(error, Refused)
     if isinstance(error, DatabaseUnavailable):
-        error = _explain_unavailability(request, error)
-    await record_refusal(request, error)
+        error = _build_service_unavailable_error(request, error)
+    await log_denied_access(request, error)
     if error.status in INVALID_REQUEST_STATUSES and (authentication_error := find_authentication_error(request)):
         return build_problem_response(request.scope, authentication_error)
     language = choose_locale(request.headers.get("accept-language"))
@@ -106,14 +106,14 @@ async def _handle_dry_run_success(_: Request, __: Exception) -> Response:
 
 async def _handle_transient_error(request: Request, error: Exception) -> Response:
     log_failure("store-unavailable", error)
-    return build_problem_response(request.scope, _explain_unavailability(request, error))
+    return build_problem_response(request.scope, _build_service_unavailable_error(request, error))
 
 
-def _explain_unavailability(request: Request, error: Exception) -> DatabaseUnavailable:
+def _build_service_unavailable_error(request: Request, error: Exception) -> DatabaseUnavailable:
     """Return the refusal that names a full disk if there is one, and the general refusal otherwise."""
-    node, os_error = getattr(request.app.state, "node", None), find_cause(error, OSError)
+    node, os_error = getattr(request.app.state, "node", None), find_error_in_cause_chain(error, OSError)
     if (
-        find_cause(error, asyncpg.DiskFullError)
+        find_error_in_cause_chain(error, asyncpg.DiskFullError)
         or (os_error and os_error.errno in (errno.ENOSPC, errno.EDQUOT))
         or (node and node.find_full_disks())
     ):

@@ -38,8 +38,8 @@ from shared.case.representation import can_act_for_applicant, iter_offices_that_
 from shared.contracts.hearing import RefusalIntended
 from shared.documents.hearing import (
     PRELIMINARY_DECISION_KIND,
+    build_location_of_preliminary_decision,
     build_preliminary_decision,
-    build_preliminary_decision_location,
     issue_preliminary_decision,
 )
 from shared.documents.issuing import DocumentIssuer, require_latest_document_version
@@ -69,8 +69,8 @@ from shared.web.documents import (
 from shared.web.documents_by_code import load_case_anonymously
 from shared.web.printed_text import PrintedText
 
-ROLES_THAT_RECORD_DELIVERY = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
-DeliveryCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_RECORD_DELIVERY)]
+ROLES_THAT_RECORD_NOTICE_DELIVERY = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
+DeliveryCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_RECORD_NOTICE_DELIVERY)]
 DecisionReaderCaller = Annotated[
     Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.DECISION], Role.APPLICANT))
 ]
@@ -134,11 +134,11 @@ async def _record_delivery(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RecordAnnouncementDelivery
 ) -> str:
     case = await load_case(work, application)
-    held_at = {grant.provider for grant in acting.caller.grants if grant.role in ROLES_THAT_RECORD_DELIVERY}
+    held_at = {grant.provider for grant in acting.caller.grants if grant.role in ROLES_THAT_RECORD_NOTICE_DELIVERY}
     office = next(
         (office for office in iter_offices_that_may_read_case(case) if office in held_at), case.registered.provider
     )
-    work.actor = build_event_actor(acting.caller, *ROLES_THAT_RECORD_DELIVERY, provider=office)
+    work.actor = build_event_actor(acting.caller, *ROLES_THAT_RECORD_NOTICE_DELIVERY, provider=office)
     hearing = require_open_hearing(case)
     if not case.is_this_service_responsible:
         raise CaseHandledByAnotherService(custodian=case.progress.custodian)
@@ -169,8 +169,12 @@ async def download_preliminary_decision(
     if len(announcements) < (ordinal or 1):
         raise NotFound
     step = announcements[-1][1].refusing_step
-    location = build_preliminary_decision_location(case, step, sum(i.refusing_step == step for _, i in announcements))
-    return await issue_and_serve_pdf(request, await _load_document(request, work, case, *announcements[-1]), location)
+    location = build_location_of_preliminary_decision(
+        case, step, sum(i.refusing_step == step for _, i in announcements)
+    )
+    return await issue_and_serve_pdf(
+        request, await _load_preliminary_decision_document(request, work, case, *announcements[-1]), location
+    )
 
 
 def list_preliminary_decision_links(
@@ -204,7 +208,7 @@ async def find_preliminary_decision_by_code(
     case = await load_case_anonymously(request, work, application)
     announcements = _list_refusals_announced_by_this_service(case, step)
     require_latest_document_version(number, [case.calendar.to_local_date(event.at) for event, _ in announcements])
-    return await _load_document(request, work, case, *announcements[-1])
+    return await _load_preliminary_decision_document(request, work, case, *announcements[-1])
 
 
 def _list_refusals_announced_by_this_service(
@@ -217,7 +221,7 @@ def _list_refusals_announced_by_this_service(
     ]
 
 
-async def _load_document(
+async def _load_preliminary_decision_document(
     request: Request, work: UnitOfWork, case: Case, event: CaseEvent, intent: RefusalIntended
 ) -> PdfDocument:
     official = None if intent.sitting else await load_official_name(work, event.author)

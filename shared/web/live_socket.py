@@ -27,8 +27,8 @@ from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.refusal import Refused
 from shared.telemetry.metrics import OPEN_WEBSOCKETS_GAUGE
 from shared.texts.languages import Language
-from shared.web.access import authenticate, get_revocation_list, require_user
-from shared.web.refusal_log import record_refusal
+from shared.web.access import authenticate, get_revocation_list, require_human_user
+from shared.web.refusal_log import log_denied_access
 
 CLOSE_CODE_BAD_FIRST_MESSAGE = 4400
 CLOSE_CODE_TOKEN_EXPIRED = 4401
@@ -140,7 +140,7 @@ class LiveUpdateWebSocket:
         try:
             async with asyncio.timeout(self.settings.hello_seconds):
                 hello = hello_model.model_validate_json(await self.websocket.receive_text())
-            return hello, require_user(await authenticate(self.websocket, hello.token))
+            return hello, require_human_user(await authenticate(self.websocket, hello.token))
         except WebSocketDisconnect:
             return None
         except (ValidationError, TimeoutError, KeyError):  # KeyError: a binary frame instead of text
@@ -154,7 +154,7 @@ class LiveUpdateWebSocket:
 
     async def refuse(self, refused: Refused) -> None:
         """Close the connection because of a refusal, and record a refusal of access in the security log."""
-        await record_refusal(self.websocket, refused)
+        await log_denied_access(self.websocket, refused)
         await self.close(*get_websocket_close_status(refused))
 
     async def serve(
@@ -211,7 +211,7 @@ class LiveUpdateWebSocket:
     ) -> None:
         """Raise TokenRevoked when the caller's session ends, and authorise the caller again when they lose a role."""
         revocations = get_revocation_list(self.websocket)
-        with revocations.watch_caller(current.caller) as wakeup:
+        with revocations.watch_revocations_for_caller(current.caller) as wakeup:
             while True:
                 wakeup.clear()
                 if (reduced := revocations.apply_to(current.caller)) is not current.caller:
@@ -232,7 +232,7 @@ class LiveUpdateWebSocket:
             except ValidationError:
                 continue
             renewed = await authenticate(self.websocket, token)
-            if not _is_same_holder(renewed, current.caller):
+            if not _is_same_token_holder(renewed, current.caller):
                 raise TokenInvalid
             current.caller = renewed
             await authorize(renewed)
@@ -291,7 +291,7 @@ async def _send_frames(
         store.reader_wakeups.discard(wakeup)
 
 
-def _is_same_holder(renewed: Caller, current: Caller) -> bool:
+def _is_same_token_holder(renewed: Caller, current: Caller) -> bool:
     """Return whether a renewed token has the same account as the current one and, for a portal, the same session.
 
     The connection watches for revocations of only that account and session.

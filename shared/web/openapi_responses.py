@@ -15,7 +15,7 @@ RESPONSE_COPY_SUFFIX = "-Output"
 """The suffix of a schema's relaxed copy for responses. Pydantic uses the same suffix for its own output schemas."""
 
 
-def open_response_schemas(description: dict[str, Any]) -> None:
+def make_response_schemas_extensible(description: dict[str, Any]) -> None:
     """Change every schema that a response uses, so that it allows unknown fields and enum values.
 
     If a request uses the same named schema, the request keeps the strict one, and the responses get a relaxed copy.
@@ -24,27 +24,29 @@ def open_response_schemas(description: dict[str, Any]) -> None:
     operations = [operation for methods in description["paths"].values() for operation in methods.values()]
     responses = [response for operation in operations for response in operation["responses"].values()]
     contents = [content for response in responses for content in response.get("content", {}).values()]
-    references = {name: _find_references(schema) for name, schema in schemas.items()}
-    sent = _follow_references(_find_references(contents), references)
+    references = {name: _find_schema_references(schema) for name, schema in schemas.items()}
+    sent = _collect_referenced_schema_names(_find_schema_references(contents), references)
     requests = [(operation.get("parameters"), operation.get("requestBody")) for operation in operations]
-    received = _follow_references(_find_references(requests) | (schemas.keys() - sent), references)
+    received = _collect_referenced_schema_names(_find_schema_references(requests) | (schemas.keys() - sent), references)
 
     tags = _find_union_tags([*(schemas[name] for name in sent), *(content.get("schema", {}) for content in contents)])
     opened = {name: open_schema(schemas[name], tags) for name in sorted(sent)}
     changed = {name for name in sent if opened[name] != schemas[name]}
-    copied = {name for name in sent & received if changed & _follow_references({name}, references)}
+    copied = {name for name in sent & received if changed & _collect_referenced_schema_names({name}, references)}
     for name, schema in opened.items():
-        schemas[name + RESPONSE_COPY_SUFFIX if name in copied else name] = _refer_to_copies(schema, copied)
+        schemas[name + RESPONSE_COPY_SUFFIX if name in copied else name] = _point_references_to_response_copies(
+            schema, copied
+        )
     for content in contents:
-        content["schema"] = _refer_to_copies(open_schema(content.get("schema", {}), tags), copied)
+        content["schema"] = _point_references_to_response_copies(open_schema(content.get("schema", {}), tags), copied)
     description["components"]["schemas"] = dict(sorted(schemas.items()))
 
 
-def _find_references(part: object) -> set[str]:
+def _find_schema_references(part: object) -> set[str]:
     return set(SCHEMA_REF_PATTERN.findall(json.dumps(part)))
 
 
-def _follow_references(names: set[str], references: dict[str, set[str]]) -> set[str]:
+def _collect_referenced_schema_names(names: set[str], references: dict[str, set[str]]) -> set[str]:
     """Return these schema names and the names of all schemas that they use, directly or not."""
     found: set[str] = set()
     while names:
@@ -65,7 +67,7 @@ def _find_union_tags(schemas: list[Schema]) -> frozenset[str]:
     return frozenset(tags)
 
 
-def _refer_to_copies(schema: Schema, copied: set[str]) -> Schema:
+def _point_references_to_response_copies(schema: Schema, copied: set[str]) -> Schema:
     def rename(match: re.Match[str]) -> str:
         return f'"{SCHEMA_REF_PREFIX}{match[1]}{RESPONSE_COPY_SUFFIX}"' if match[1] in copied else match[0]
 

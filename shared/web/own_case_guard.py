@@ -20,7 +20,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Forbidden, Refused
 
 ResultT = TypeVar("ResultT")
-UNGUARDED_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE, Role.SYSTEM, Role.OPERATOR, *AGENCY_ROLES)
+ROLES_ALLOWED_IN_OWN_CASE = (Role.APPLICANT, Role.REPRESENTATIVE, Role.SYSTEM, Role.OPERATOR, *AGENCY_ROLES)
 """The roles in which nobody takes an official step. The operator only erases the data of cases that have ended."""
 
 
@@ -46,19 +46,24 @@ class OwnCaseGuard:
         except Forbidden:
             raise
         except (Refused, ReadOnlySQLTransactionError):  # a dry run ends at its first write
-            await self._require_no_own_case(
-                work, [case for case in self._list_affected_cases(work) if not self._may_be_applicant(work, case)]
+            await self._require_official_not_party_to_cases(
+                work,
+                [
+                    case
+                    for case in self._list_affected_cases(work)
+                    if not self._may_caller_be_acting_as_applicant(work, case)
+                ],
             )
             raise
-        await self._require_no_own_case(work, self._list_affected_cases(work))
+        await self._require_official_not_party_to_cases(work, self._list_affected_cases(work))
         return result
 
-    async def _require_no_own_case(self, work: UnitOfWork, cases: list[Case]) -> None:
-        if work.actor.role not in UNGUARDED_ROLES:
+    async def _require_official_not_party_to_cases(self, work: UnitOfWork, cases: list[Case]) -> None:
+        if work.actor.role not in ROLES_ALLOWED_IN_OWN_CASE:
             for case in cases:
                 await require_caller_not_party_to_case(work, self.identity, case)
 
-    def _may_be_applicant(self, work: UnitOfWork, case: Case) -> bool:
+    def _may_caller_be_acting_as_applicant(self, work: UnitOfWork, case: Case) -> bool:
         """Return whether a handler that stopped early might have gone on to accept the caller as the applicant."""
         return self.is_open_to_applicants and can_act_for_applicant(case, self.identity.caller, work.now)
 

@@ -35,6 +35,6 @@ def _require_visible_text(text: str) -> str:
     return text
 
 
-REQUIRE_PRINTABLE = AfterValidator(require_printable_text)
+PRINTABLE_TEXT_VALIDATOR = AfterValidator(require_printable_text)
 VisibleText = Annotated[NonEmptyInputText, AfterValidator(_require_visible_text)]
-PrintedText = Annotated[VisibleText, REQUIRE_PRINTABLE]
+PrintedText = Annotated[VisibleText, PRINTABLE_TEXT_VALIDATOR]

@@ -16,18 +16,18 @@ from shared.kernel.store.security_log import SecurityEntryKind, write_security_e
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.refusal import Forbidden, Refused
 
-WINDOW_SECONDS = 600
-MAX_ENTRIES_PER_CALLER = 50
+LOG_QUOTA_WINDOW_SECONDS = 600
+MAX_LOG_ENTRIES_PER_CALLER = 50
 """The most refusals that one process records in one window for one account, or for one address without an account."""
-MAX_ANONYMOUS_ENTRIES = 500
+MAX_ANONYMOUS_LOG_ENTRIES = 500
 """The most refusals without an account that one process records in one window, from all addresses together."""
 TOKEN_ACCOUNT_SCOPE_KEY = "reglament.account"  # noqa: S105 - not a token
 """The key in the ASGI scope that holds the account of the request's token, once its signature is verified."""
-RECORDED_REFUSALS = (Forbidden, TokenInvalid, TokenRevoked)
+ACCESS_ERRORS_TO_LOG = (Forbidden, TokenInvalid, TokenRevoked)
 """A missing or expired token is routine and is not recorded. The login routes record their own failures."""
 
 
-class RefusalQuota:
+class DeniedAccessLogQuota:
     """Limits how many refusals of access one process writes to the security log in each time window, and drops repeats."""
 
     def __init__(self) -> None:
@@ -35,16 +35,18 @@ class RefusalQuota:
         self._seen: set[Hashable] = set()
         self._counts: Counter[Hashable] = Counter()
 
-    def choose_entry_kind(self, account: UUID | None, source: str | None, target: Hashable) -> SecurityEntryKind | None:
+    def choose_log_entry_kind(
+        self, account: UUID | None, source: str | None, target: Hashable
+    ) -> SecurityEntryKind | None:
         """Return the kind of security log entry to write for a refusal, or None to write nothing.
 
         The first refusal over a limit gets an entry that says that further ones are omitted.
         """
         if (now := monotonic()) >= self._window_end:
-            self._window_end, self._seen, self._counts = now + WINDOW_SECONDS, set(), Counter()
-        limits: dict[Hashable, int] = {(account, None if account else source): MAX_ENTRIES_PER_CALLER}
+            self._window_end, self._seen, self._counts = now + LOG_QUOTA_WINDOW_SECONDS, set(), Counter()
+        limits: dict[Hashable, int] = {(account, None if account else source): MAX_LOG_ENTRIES_PER_CALLER}
         if account is None:
-            limits["anonymous"] = MAX_ANONYMOUS_ENTRIES
+            limits["anonymous"] = MAX_ANONYMOUS_LOG_ENTRIES
         remaining = min(limit - self._counts[key] for key, limit in limits.items())
         if remaining < 0 or (account, source, target) in self._seen:
             return None
@@ -53,18 +55,18 @@ class RefusalQuota:
         return SecurityEntryKind.ACCESS_REFUSED if remaining else SecurityEntryKind.REFUSALS_OMITTED
 
 
-async def record_refusal(connection: HTTPConnection, refused: Refused) -> None:
+async def log_denied_access(connection: HTTPConnection, refused: Refused) -> None:
     """Write a security log entry if this error denies access. The refusal stands even if the database is unavailable.
 
     The entry has the route's template and the ids in its path, but never the URL, which may contain user input.
     """
     state, scope = connection.app.state, connection.scope
-    if not isinstance(refused, RECORDED_REFUSALS) or not hasattr(state, "node") or _is_optional_read(connection):
+    if not isinstance(refused, ACCESS_ERRORS_TO_LOG) or not hasattr(state, "node") or _is_optional_read(connection):
         return
     account, route = scope.get(TOKEN_ACCOUNT_SCOPE_KEY), getattr(scope.get("route"), "path", None)
     ids = _find_ids_in_path(connection)
     details = {"reason": refused.code(), "method": scope.get("method", "WEBSOCKET"), "route": route, **ids}
-    if kind := state.refusal_quota.choose_entry_kind(account, get_source_address(), tuple(details.items())):
+    if kind := state.refusal_quota.choose_log_entry_kind(account, get_source_address(), tuple(details.items())):
         subject = details.pop("account", None)
         with suppress(*TRANSIENT_ERRORS, ReadOnlySQLTransactionError):
             await write_security_entry(state.node.store.pool, kind, actor=account, subject=subject, **details)

@@ -19,7 +19,12 @@ from shared.telemetry.service import current_service, use_service_name
 from shared.telemetry.tracing import continue_trace
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 from shared.web.problem import build_problem_response
-from shared.web.request_span import KNOWN_HTTP_METHODS, add_addressed_application, describe_response, start_request_span
+from shared.web.request_span import (
+    KNOWN_HTTP_METHODS,
+    add_application_from_path_to_span,
+    add_route_and_status_to_span,
+    start_request_span,
+)
 
 
 class RequestContextMiddleware:
@@ -50,7 +55,7 @@ class RequestContextMiddleware:
             with _observe_request(scope, send, request_span):
                 await self._respond(scope, receive, send)
             if request_span.is_recording():
-                await add_addressed_application(request_span, scope, send.status)
+                await add_application_from_path_to_span(request_span, scope, send.status)
 
     async def _respond(self, scope: Scope, receive: Receive, send: "_StatusRecorder") -> None:
         try:
@@ -88,7 +93,7 @@ def _observe_request(scope: Scope, send: "_StatusRecorder", request_span: Span) 
             seconds
         )
         if request_span.is_recording():
-            describe_response(request_span, scope, send.status)
+            add_route_and_status_to_span(request_span, scope, send.status)
 
 
 class _StatusRecorder:

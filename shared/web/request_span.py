@@ -12,7 +12,7 @@ from starlette.types import Scope
 
 from shared.kernel.tracing import look_up_application_numbers
 from shared.telemetry.http_client import REDACTED
-from shared.telemetry.spans import add_application_numbers, mark_span_failed, start_span
+from shared.telemetry.spans import add_application_numbers_to_span, mark_span_failed, start_span
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 
 KNOWN_HTTP_METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
@@ -28,10 +28,10 @@ def start_request_span(scope: Scope) -> AbstractContextManager[Span]:
     return start_span(scope["method"] if is_known else "HTTP", attributes, SpanKind.SERVER)
 
 
-def describe_response(span: Span, scope: Scope, status: int | None) -> None:
+def add_route_and_status_to_span(span: Span, scope: Scope, status: int | None) -> None:
     """Give the span the request's route and the response's status. `status` is None if no response was sent."""
     route: str | None = getattr(scope.get("route"), "path", None)
-    path = (route or "/{unknown}").replace("{application}", get_application_in_path(scope) or REDACTED)
+    path = (route or "/{unknown}").replace("{application}", get_application_id_in_path(scope) or REDACTED)
     span.set_attribute("url.path", PATH_PARAMETER_PATTERN.sub(REDACTED, path))
     span.set_attribute("network.protocol.version", scope.get("http_version", "1.1"))
     if route:
@@ -43,20 +43,20 @@ def describe_response(span: Span, scope: Scope, status: int | None) -> None:
         mark_span_failed(span, str(status or "_OTHER"))
 
 
-async def add_addressed_application(span: Span, scope: Scope, status: int | None) -> None:
+async def add_application_from_path_to_span(span: Span, scope: Scope, status: int | None) -> None:
     """Give the span the number of the application in the request's path. Call it after the response was sent.
 
     The number is known if the process has read that application's events. Otherwise it is looked up once, unless the
     request failed, because the database may be the cause.
     """
-    if application := get_application_in_path(scope):
+    if application := get_application_id_in_path(scope):
         node = getattr(scope["app"].state, "node", None) if "app" in scope else None
         if node and status and status < 500:
             await look_up_application_numbers(node.store, [application])
-        add_application_numbers(span, [application])
+        add_application_numbers_to_span(span, [application])
 
 
-def get_application_in_path(scope: Scope) -> str | None:
+def get_application_id_in_path(scope: Scope) -> str | None:
     """Return the id of the application that the request's path names, or None."""
     application = scope.get("path_params", {}).get("application")
     try:

@@ -11,7 +11,7 @@ from shared.address import get_public_base_url
 from shared.contracts.schema_names import published_as
 from shared.eds.notary import SignatureVerifier
 from shared.eds.trust import EMPTY_TRUST_CONFIG
-from shared.identity.digests import derive_portal_key
+from shared.identity.digests import derive_portal_signing_key
 from shared.identity.source_address import SourceAddressMiddleware
 from shared.web.access import allow_anyone
 from shared.web.api_docs import build_api_docs_router
@@ -22,7 +22,7 @@ from shared.web.live_socket import WebSocketTimingSettings
 from shared.web.load_shedding import LoadSheddingMiddleware
 from shared.web.metrics import router as metrics
 from shared.web.openapi import customize_openapi
-from shared.web.refusal_log import RefusalQuota
+from shared.web.refusal_log import DeniedAccessLogQuota
 from shared.web.request_context import RequestContextMiddleware
 from shared.web.response_defaults import ResponseDefaultsMiddleware
 from shared.web.route_index import RouteIndex
@@ -63,14 +63,14 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
     app.state.public_key = public_key
     app.state.secret, app.state.notary = secret, SignatureVerifier(EMPTY_TRUST_CONFIG)
     app.state.readiness, app.state.sockets = _always_ready, WebSocketTimingSettings()
-    app.state.refusal_quota = RefusalQuota()
+    app.state.refusal_quota = DeniedAccessLogQuota()
     app.router.middleware_stack = RouteIndex(app.router)
     customize_openapi(app)
     add_exception_handlers(app)
     app.add_middleware(BodyLimitMiddleware, api=app)
     app.add_middleware(ResponseDefaultsMiddleware)
     app.add_middleware(OfficialClockHeaderMiddleware)
-    app.add_middleware(SourceAddressMiddleware, key=derive_portal_key(secret).encode())
+    app.add_middleware(SourceAddressMiddleware, key=derive_portal_signing_key(secret).encode())
     app.add_middleware(RequestContextMiddleware)
     app.add_middleware(LoadSheddingMiddleware)
     app.include_router(_build_health_check_router(prefix))

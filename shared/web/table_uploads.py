@@ -16,7 +16,7 @@ from shared.texts.pasted import normalize_pasted_text
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.problem import RequestFieldError, build_problem_response
 
-MAX_REPORTED_PROBLEMS = 1000
+MAX_REPORTED_TABLE_PROBLEMS = 1000
 """At most this many of a file's errors are listed in the response."""
 _CHUNK_BYTES = 1 << 20
 MAX_CONFIRMED_IINS_LENGTH = 100_000
@@ -50,8 +50,8 @@ def parse_confirmed_iins(text: str) -> set[str]:
     return {digits.zfill(12) for digits in re.findall("[0-9]+", normalize_pasted_text(text))}
 
 
-def build_table_remarks(checked: TableValidationResult, language: Language) -> list[str]:
-    return [column.localize(language) for column in checked.ignored_columns[:MAX_REPORTED_PROBLEMS]]
+def build_remarks_on_ignored_columns(checked: TableValidationResult, language: Language) -> list[str]:
+    return [column.localize(language) for column in checked.ignored_columns[:MAX_REPORTED_TABLE_PROBLEMS]]
 
 
 def build_spreadsheet_field_schema(template_url: str, progress_url: str | None = None) -> dict[str, Any]:
@@ -82,7 +82,7 @@ def build_cell_errors_response(
     language = choose_locale(request.headers.get("accept-language"))
     errors = [
         _build_spreadsheet_cell_error(problem, field, language)
-        for problem in table_error.checked.problems[:MAX_REPORTED_PROBLEMS]
+        for problem in table_error.checked.problems[:MAX_REPORTED_TABLE_PROBLEMS]
     ]
     return build_problem_response(request.scope, refused, errors=errors)
 

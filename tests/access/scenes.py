@@ -121,7 +121,7 @@ def _make_officials(installation: Installation, driver: ExampleCaseDriver) -> di
         clients[f"{name}@unrelated"] = make_client(installation, OFFICE_ROLES[name], stage.provider_code)
     act = stage.published.edition.act
     for place, unit in zip(("settlement", "other-settlement"), act.units, strict=False):
-        offices = {act.get_office_role_scope(office, unit) for office in act.offices}
+        offices = {act.get_role_scope_for_office(office, unit) for office in act.offices}
         local_offices = [office for office in offices if unit in office]
         for name in SETTLEMENT_ROLES:
             clients[f"{name}@{place}"] = make_client(installation, OFFICE_ROLES[name], *local_offices)

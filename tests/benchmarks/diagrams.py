@@ -7,7 +7,7 @@ from functools import partial
 
 from shared.diagrams.bpmn import render_bpmn
 from shared.diagrams.model import Diagram
-from shared.diagrams.pdf import render_annex_pdf
+from shared.diagrams.pdf import render_diagram_as_pdf_annex
 from shared.diagrams.sheet import render_svg_sheet
 from shared.diagrams.svg import render_svg
 from shared.texts.languages import LANGUAGES
@@ -18,7 +18,7 @@ RENDERERS: dict[str, Callable[[Diagram], object]] = {
     "SVG with its legend": render_svg_sheet,
     "SVG for a phone": partial(render_svg, narrow=True),
     "BPMN": render_bpmn,
-    "PDF": partial(render_annex_pdf, day=date(2019, 7, 25)),
+    "PDF": partial(render_diagram_as_pdf_annex, day=date(2019, 7, 25)),
 }
 
 

@@ -15,7 +15,7 @@ from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.intake import WithdrawalRequested
 from shared.documents.sample_scan import make_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.kernel.checks.signed_documents import find_missing_documents
+from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.web.access import find_routes_without_access_rule
 from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.commission.office import (
@@ -513,10 +513,10 @@ class TestContract:
             for number in (1, 2, 3)
         ]
         assert ([first.content, second.content], third.status_code) == (pages[:2], 404)
-        before, _ = await find_missing_documents(office.store, office.vault, "", 1000)
+        before, _ = await find_documents_with_missing_file(office.store, office.vault, "", 1000)
         lost = hashlib.sha256(pages[1]).hexdigest()
         await office.store.pool.execute("delete from documents where person = $1 and digest = $2", application, lost)
-        after, _ = await find_missing_documents(office.store, office.vault, "", 1000)
+        after, _ = await find_documents_with_missing_file(office.store, office.vault, "", 1000)
         assert [problem.subject for problem in after if problem not in before] == [f"contract:{application}"]
 
     async def test_scan_in_an_unknown_format_is_refused(self, office: CommissionDriver) -> None:

@@ -5,7 +5,7 @@ import httpx
 from shared.contracts.intake import ActPapersPublished, OfficialNamed
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.codes import derive_document_lookup_code
-from shared.documents.published import build_legal_act_event_key
+from shared.documents.published import build_subject_id_for_legal_act
 from tests.commission.office import (
     AGENCY,
     ASEL,
@@ -112,7 +112,7 @@ class TestActWithOwnTemplates:
             templates={"papers/contract.typ": template},
             requisites={PROVIDER: signing},
         )
-        await office.deliver_event("intake", build_legal_act_event_key(PROCEDURE.partition("/")[0]), own)
+        await office.deliver_event("intake", build_subject_id_for_legal_act(PROCEDURE.partition("/")[0]), own)
         application = await office.create_granted_application()
         pdf_text = extract_pdf_text((await office.get_ok(HEAD, f"/contracts/{application}/paper")).content)
         assert "ӨЗ ШАРТЫМЫЗ Гүлнар Омарова" in pdf_text

@@ -11,7 +11,7 @@ from pypdf import PdfReader
 
 from shared.documents import issuing
 from shared.documents.codes import derive_document_lookup_code
-from shared.kernel.checks.signed_documents import find_missing_documents
+from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from tests.commission.office import FARIDA, HEAD, MEMBERS, PREFIX, SECRET, CommissionDriver
 from tests.documents.pdf_text import extract_pdf_text
 
@@ -116,7 +116,7 @@ async def test_lost_document_is_reported_unless_its_applicant_was_erased(office,
     both = [sitting.first, sitting.second]
     await office.store.pool.execute("delete from documents where person = any($1::uuid[])", both)
     await office.vault.delete_key(sitting.second)
-    problems, _ = await find_missing_documents(office.store, office.vault, "", 1000)
+    problems, _ = await find_documents_with_missing_file(office.store, office.vault, "", 1000)
     lost = [problem.subject for problem in problems if sitting.id in problem.subject]
     assert lost == [f"protocol/{sitting.id}/{sitting.first}"]
 

@@ -123,7 +123,7 @@ def test_kafka_client(server: TlsServer, trusted: bool, tmp_path: Path) -> None:
 
 
 def test_revocation_client(server: TlsServer, trusted: bool) -> None:
-    assert can_connect(download._ssl_context.__wrapped__(), server) == trusted
+    assert can_connect(download._get_shared_ssl_context.__wrapped__(), server) == trusted
 
 
 async def test_mail_client(server: TlsServer, trusted: bool) -> None:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from itertools import combinations, pairwise, product
 
 from shared.diagrams.layout import Layout, Point, Rectangle
-from shared.diagrams.model import BOX_KINDS
+from shared.diagrams.model import BOX_NODE_KINDS
 
 
 @dataclass
@@ -19,7 +19,7 @@ class Picture:
 
 
 def describe_layout(layout: Layout) -> Picture:
-    texts = [(line, p.node.code if p.node.kind in BOX_KINDS else None) for p in layout.nodes for line in p.lines]
+    texts = [(line, p.node.code if p.node.kind in BOX_NODE_KINDS else None) for p in layout.nodes for line in p.lines]
     texts += [(line, None) for lane in layout.lanes for line in lane.lines]
     texts += [(p.label, None) for p in layout.edges if p.label]
     return Picture(

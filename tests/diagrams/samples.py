@@ -7,7 +7,7 @@ from random import Random
 from typing import Any
 
 from shared.diagrams.build import build_diagram, list_diagram_kinds
-from shared.diagrams.marks import MARK_STATES, Mark
+from shared.diagrams.marks import NODE_MARK_STATES, Mark
 from shared.diagrams.model import Diagram
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import load_all_editions
@@ -35,7 +35,7 @@ def build_all_diagrams(language: Language) -> dict[str, Diagram]:
 def mark_every_node(diagram: Diagram) -> dict[str, Mark]:
     codes = [node.code for node in diagram.nodes if node.steps or node.code.startswith("end_")]
     notes = ("25.11.2019", "12 waiting · median 2.5 days")
-    return {code: Mark(state, notes) for code, state in zip(codes, cycle(MARK_STATES))}
+    return {code: Mark(state, notes) for code, state in zip(codes, cycle(NODE_MARK_STATES))}
 
 
 def dump_edition(edition: RegulationEdition) -> dict[str, Any]:

@@ -8,10 +8,10 @@ import pytest
 
 from shared.diagrams.build import build_diagram, list_diagram_kinds
 from shared.diagrams.flow import FlowBuilder
-from shared.diagrams.legend import build_mark_legend, build_symbol_legend
-from shared.diagrams.marks import Mark, select_mark
+from shared.diagrams.legend import build_legend_of_step_states, build_symbol_legend
+from shared.diagrams.marks import Mark, select_most_important_node_mark
 from shared.diagrams.model import Diagram, DiagramKind, Edge, Node
-from shared.diagrams.outline import build_outline
+from shared.diagrams.outline import build_text_outline_of_diagram
 from shared.procedure.act import RegulationEdition
 from shared.procedure.kinds import STEP_KINDS
 from shared.procedure.paths import OutcomesByStepCode, are_preconditions_met, walk_procedure_paths
@@ -113,7 +113,7 @@ def test_contradictions_are_marked_where_they_occur_with_both_readings() -> None
 
 
 def test_contradictions_of_the_whole_procedure_are_marked_at_its_start() -> None:
-    assert "Contradictions in the text: 5–8" in build_outline(draw(GRANT))[0].facts
+    assert "Contradictions in the text: 5–8" in build_text_outline_of_diagram(draw(GRANT))[0].facts
 
 
 def test_every_outcome_and_system_that_a_procedure_can_name_has_words() -> None:
@@ -140,9 +140,11 @@ def test_interaction_uses_the_numbers_of_the_text() -> None:
 
 def test_a_box_shows_the_most_important_mark_of_its_steps() -> None:
     box = get_node(draw(GRANT), "sit")
-    assert select_mark(box, {"sit": Mark("done"), "decide": Mark("overdue")}).state == "overdue"
-    assert select_mark(box, {"sit": Mark("done", ("1 May",)), "decide": Mark("done", ("2 May",))}).notes == ("2 May",)
-    assert select_mark(box, {"check": Mark("done")}) == Mark()
+    assert select_most_important_node_mark(box, {"sit": Mark("done"), "decide": Mark("overdue")}).state == "overdue"
+    assert select_most_important_node_mark(
+        box, {"sit": Mark("done", ("1 May",)), "decide": Mark("done", ("2 May",))}
+    ).notes == ("2 May",)
+    assert select_most_important_node_mark(box, {"check": Mark("done")}) == Mark()
 
 
 def test_legends_hold_only_what_is_drawn() -> None:
@@ -150,11 +152,11 @@ def test_legends_hold_only_what_is_drawn() -> None:
     symbols = [entry.code for entry in build_symbol_legend(diagram)]
     assert symbols == ["start", "action", "decision", "end", "refusal", "transition", "time-limit"]
     marks = {"check": Mark("overdue"), "register": Mark("done"), "no-such-step": Mark("added")}
-    assert [entry.title for entry in build_mark_legend(diagram, marks)] == ["Done", "Overdue"]
+    assert [entry.title for entry in build_legend_of_step_states(diagram, marks)] == ["Done", "Overdue"]
 
 
 def test_the_list_says_what_the_picture_shows() -> None:
-    items = build_outline(draw(GRANT), {"check": Mark("overdue", ("due on 27 November",))})
+    items = build_text_outline_of_diagram(draw(GRANT), {"check": Mark("overdue", ("due on 27 November",))})
     assert [(item.title, *item.facts) for item in items[2:5]] == [
         (
             *("2. Checking the documents", "Overdue", "due on 27 November", "The applicant is told the outcome"),

@@ -17,9 +17,9 @@ from reglament.cli import app
 from shared.diagrams.bpmn import render_bpmn
 from shared.diagrams.build import build_diagram
 from shared.diagrams.layout import lay_out_diagram
-from shared.diagrams.marks import MARK_STATES
+from shared.diagrams.marks import NODE_MARK_STATES
 from shared.diagrams.model import DIAGRAM_KINDS, Diagram, DiagramKind, Edge, Lane, Node
-from shared.diagrams.pdf import render_annex_pdf
+from shared.diagrams.pdf import render_diagram_as_pdf_annex
 from shared.diagrams.shapes import ICONS
 from shared.diagrams.sheet import render_svg_sheet
 from shared.diagrams.svg import render_svg
@@ -67,8 +67,10 @@ def test_every_state_has_its_own_icon_and_word() -> None:
     diagram = build_diagram(get_editions()[GRANT], "directory", "en")
     svg = fromstring(render_svg(diagram, mark_every_node(diagram)))
     groups = {group.attrib["data-state"]: group for group in svg.findall("{*}g[@data-state]")}
-    assert len({groups[state].findall("{*}text[@font-weight]")[-1].text for state in MARK_STATES}) == len(MARK_STATES)
-    assert len({ICONS[state][2] for state in MARK_STATES}) == len(MARK_STATES)
+    assert len({groups[state].findall("{*}text[@font-weight]")[-1].text for state in NODE_MARK_STATES}) == len(
+        NODE_MARK_STATES
+    )
+    assert len({ICONS[state][2] for state in NODE_MARK_STATES}) == len(NODE_MARK_STATES)
 
 
 def test_an_operators_text_stays_text() -> None:
@@ -76,13 +78,15 @@ def test_an_operators_text_stays_text() -> None:
     for svg in (render_svg(diagram, narrow=True), render_svg_sheet(diagram)):
         assert shown in [text.text for text in fromstring(svg).findall(".//{*}text")]
     assert {lane.get("name") for lane in fromstring(render_bpmn(diagram)).findall(".//{*}lane")} == {shown}
-    assert '<b>&amp;"]]> #panic() $x$ [U+FFFE][U+1F680 ROCKET]' in read_pages(render_annex_pdf(diagram, DAY))[0]
+    assert (
+        '<b>&amp;"]]> #panic() $x$ [U+FFFE][U+1F680 ROCKET]' in read_pages(render_diagram_as_pdf_annex(diagram, DAY))[0]
+    )
 
 
 def test_letters_of_two_glyphs_are_printed_without_their_marks() -> None:
     diagram = build_diagram(get_editions()["sozak-2015/memorial-days"], "directory", "ru")
     lanes = tuple(replace(lane, title="Догово\N{COMBINING ACUTE ACCENT}ры ṣй") for lane in diagram.lanes)
-    assert "Договоры sй" in read_pages(render_annex_pdf(replace(diagram, lanes=lanes), DAY))[0]
+    assert "Договоры sй" in read_pages(render_diagram_as_pdf_annex(replace(diagram, lanes=lanes), DAY))[0]
 
 
 @pytest.mark.parametrize("kind", DIAGRAM_KINDS)
@@ -119,7 +123,7 @@ def test_a_large_diagram_continues_on_further_pages_and_loses_nothing(lanes: int
         nodes=nodes,
         edges=tuple(Edge(f"n{i}", f"n{i + 1}") for i in range(69)),
     )
-    pages = read_pages(render_annex_pdf(diagram, DAY))
+    pages = read_pages(render_diagram_as_pdf_annex(diagram, DAY))
     assert len(pages) > 2
     assert [" ".join(pages).count(node.title) for node in nodes] == [1] * len(nodes)
 
@@ -128,7 +132,7 @@ def test_a_large_diagram_continues_on_further_pages_and_loses_nothing(lanes: int
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_bundled_annex_fits_on_two_pages_of_a4(language: Language) -> None:
     for name, diagram in build_all_diagrams(language).items():
-        pages = PdfReader(BytesIO(render_annex_pdf(diagram, DAY))).pages
+        pages = PdfReader(BytesIO(render_diagram_as_pdf_annex(diagram, DAY))).pages
         assert len(pages) <= 2, name
         assert {(round(page.mediabox.width), round(page.mediabox.height)) for page in pages} == {(595, 842)}, name
 

@@ -6,15 +6,15 @@ from pathlib import Path
 import pytest
 
 from shared.diagrams.build import build_diagram
-from shared.diagrams.layout import NARROW_WIDTH_PX, WIDE_WIDTH_PX, Rectangle, lay_out_diagram
+from shared.diagrams.layout import NARROW_LAYOUT_WIDTH_PX, WIDE_LAYOUT_WIDTH_PX, Rectangle, lay_out_diagram
 from shared.diagrams.model import DIAGRAM_KINDS
-from shared.diagrams.text import HEADING, TITLE, measure_text, wrap_text
+from shared.diagrams.text import HEADING_STYLE, TITLE_STYLE, measure_text, wrap_text
 from shared.texts.languages import Language
 from tests.diagrams.geometry import Picture, count_crossings, describe_layout, find_faults
 from tests.diagrams.samples import GRANT, build_all_diagrams, generate_edition, get_editions, mark_every_node
 
 EXHAUSTIVE = pytest.mark.exhaustive
-WIDTHS = (WIDE_WIDTH_PX, NARROW_WIDTH_PX)
+WIDTHS = (WIDE_LAYOUT_WIDTH_PX, NARROW_LAYOUT_WIDTH_PX)
 
 
 @pytest.mark.parametrize("language", ["kk", pytest.param("ru", marks=EXHAUSTIVE), pytest.param("en", marks=EXHAUSTIVE)])
@@ -25,7 +25,7 @@ def test_bundled_diagrams_are_clean(language: Language, is_marked: bool, width: 
         layout = lay_out_diagram(diagram, mark_every_node(diagram) if is_marked else None, width)
         picture = describe_layout(layout)
         assert (name, find_faults(picture), count_crossings(picture)) == (name, [], 0)
-        assert layout.width == NARROW_WIDTH_PX if width == NARROW_WIDTH_PX else layout.width < 1100
+        assert layout.width == NARROW_LAYOUT_WIDTH_PX if width == NARROW_LAYOUT_WIDTH_PX else layout.width < 1100
         labels = [placed.label for placed in layout.edges if placed.label]
         assert not any(t.x < lane.bounds.x < t.x + t.width for t in labels for lane in layout.lanes), name
         for placed in layout.nodes:
@@ -56,13 +56,13 @@ def test_a_word_wider_than_any_box_is_cut_and_nothing_is_lost(width: int) -> Non
 
 
 def test_text_is_measured_with_the_widths_of_noto_sans() -> None:
-    assert measure_text("Hi", TITLE) == pytest.approx(13 * (0.741 + 0.258))
-    assert measure_text("Hi", HEADING) > measure_text("Hi", TITLE)
+    assert measure_text("Hi", TITLE_STYLE) == pytest.approx(13 * (0.741 + 0.258))
+    assert measure_text("Hi", HEADING_STYLE) > measure_text("Hi", TITLE_STYLE)
 
 
 def test_numbers_and_paragraph_signs_stay_with_their_words() -> None:
     text = "срок 10 дней по приложению 2, §5.1"
-    assert wrap_text(text, TITLE, measure_text("приложению 2, §5.1", TITLE)) == [
+    assert wrap_text(text, TITLE_STYLE, measure_text("приложению 2, §5.1", TITLE_STYLE)) == [
         "срок 10 дней по",
         "приложению 2, §5.1",
     ]
@@ -82,4 +82,4 @@ def test_the_check_reports_each_kind_of_fault() -> None:
 
 
 def test_an_actions_number_stays_with_its_first_word() -> None:
-    assert wrap_text("Шаг 3. Проверка", TITLE, measure_text("3. Проверка", TITLE)) == ["Шаг", "3. Проверка"]
+    assert wrap_text("Шаг 3. Проверка", TITLE_STYLE, measure_text("3. Проверка", TITLE_STYLE)) == ["Шаг", "3. Проверка"]

@@ -16,7 +16,7 @@ ENDLESS_TEMPLATE = "#for a in range(5000) { for b in range(5000) { for c in rang
 
 def test_endless_template_is_stopped_and_the_next_document_is_rendered(monkeypatch: pytest.MonkeyPatch) -> None:
     with monkeypatch.context() as patch:
-        patch.setattr(compiler_processes, "BASE_CPU_SECONDS", 0.01)
+        patch.setattr(compiler_processes, "BASE_CPU_LIMIT_SECONDS", 0.01)
         with pytest.raises(DocumentExceededLimits):
             render_pdf(replace(RECEIPT, templates={"papers/receipt.typ": ENDLESS_TEMPLATE}))
     assert render_pdf(RECEIPT) == render_sample_pdf(RECEIPT)

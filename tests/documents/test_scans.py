@@ -8,7 +8,7 @@ import pytest
 from pypdf import PdfWriter
 from pypdf.generic import DecodedStreamObject
 
-from shared.documents.pdf_checks import is_pdf_cut_off, report_pdf_verdicts
+from shared.documents.pdf_checks import check_pdf_and_send_verdicts, is_pdf_cut_off
 from shared.documents.sample_scan import make_scan_pdf
 from shared.documents.scans import require_readable_scan
 from shared.refusal import Refused
@@ -140,7 +140,7 @@ VERDICT_BY_PDF = {
 @pytest.mark.parametrize("name", VERDICT_BY_PDF)
 def test_pdf_is_damaged_only_if_a_viewer_cannot_repair_it(name: str) -> None:
     content, expected = VERDICT_BY_PDF[name]
-    report_pdf_verdicts(content, (verdicts := []).append)
+    check_pdf_and_send_verdicts(content, (verdicts := []).append)
     assert verdicts[-1] == expected
 
 

@@ -14,7 +14,7 @@ from services.intake.lint.signs import find_unprintable_characters_in_act
 from shared.documents.fonts import find_unprintable_characters
 from shared.documents.rendering import render_sample_pdf
 from shared.documents.samples import build_sample_document
-from shared.texts.pasted_signs import EQUIVALENT_BY_SIGN
+from shared.texts.pasted_signs import PRINTABLE_EQUIVALENT_BY_CHARACTER
 from shared.texts.texts import render_problem_text
 from tests.documents.pdf_text import extract_pdf_text
 from tests.documents.test_rendering import EDITION
@@ -30,8 +30,11 @@ def test_pasted_signs_are_printed():
 
 
 def test_every_equivalent_of_a_pasted_sign_is_in_a_font():
-    equivalents = set(EQUIVALENT_BY_SIGN.values())
-    assert (find_unprintable_characters("".join(equivalents)), equivalents & EQUIVALENT_BY_SIGN.keys()) == ([], set())
+    equivalents = set(PRINTABLE_EQUIVALENT_BY_CHARACTER.values())
+    assert (
+        find_unprintable_characters("".join(equivalents)),
+        equivalents & PRINTABLE_EQUIVALENT_BY_CHARACTER.keys(),
+    ) == ([], set())
 
 
 @pytest.mark.parametrize(

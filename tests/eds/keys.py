@@ -19,7 +19,7 @@ from reglament.demo.certificates import (
     append_signature,
     create_root_certificate_authority,
 )
-from shared.eds.der import SEQUENCE_TAG, encode_der, get_original_bytes
+from shared.eds.der import SEQUENCE_TAG, encode_der, get_original_der_bytes
 from shared.eds.revocation_list_sources import RevocationListSource, RevocationListSources
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
@@ -110,7 +110,7 @@ def build_revocation_list(
         SEQUENCE_TAG,
         core.Integer(1).dump(),
         algos.SignedDigestAlgorithm({"algorithm": issuer.key.signing}).dump(),
-        get_original_bytes(issuer.certificate.parsed_certificate.subject),
+        get_original_der_bytes(issuer.certificate.parsed_certificate.subject),
         *(core.UTCTime(at).dump() for at in term),
         encode_der(SEQUENCE_TAG, encoded_entries) if encoded_entries else b"",
         encode_der(0xA0, all_extensions.dump()),

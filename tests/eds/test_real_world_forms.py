@@ -13,7 +13,7 @@ from asn1crypto import core, ocsp
 from reglament.demo.certificates import CertificateWithKey, GostKey, append_signature
 from shared.eds import gost
 from shared.eds.certificates import Certificate
-from shared.eds.der import SEQUENCE_TAG, encode_der, get_original_bytes
+from shared.eds.der import SEQUENCE_TAG, encode_der, get_original_der_bytes
 from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.refusals import (
     CertificateRevocationStatusUnknown,
@@ -86,9 +86,9 @@ def test_certificates_of_all_lengths_verify(kind: str) -> None:
 def test_responder_with_an_empty_no_check_extension_is_understood() -> None:
     responder = AUTHORITY.issue_service("ocsp_signing")
     body = responder.certificate.parsed_certificate["tbs_certificate"]
-    first = get_original_bytes(body["extensions"][0])
+    first = get_original_der_bytes(body["extensions"][0])
     no_check = encode_der(SEQUENCE_TAG, core.ObjectIdentifier("1.3.6.1.5.5.7.48.1.5").dump(), b"\x04\0")
-    changed = append_signature(replace_encoded_value(get_original_bytes(body), first, no_check + first), ROOT.key)
+    changed = append_signature(replace_encoded_value(get_original_der_bytes(body), first, no_check + first), ROOT.key)
     check_response(replace(responder, certificate=Certificate(changed)).build_ocsp_response(REQUEST, NOW, OCSP_GOOD))
 
 
@@ -147,7 +147,7 @@ def test_revoked_counts_even_if_the_clocks_differ() -> None:
 
 def test_two_signers_have_their_own_refusal() -> None:
     signature = PERSON.sign(TEXT, NOW)
-    signer = get_original_bytes(SignedData.parse_der(signature).signer_info)
+    signer = get_original_der_bytes(SignedData.parse_der(signature).signer_info)
     with pytest.raises(SignatureHasSeveralSigners):
         verify(replace_encoded_value(signature, signer, signer * 2))
 
@@ -174,7 +174,7 @@ def test_declared_content_type_must_be_the_signed_one() -> None:
 def test_overlong_oid_is_refused_before_it_is_parsed() -> None:
     """The fuzzer found that one takes seconds. Here it stands where nothing else would refuse it."""
     signature = PERSON.sign(TEXT, NOW)
-    algorithms = get_original_bytes(SignedData.parse_der(signature).body["digest_algorithms"])
+    algorithms = get_original_der_bytes(SignedData.parse_der(signature).body["digest_algorithms"])
     long_oid = encode_der(0x31, encode_der(SEQUENCE_TAG, encode_der(0x06, b"\x81" * 60_000, b"\1")))
     with pytest.raises(SignatureDoesNotMatchText):
         verify(replace_encoded_value(signature, algorithms, long_oid))
@@ -212,7 +212,9 @@ class TestTimeStamp:
 def test_certificate_file_with_a_malformed_extension_is_refused_when_it_is_read() -> None:
     """The malformed extension comes last, where reading the holder and the constraints does not reach it."""
     certificate = AUTHORITY.issue_service("ocsp_signing").certificate
-    _, key_usage, purposes = map(get_original_bytes, certificate.parsed_certificate["tbs_certificate"]["extensions"])
+    _, key_usage, purposes = map(
+        get_original_der_bytes, certificate.parsed_certificate["tbs_certificate"]["extensions"]
+    )
     with_constructed_oid = key_usage[:2] + b"\x26" + key_usage[3:]
     reordered = certificate.der.replace(key_usage + purposes, purposes + key_usage)
     assert Certificate.parse_certificate_file(reordered) == [Certificate(reordered)]

@@ -130,7 +130,7 @@ async def test_signature_does_not_wait_for_the_list_of_another_issuer(
 ) -> None:
     [source] = sources = write_list_sources(tmp_path, ROOT, base())
     await source.refresh()
-    monkeypatch.setattr(source, "_load", asyncio.Event().wait)
+    monkeypatch.setattr(source, "_load_revocation_list", asyncio.Event().wait)
     monkeypatch.setattr(asyncio, "wait", lambda *_, **__: pytest.fail("waited"))
     assert await revocation_list_sources.load_revocation_lists([sources], PERSON.certificate) == []
     source.refresh().cancel()

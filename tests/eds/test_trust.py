@@ -107,6 +107,6 @@ def test_invalid_trust_file_is_reported_with_the_cause(
 
 def test_only_the_production_roots_count_as_production(monkeypatch: pytest.MonkeyPatch) -> None:
     known, other = FakeAuthority("gost").root.certificate, FakeAuthority("gost", "another").root.certificate
-    monkeypatch.setattr(trust, "PRODUCTION_ROOT_DIGESTS", {hashlib.sha256(known.der).hexdigest()})
+    monkeypatch.setattr(trust, "PRODUCTION_ROOT_CERTIFICATE_DIGESTS", {hashlib.sha256(known.der).hexdigest()})
     configs = [replace(EMPTY_TRUST_CONFIG, roots=roots) for roots in ((known,), (known, other), ())]
     assert [config.trusts_only_production_roots for config in configs] == [True, False, False]

@@ -24,7 +24,11 @@ from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.notary import SignatureVerifier
 from shared.eds.refusals import CertificateRevoked
-from shared.eds.revocation_list_archive import ARCHIVE_OWNER, find_unconfirmed_signatures, load_archived_revocation_list
+from shared.eds.revocation_list_archive import (
+    OWNER_ID_OF_ARCHIVED_LISTS,
+    find_signatures_with_lost_revocation_list,
+    load_archived_revocation_list,
+)
 from shared.eds.trust import SignatureTrustConfig, raise_ocsp_unavailable
 from shared.kernel.store.documents import delete_documents
 from tests.documents.pdf_text import extract_pdf_text
@@ -377,9 +381,9 @@ class TestFilingWhileOcspIsUnavailable:
         check = ["paper", "check", str(tmp_path / "a.pdf")]
         assert (f"reglament eds crl {digest}" in CliRunner().invoke(cli_app, check).output) == is_large
         assert "not revoked on" in CliRunner().invoke(cli_app, [*check, "--crl", str(tmp_path / "0.crl")]).output
-        assert await find_unconfirmed_signatures(node.store.pool, node.vault, "") == ([], None)
-        await delete_documents(node.store.pool, ARCHIVE_OWNER)
-        assert len((await find_unconfirmed_signatures(node.store.pool, node.vault, ""))[0]) == is_large
+        assert await find_signatures_with_lost_revocation_list(node.store.pool, node.vault, "") == ([], None)
+        await delete_documents(node.store.pool, OWNER_ID_OF_ARCHIVED_LISTS)
+        assert len((await find_signatures_with_lost_revocation_list(node.store.pool, node.vault, ""))[0]) == is_large
 
     async def test_pending_submission_is_returned_if_the_certificate_was_revoked(
         self, pending_applicant: OnlineApplicant

@@ -13,7 +13,7 @@ from services.intake.act.values.changes import apply_values, drop_notes_on_origi
 from services.intake.act.values.commands import ProcedureValues
 from services.intake.act.values.current import read_procedure_values
 from services.intake.act.yaml_files import update_yaml_text
-from shared.documents.published import load_document_settings
+from shared.documents.published import load_act_document_settings
 from shared.identity.roles import Role
 from shared.procedure.editions import PublishedEdition
 from shared.texts.strict_yaml import load_yaml
@@ -188,7 +188,7 @@ class TestAmending:
         complaints = {"to": {"kk": "Әкімдік", "ru": "Акимат", "en": "Akimat"}, "address": "Тобыл 2"}
         values = {"requisites": {"provider": {"bin": BIN}, "complaints": complaints}}
         assert (await post(counter, "tobyl-2021/startups/amendments", {"values": values})).status_code == 200
-        settings = await load_document_settings(await counter.node.begin_unit_of_work(), "tobyl-2021")
+        settings = await load_act_document_settings(await counter.node.begin_unit_of_work(), "tobyl-2021")
         assert settings.requisites[provider]["complaints"].model_dump(exclude_none=True) == complaints
         details = settings.requisites[provider]["provider"]
         assert (details.bin, details.address, "papers/extract.typ" in settings.templates) == (BIN, "Тобыл 1", True)

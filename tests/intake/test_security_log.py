@@ -76,7 +76,7 @@ async def test_refused_command_leaves_no_entry_of_a_grant(counter: IntakeClient)
 
 
 async def test_refusals_of_one_account_are_recorded_up_to_a_limit(counter: IntakeClient, monkeypatch) -> None:
-    monkeypatch.setattr(refusal_log, "MAX_ENTRIES_PER_CALLER", 2)
+    monkeypatch.setattr(refusal_log, "MAX_LOG_ENTRIES_PER_CALLER", 2)
     forged_marker = {"Reglament-Optional": "127.0.0.1 0"}
     first, second = (counter.auth_headers(Role.EXECUTOR, account=uuid4()) | forged_marker for _ in range(2))
     for headers in (first, first, first, first, first, second):
@@ -86,10 +86,10 @@ async def test_refusals_of_one_account_are_recorded_up_to_a_limit(counter: Intak
 
 
 def test_anonymous_refusals_from_many_addresses_share_a_limit() -> None:
-    quota = refusal_log.RefusalQuota()
-    recorded = [quota.choose_entry_kind(None, f"2001:db8::{n:x}", "a route") for n in range(2000)]
-    assert len([*filter(None, recorded)]) == refusal_log.MAX_ANONYMOUS_ENTRIES + 1
-    assert quota.choose_entry_kind(uuid4(), "2001:db8::1", "a route") == SecurityEntryKind.ACCESS_REFUSED
+    quota = refusal_log.DeniedAccessLogQuota()
+    recorded = [quota.choose_log_entry_kind(None, f"2001:db8::{n:x}", "a route") for n in range(2000)]
+    assert len([*filter(None, recorded)]) == refusal_log.MAX_ANONYMOUS_LOG_ENTRIES + 1
+    assert quota.choose_log_entry_kind(uuid4(), "2001:db8::1", "a route") == SecurityEntryKind.ACCESS_REFUSED
 
 
 def test_every_kind_and_way_has_a_title_and_every_kind_a_filter() -> None:

@@ -9,7 +9,7 @@ from reglament.client.client import Answered
 from shared.case.payment_orders import find_payment_order_of_case
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, parse_edition
-from shared.procedure.playability import check_procedure_is_playable
+from shared.procedure.playability import check_cases_can_be_completed
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.competitions import Call
 from tests.journeys.conftest import EMBEDDED_ONLY
@@ -149,7 +149,7 @@ def build_lots(name: str) -> PublishedEdition:
     for call in procedure["calls"]["announced"]:
         del call["tenge"]
     published = parse_edition(canonical(edition))
-    assert check_procedure_is_playable(published.edition.procedure) == []
+    assert check_cases_can_be_completed(published.edition.procedure) == []
     return published
 
 

@@ -17,7 +17,7 @@ from services.notification.settings import MailSettings
 from shared.case.complaint_period import find_contestable_decision
 from shared.contracts.intake import ActPapersPublished
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
-from shared.documents.published import build_legal_act_event_key
+from shared.documents.published import build_subject_id_for_legal_act
 from shared.documents.templates import BUILT_IN_TEMPLATES_DIR
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.procedure.editions import PublishedEdition
@@ -35,7 +35,10 @@ NOTICE = {"do": "notify", "at": "2026-03-12 10:00"}
 
 
 async def publish_papers(work: UnitOfWork, published: PublishedEdition, templates: dict[str, str]) -> str:
-    provider, subject = published.edition.procedure.provider.code, build_legal_act_event_key(published.edition.act.code)
+    provider, subject = (
+        published.edition.procedure.provider.code,
+        build_subject_id_for_legal_act(published.edition.act.code),
+    )
     owner, text = derive_provider_encryption_key_id(provider), json.dumps({"complaints": {"to": HIGHER_BODY}})
     await work.prepare_to_record_events(subject)
     await work.load_person_keys([owner])
@@ -52,7 +55,7 @@ async def play_hardship(
     case = await prepare_case(installation, build_hardship(name), (*HARDSHIP_ACTS, *acts))
     publish = partial(publish_papers, published=build_hardship(name), templates=templates or {})
     await installation.system.nodes["intake"].execute_command(publish, SYSTEM_ACTOR)
-    await installation.wait_until_consistent(build_legal_act_event_key(f"sozak-{name}"))
+    await installation.wait_until_consistent(build_subject_id_for_legal_act(f"sozak-{name}"))
     await case.play_all_actions()
     await installation.wait_until_consistent(case.application)
     return case

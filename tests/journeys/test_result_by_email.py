@@ -75,7 +75,7 @@ async def download(reader: Client, path: str) -> bytes:
 async def test_refusal_is_attached_as_it_is_downloaded(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(result_copies, "PART_BYTES", 9000)
+    monkeypatch.setattr(result_copies, "MAX_FILE_BYTES_PER_EVENT", 9000)
     filing = await create_registered_application(installation)
     await installation.wait_until_consistent(filing.id)
     await installation.send_ok(filing.applicant, build_path(filing.id), {})

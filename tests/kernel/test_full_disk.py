@@ -24,7 +24,7 @@ from shared.kernel import full_disk
 from shared.kernel import node as nodes
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import ServiceNode
-from shared.kernel.postgres.pool import find_cause
+from shared.kernel.postgres.pool import find_error_in_cause_chain
 from shared.kernel.runtime import disk_space
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
@@ -111,7 +111,7 @@ async def test_full_database_disk_is_named_by_every_process_until_there_is_room(
             assert refusal["title"] == "The server's disk is full"
             await eventually(lambda: has_problems(other, {"database-disk": "DiskFull"}))
             with pytest.raises(asyncpg.DiskFullError):
-                await writer.database_disk._try_writing()
+                await writer.database_disk._try_test_write_to_database()
             assert (await gateway.find_unready_services())["intake.database-disk"] == "DiskFull"
             assert read_gauge("archive-database") == 1
         await eventually(lambda: has_problems(writer, {}))
@@ -125,7 +125,9 @@ async def test_readiness_returns_after_a_test_write_failed_unexpectedly(
 ) -> None:
     node = ServiceNode(build_loan_service(), store, vault, FixedClock())
     monkeypatch.setattr(full_disk, "RECHECK_INTERVAL_SECONDS", 0.01)
-    monkeypatch.setattr(node.database_disk, "_try_writing", AsyncMock(side_effect=[asyncpg.InternalServerError, None]))
+    monkeypatch.setattr(
+        node.database_disk, "_try_test_write_to_database", AsyncMock(side_effect=[asyncpg.InternalServerError, None])
+    )
     store.pool.disk_full_signal.set()
     node.start_background_loops({})
     try:
@@ -141,14 +143,14 @@ async def test_full_home_disk_is_named_once_on_the_terminal_and_clears(
     capfd: pytest.CaptureFixture[str],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    node, disk = ServiceNode(build_loan_service(), store, vault, FixedClock()), disk_space.HomeDisk()
-    monkeypatch.setattr(nodes, "HOME_DISK", disk)
+    node, disk = ServiceNode(build_loan_service(), store, vault, FixedClock()), disk_space.HomeDiskMonitor()
+    monkeypatch.setattr(nodes, "HOME_DISK_MONITOR", disk)
     log_to_file(log_file)
     disk.watch(log_file.parent)
     for required_bytes, problems in ((2**70, {"disk": "DiskFull"}), (0, {})):
         monkeypatch.setattr(disk_space, "MIN_FREE_BYTES", required_bytes)
-        disk.report_change()
-        disk.report_change()
+        disk.alert_if_disk_state_changed()
+        disk.alert_if_disk_state_changed()
         assert (await node.check_readiness(), read_gauge("home")) == (problems, len(problems))
     full, free = capfd.readouterr().err.splitlines()
     assert f"The disk of {log_file.parent} is full" in full
@@ -185,4 +187,4 @@ async def test_lines_that_do_not_fit_go_to_the_terminal_and_the_log_says_so_late
 def test_search_for_a_full_disk_ends_among_errors_that_caused_each_other() -> None:
     first, second = ValueError(), KeyError()
     first.__context__, second.__cause__ = second, first
-    assert find_cause(first, asyncpg.DiskFullError) is None
+    assert find_error_in_cause_chain(first, asyncpg.DiskFullError) is None

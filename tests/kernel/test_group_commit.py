@@ -39,7 +39,7 @@ class FakeStore:
 def unlimited_commit_wait(monkeypatch):
     """Make a waiting commit keep waiting, however slow the machine is."""
     monkeypatch.setattr(group_commit, "MAX_WAIT_SECONDS", 2 * TEST_TIMEOUT_SECONDS)
-    monkeypatch.setattr(group_commit, "SLOW_COMMAND_SECONDS", 2 * TEST_TIMEOUT_SECONDS)
+    monkeypatch.setattr(group_commit, "SLOW_COMMAND_THRESHOLD_SECONDS", 2 * TEST_TIMEOUT_SECONDS)
 
 
 @pytest.mark.usefixtures("unlimited_commit_wait")
@@ -56,7 +56,7 @@ class TestGroupCommitWaiting:
         assert [type(item) for item in results] == [type(None), ValueError, type(None), type(None)]
 
     async def test_slow_commands_are_not_waited_for(self, monkeypatch):
-        monkeypatch.setattr(group_commit, "SLOW_COMMAND_SECONDS", 0)
+        monkeypatch.setattr(group_commit, "SLOW_COMMAND_THRESHOLD_SECONDS", 0)
         assert await FakeStore(running_count=100).write_in_sequence("a") == [None]
 
     async def test_a_command_that_is_refused_is_waited_for_no_longer(self, store, vault):

@@ -49,9 +49,9 @@ async def dsn(database: ScratchDatabase, proxy: PostgresProxy, monkeypatch: pyte
     """Yield the address of the database behind the proxy. The watchdog is a fast one, and no timeout can help it."""
     monkeypatch.setattr(watchdog, "_WATCHDOG_BY_LOOP", {})
     monkeypatch.setattr(watchdog, "CHECK_INTERVAL_SECONDS", 0.02)
-    monkeypatch.setattr(watchdog, "OVERDUE_SECONDS", 0.05)
-    monkeypatch.setattr(watchdog, "OBSERVATION_SECONDS", 0.15)
-    monkeypatch.setattr(connecting, "NEW_ATTEMPT_INTERVAL_SECONDS", 0.1)
+    monkeypatch.setattr(watchdog, "QUERY_OVERDUE_AFTER_SECONDS", 0.05)
+    monkeypatch.setattr(watchdog, "STALLED_CONNECTION_OBSERVATION_SECONDS", 0.15)
+    monkeypatch.setattr(connecting, "CONNECT_ATTEMPT_INTERVAL_SECONDS", 0.1)
     monkeypatch.setattr(connecting, "CONNECT_TIMEOUT_SECONDS", 3600)
     monkeypatch.setattr(connections, "QUERY_TIMEOUT_SECONDS", 3600)
     async with run_proxy(proxy) as port:
@@ -115,7 +115,7 @@ async def test_ping_that_was_cancelled_before_it_started_blocks_nobody(dsn: str)
 async def test_request_that_began_to_connect_during_the_silence_succeeds(dsn: str, proxy: PostgresProxy) -> None:
     proxy.ignores_new_connections = True
     opening = asyncio.create_task(connections.connect(dsn))
-    await eventually(lambda: asyncio.sleep(0, proxy.ignored_count > connecting.MAX_CONCURRENT_ATTEMPTS))
+    await eventually(lambda: asyncio.sleep(0, proxy.ignored_count > connecting.MAX_CONCURRENT_CONNECT_ATTEMPTS))
     proxy.ignores_new_connections = False
     connection = await asyncio.wait_for(opening, TEST_TIMEOUT_SECONDS)
     assert await connection.fetchval("select 1") == 1
@@ -135,7 +135,7 @@ async def test_slow_query_and_lock_wait_are_not_cut_off(dsn: str, direct: Any) -
 async def test_response_that_trickles_in_is_not_cut_off(
     dsn: str, proxy: PostgresProxy, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(watchdog, "OBSERVATION_SECONDS", 0.3)
+    monkeypatch.setattr(watchdog, "STALLED_CONNECTION_OBSERVATION_SECONDS", 0.3)
     connection = await connections.connect(dsn)
     proxy.seconds_per_chunk = 0.01
     assert len(await connection.fetchval("select repeat('x', 5000000)")) == 5_000_000

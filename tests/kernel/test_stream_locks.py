@@ -9,7 +9,7 @@ from eventsourcing.domain import event
 from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import Conflict, EventStore
-from shared.kernel.store.stream_locks import StreamLock, lock_and_check_versions
+from shared.kernel.store.stream_locks import StreamLock, lock_streams_and_check_versions
 from shared.kernel.store.vault import KeyVault
 from tests.kernel.samples import EVENT_CLASSES_BY_STORED_NAME, Loan
 from tests.support.stores import MARCH_2019, build_minimal_service, publish_nothing
@@ -100,7 +100,7 @@ class TestStreamLock:
         shut = await prepare_shutting(store, vault)
         async with store.pool.acquire() as other:
             async with other.transaction():
-                assert await lock_and_check_versions(other, [StreamLock("shelf:poems", 1)])
+                assert await lock_streams_and_check_versions(other, [StreamLock("shelf:poems", 1)])
                 writing = asyncio.create_task(shut.commit())
                 count_waiting_sql = "select count(*) from pg_locks where locktype = 'advisory' and not granted"
                 async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
@@ -115,7 +115,7 @@ class TestStreamLock:
         loan = await prepare_loan(store, vault, "abai")
         async with store.pool.acquire() as other:
             async with other.transaction():
-                assert await lock_and_check_versions(other, [StreamLock("shelf:poems", None)])
+                assert await lock_streams_and_check_versions(other, [StreamLock("shelf:poems", None)])
                 lent = asyncio.create_task(loan.commit())
                 count_waiting_sql = "select count(*) from pg_locks where locktype = 'advisory' and not granted"
                 async with asyncio.timeout(TEST_TIMEOUT_SECONDS):

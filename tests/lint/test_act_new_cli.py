@@ -80,9 +80,11 @@ def test_copy_keeps_the_wording_except_the_providers_name(tmp_path: Path, monkey
 def test_copy_shares_no_office_or_settlement_code_with_its_source(tmp_path: Path) -> None:
     run_act_new(tmp_path / "abai-2027", "sozak-2015/memorial-days")
     [published] = load_editions_from_act_folder(tmp_path / "abai-2027")
-    offices = published.edition.act.list_office_role_scopes()
+    offices = published.edition.act.list_role_scopes_of_offices()
     assert {"abai-akimat", "akim/abai-taukent"} < set(offices)
-    assert not set(offices) & set(load_all_editions()["sozak-2015/memorial-days"].edition.act.list_office_role_scopes())
+    assert not set(offices) & set(
+        load_all_editions()["sozak-2015/memorial-days"].edition.act.list_role_scopes_of_offices()
+    )
 
 
 def test_slash_in_an_abbreviation_does_not_separate_settlement_names() -> None:

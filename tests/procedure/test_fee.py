@@ -16,13 +16,13 @@ SAMPLE_ACT = EXAMPLES_FOLDER / "fee-act"
 def test_sample_act_states_its_fee() -> None:
     (published,) = load_editions_from_act_folder(SAMPLE_ACT)
     assert published.edition.procedure.fee
-    assert published.edition.procedure.fee.find_tenge(date(2019, 11, 25), {}) == 5000
+    assert published.edition.procedure.fee.find_fee_in_tenge(date(2019, 11, 25), {}) == 5000
 
 
 def test_fee_in_mci_is_unknown_until_the_years_mci_is_entered() -> None:
     fee = ServiceFee.model_validate({"mci": "0.5", "ground": "unpaid", "assumed": True})
-    assert str(fee.find_tenge(date(2019, 11, 25), {})) == "1262.50"
-    assert fee.find_tenge(date(2090, 1, 1), {}) is None
+    assert str(fee.find_fee_in_tenge(date(2019, 11, 25), {})) == "1262.50"
+    assert fee.find_fee_in_tenge(date(2090, 1, 1), {}) is None
 
 
 @pytest.mark.parametrize(

@@ -11,16 +11,18 @@ from shared.procedure.editions import load_all_editions
 from shared.procedure.general_law import (
     GENERAL_LAW_FILE,
     GeneralLaw,
-    find_carry_out_rule,
     find_complaint_rule,
     find_hearing_rule,
-    list_general_grounds,
+    find_rule_for_carrying_out_decision,
+    list_general_refusal_grounds,
 )
 from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.paragraphs import format_paragraph_reference
 
 
-@pytest.mark.parametrize("find", [find_hearing_rule, find_complaint_rule, find_carry_out_rule, list_general_grounds])
+@pytest.mark.parametrize(
+    "find", [find_hearing_rule, find_complaint_rule, find_rule_for_carrying_out_decision, list_general_refusal_grounds]
+)
 def test_law_applies_from_its_first_day(find) -> None:
     assert not find(date(2021, 6, 30))
     assert find(date(2021, 7, 1))

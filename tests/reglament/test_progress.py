@@ -10,7 +10,14 @@ import pytest
 import typer
 
 from shared import progress
-from shared.progress import ERASE_LINE, Progress, ProgressDisplay, format_progress, show_progress, track_progress
+from shared.progress import (
+    ERASE_LINE_SEQUENCE,
+    Progress,
+    ProgressDisplay,
+    format_progress,
+    show_progress,
+    track_progress,
+)
 
 
 class Terminal(StringIO):
@@ -59,7 +66,7 @@ def test_terminal_shows_the_innermost_work_after_two_seconds_and_is_left_clean()
         with track_progress("Migrating"):
             redraw_after(2)
         redraw_after(3)
-    assert [line.partition("  0:")[0] for line in terminal.getvalue().split(ERASE_LINE)] == [
+    assert [line.partition("  0:")[0] for line in terminal.getvalue().split(ERASE_LINE_SEQUENCE)] == [
         "",
         "Migrating",
         "Starting",
@@ -74,7 +81,7 @@ def test_output_replaces_the_line_and_an_unfinished_line_is_not_overwritten() ->
         redraw_after(0)
         sys.stderr.write("Continue? ")
         redraw_after(60)
-    assert terminal.getvalue().split(ERASE_LINE)[2:] == ["a difference\nContinue? "]
+    assert terminal.getvalue().split(ERASE_LINE_SEQUENCE)[2:] == ["a difference\nContinue? "]
 
 
 @pytest.mark.parametrize(("is_logged", "titles"), [(False, []), (True, ["Migrating", "Migrating"])])

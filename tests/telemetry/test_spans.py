@@ -20,9 +20,9 @@ from shared.telemetry.http_client import TracedHttpClient
 from shared.telemetry.service import use_service_name
 from shared.telemetry.spans import (
     EventSpanSpec,
+    cache_application_numbers_from_events,
     continue_event_trace,
     is_recording_spans,
-    learn_application_numbers,
     link_event_spans,
     start_span,
     trace_events,
@@ -117,7 +117,7 @@ def _run_scenario(scenario: str) -> None:
                 )
         case "concerns two applications":
             with start_span("escalate", subjects=["a-1", "a-2", "a-1", "sitting"]):
-                learn_application_numbers(
+                cache_application_numbers_from_events(
                     build_event_row({})._replace(subject=f"a-{n}", data=json.dumps({"number": f"KRG/2019/00000{n}"}))
                     for n in (1, 2)
                 )

@@ -18,8 +18,8 @@ from starlette.types import Message, Receive, Scope, Send
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key, load_public_key
 from shared.web.access import allow_anyone, allow_roles
-from shared.web.body_bounds import derive_value_bounds
-from shared.web.body_limit import BYTES_PER_MEGABYTE, BodyLimitMiddleware, limit_upload
+from shared.web.body_bounds import derive_size_bounds_from_schema
+from shared.web.body_limit import BYTES_PER_MEGABYTE, BodyLimitMiddleware, declare_upload_size_limit
 from shared.web.commands import Command
 from shared.web.service_app import create_app
 
@@ -56,7 +56,7 @@ async def take_basket(basket: Basket) -> None: ...
 async def take_guarded_item(item: Item) -> None: ...
 
 
-@router.post("/files", dependencies=[Depends(allow_anyone)], openapi_extra=limit_upload(20))
+@router.post("/files", dependencies=[Depends(allow_anyone)], openapi_extra=declare_upload_size_limit(20))
 async def take_file(file: UploadFile) -> None: ...
 
 
@@ -90,7 +90,7 @@ class TestSizeLimit:
     @given(st.lists(st.text(max_size=20), max_size=200))
     def test_valid_body_fits_however_it_is_escaped_and_indented(self, names: list[str]) -> None:
         schema = Basket.model_json_schema()
-        bounds = derive_value_bounds(schema["properties"]["items"], schema["$defs"])
+        bounds = derive_size_bounds_from_schema(schema["properties"]["items"], schema["$defs"])
         longest = [{"name": name.ljust(20, "😀")} for name in (names + [""] * 200)[:200]]
         assert len(json.dumps(longest, indent=8)) <= bounds.max_bytes < BYTES_PER_MEGABYTE
 

@@ -28,7 +28,7 @@ from shared.telemetry.correlation import get_current_correlation_id
 from shared.telemetry.log import JsonLinesFormatter, log
 from shared.telemetry.tracing import current_traceparent
 from shared.web.access import allow_anyone, allow_roles, find_routes_without_access_rule
-from shared.web.body_limit import limit_upload
+from shared.web.body_limit import declare_upload_size_limit
 from shared.web.etag import ExpectedVersions, format_etag, require_expected_version
 from shared.web.idempotency import (
     allow_without_idempotency_key,
@@ -65,7 +65,7 @@ async def give_order(case: int, order: Order, caller: Executor, key: Key) -> Kep
     return Kept(scope=key.scope, key=key.key, digest=key.body_digest)
 
 
-@router.post("/documents", openapi_extra=limit_upload(25))
+@router.post("/documents", openapi_extra=declare_upload_size_limit(25))
 async def take_document(file: UploadFile, caller: Executor, key: Key) -> Kept:
     assert len(await file.read()) == file.size
     return Kept(scope=key.scope, key=key.key, digest=key.body_digest)

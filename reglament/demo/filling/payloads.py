@@ -6,7 +6,7 @@ from typing import Any
 from reglament.demo.environment import make_fictional_iban
 from reglament.demo.filling.cases import PlannedCase
 from reglament.demo.filling.office import DemoOffice, Question
-from shared.procedure.benefits import EVENT_DATE_FIELD
+from shared.procedure.benefits import LIFE_EVENT_DATE_FIELD
 
 SHARE_OF_GRANTS_WITH_A_VOTE_AGAINST = 0.12
 
@@ -23,7 +23,7 @@ def build_registration(office: DemoOffice, case: PlannedCase, scans: dict[str, s
     resident, rng, gives = case.resident, case.make_seeded_random("register"), office.edition.procedure.gives
     project = {"title": rng.choice(case.need.subjects)[resident.language]}
     if gives and gives.get_benefit(case.need.what).within:
-        project[EVENT_DATE_FIELD] = f"{case.received_at - timedelta(days=rng.randint(2, 20)):%d.%m.%Y}"
+        project[LIFE_EVENT_DATE_FIELD] = f"{case.received_at - timedelta(days=rng.randint(2, 20)):%d.%m.%Y}"
     person = {"number": resident.person.number, "name": resident.person.name}
     return {
         "procedure": office.procedure,

@@ -134,7 +134,7 @@ class ActionSender:
         """
         code = office_code or case.scenario.outcomes.get("register")
         return self.office.find_official(
-            role, code and self.office.edition.act.get_office_role_scope(code, case.resident.unit)
+            role, code and self.office.edition.act.get_role_scope_for_office(code, case.resident.unit)
         )
 
     def _find_executor(self, case: PlannedCase) -> str:

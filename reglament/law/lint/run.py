@@ -27,7 +27,7 @@ from shared.procedure.checks import RegulationFault
 from shared.procedure.editions import (
     InvalidRegulation,
     RegulationFileFault,
-    check_codes_and_prefixes_are_unique,
+    check_codes_and_number_prefixes_unique,
     find_all_legal_act_folders,
     find_legal_act_folders,
     load_editions_from_act_folder,
@@ -91,7 +91,7 @@ def _load_procedures_for_lint(acts: list[Path]) -> list[tuple[Path, ProcedureLin
     """
     found = run_loaders_and_collect_errors(partial(load_procedures_for_lint, act) for act in acts)
     by_act = list(zip(acts, found, strict=True))
-    check_codes_and_prefixes_are_unique((act, t.edition) for act, procedure_texts in by_act for t in procedure_texts)
+    check_codes_and_number_prefixes_unique((act, t.edition) for act, procedure_texts in by_act for t in procedure_texts)
     run_loaders_and_collect_errors(
         partial(example_case_loading.validate_example_cases, act, [t.edition for t in procedure_texts])
         for act, procedure_texts in by_act
@@ -113,7 +113,7 @@ def _find_conflicts_with_installed_legal_acts(
             if act.resolve() not in linted_folders
             for p in load_editions_from_act_folder(act)
         ]
-        check_codes_and_prefixes_are_unique([*installed, *((act, text.edition) for act, text in by_act)])
+        check_codes_and_number_prefixes_unique([*installed, *((act, text.edition) for act, text in by_act)])
     except InvalidRegulation as error:
         return error.errors
     return []

@@ -16,7 +16,7 @@ from services.commission.entitlement.four_eyes import run_or_queue_for_confirmat
 from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
-from shared.web.body_limit import limit_upload
+from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
@@ -43,7 +43,7 @@ async def report_reason_to_stop_benefits(
     status_code=201,
     summary="Record circumstances from a table",
     dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
-    openapi_extra=limit_upload(MAX_SPREADSHEET_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_SPREADSHEET_MEGABYTES),
 )
 async def import_benefit_stop_reason_table(
     provider: str,

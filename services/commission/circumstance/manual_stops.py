@@ -36,7 +36,7 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     Raises UnknownRefusalGround, BenefitStopDateInFuture or DateTooLongBeforeApplication.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        if not (case.procedure.gives and case.procedure.gives.find_benefit_stop_reason(command.ground)):
+        if not (case.procedure.gives and case.procedure.gives.find_reason_to_stop_benefit(command.ground)):
             raise UnknownRefusalGround
         if command.since > case.calendar.to_local_date(work.now):
             raise BenefitStopDateInFuture
@@ -92,7 +92,7 @@ async def _load_recipient_for_permanent_benefit_stop(
     Otherwise return None, because the reason may concern only this one benefit.
     """
     stop_ground, mark = (
-        case.procedure.gives and case.procedure.gives.find_benefit_stop_reason(ground),
+        case.procedure.gives and case.procedure.gives.find_reason_to_stop_benefit(ground),
         get_payee_pseudonym(case, entitlement),
     )
     if not (stop_ground and stop_ground.for_good and mark):

@@ -13,12 +13,12 @@ from shared.procedure.basics import RegulationModel, TrilingualName
 from shared.tables import cells, people
 from shared.tables import check as tables
 from shared.tables.columns import ColumnDefinition, TableDefinition, normalize_heading
-from shared.tables.placeholders import is_empty_placeholder
+from shared.tables.placeholders import is_placeholder_for_no_value
 from shared.tables.rows import TableRowReader
 from shared.tables.template import build_xlsx_template
 from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.languages import Language
-from shared.web.commands import EARLIEST_DATE
+from shared.web.commands import EARLIEST_ACCEPTED_DATE
 
 MAX_NAME_LENGTH = 200
 _TEMPLATE_WORKSHEET_NAME = TrilingualName(kk="Мәліметтер", ru="Сведения", en="Registry")
@@ -64,7 +64,7 @@ def get_benefit_stop_table_format() -> TableDefinition:
 def _read_name(cell: cells.CellValue) -> str:
     """Read a person's name from a table cell without validating it, because it is only compared with known names."""
     name = cells.text(cell)[:MAX_NAME_LENGTH]
-    return "" if is_empty_placeholder(name, may_be_name=True) else name
+    return "" if is_placeholder_for_no_value(name, may_be_name=True) else name
 
 
 def get_date_headings_of_other_stop_reasons(payer: PayingProvider, ground: str) -> tuple[str, ...]:
@@ -114,7 +114,7 @@ def _parse_benefit_stop_table_row(
     values = row.read_values([column for column in get_benefit_stop_table_format().columns if column.reads])
     if (since := values.get("since", today)) > today:
         row.add_error("since", BenefitStopDateInFuture())
-    elif since < EARLIEST_DATE:
+    elif since < EARLIEST_ACCEPTED_DATE:
         row.add_error("since", BenefitStopDateTooLongAgo())
     if row.errors:
         return None

@@ -27,13 +27,13 @@ from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.kernel.commands.idempotency import find_previous_command_result
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.tables.check import TableHasInvalidRows, iter_batches, read_validated_rows
+from shared.tables.check import TableHasInvalidRows, iter_row_batches, read_validated_rows
 from shared.tables.check_process import validate_table_in_subprocess
-from shared.tables.people import reject_differing_names
+from shared.tables.people import reject_names_differing_from_stored
 from shared.texts.languages import Language
 from shared.web.command_execution import execute_command, get_service_node
 from shared.web.command_request import CommandRequest, log_data_access
-from shared.web.table_uploads import build_table_remarks, save_upload
+from shared.web.table_uploads import build_remarks_on_ignored_columns, save_upload
 
 ROWS_PER_BATCH = 100
 
@@ -74,7 +74,7 @@ class RegistryUpload:
         return RegistryImportResponse(
             id=self.provider,
             after=after,
-            remarks=build_table_remarks(checked, language),
+            remarks=build_remarks_on_ignored_columns(checked, language),
             rows=checked.rows,
             stopped=len(stopped),
             people=await self._load_stopped_people(stopped[:MAX_NAMED_STOPPED_PEOPLE]),
@@ -98,12 +98,12 @@ class RegistryUpload:
         names, differing = RecipientNames(self._secret, self.provider), list[BenefitStopTableEntry]()
         for subject in await names.find_pending_list_batches(await self._begin_unit_of_work()):
             await names.load_list_batch(await self._begin_unit_of_work(), subject)
-        for batch in iter_batches(self._read_entries(rows), ROWS_PER_BATCH):
+        for batch in iter_row_batches(self._read_entries(rows), ROWS_PER_BATCH):
             work = await self._begin_unit_of_work()
             await require_no_own_benefit(work, self.by.actor_context.identity, self.provider, [e.iin for e in batch])
             if named := [entry for entry in batch if entry.name]:
                 differing += await names.find_rows_with_differing_names(work, named)
-        reject_differing_names(entry.location for entry in differing)
+        reject_names_differing_from_stored(entry.location for entry in differing)
 
     async def _record_batches(self, rows: Path, row_count: int) -> tuple[str, list[str]]:
         """Record the table's rows with one command per batch.
@@ -114,7 +114,7 @@ class RegistryUpload:
             handlers.record_reasons_to_stop_benefits, secret=self._secret, provider=self.provider, ground=self.ground
         )
         by, after, stopped = self.by, "", list[str]()
-        for number, batch in enumerate(iter_batches(self._read_entries(rows), ROWS_PER_BATCH)):
+        for number, batch in enumerate(iter_row_batches(self._read_entries(rows), ROWS_PER_BATCH)):
             if (number + 1) * ROWS_PER_BATCH >= row_count:
                 accepted = await by.execute(record, entries=batch)
             else:

@@ -10,7 +10,7 @@ from services.commission.contract.requisites import ContractPartyDetails, build_
 from services.commission.duties import is_barred_from_paying
 from shared.case.case import Case
 from shared.case.representation import can_act_for_applicant
-from shared.documents.published import load_document_settings
+from shared.documents.published import load_act_document_settings
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -38,7 +38,7 @@ async def offer_contract_completion(
     is_head = caller.has_role(Role.HEAD, provider=case.registered.provider)
     if not (is_head or case.registered.channel == "paper" or can_act_for_applicant(case, caller, work.now)):
         return []
-    settings, parties = await load_document_settings(work, case.edition.act.code), contract.terms.parties
+    settings, parties = await load_act_document_settings(work, case.edition.act.code), contract.terms.parties
     requisites = ContractPartyDetails(case, settings, parties, contract.entered_requisites, is_specimen=False)
     own = [party for party in parties if is_head or party == APPLICANT_PARTY_CODE]
     if await is_barred_from_paying(work, case, caller.account):

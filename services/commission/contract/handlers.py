@@ -37,7 +37,7 @@ from shared.case.successors import find_pending_decision_cancellation, get_contr
 from shared.contracts.canonical import canonical, digest_of
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, DocumentToStore, StoredDocument, build_document_location
-from shared.documents.published import load_document_settings
+from shared.documents.published import load_act_document_settings
 from shared.documents.scans import check_and_hash_scans
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -60,7 +60,7 @@ async def draft_contracts_if_granted(
     drafts = [
         ContractPartyDetails(
             case,
-            await load_document_settings(work, case.edition.act.code),
+            await load_act_document_settings(work, case.edition.act.code),
             case.get_current_step(SIGN_CONTRACT_STEP).parts,
             {},
             issuer.specimens,
@@ -103,7 +103,7 @@ async def complete_contract(
     case.require_case_not_ended()
     contract.require_unsigned()
     await require_may_enter_applicant_bank_account(work, case, acting.account, command.requisites)
-    terms, settings = contract.terms, await load_document_settings(work, case.edition.act.code)
+    terms, settings = contract.terms, await load_act_document_settings(work, case.edition.act.code)
     entered = merge_party_details(contract.entered_requisites, command.requisites, terms.parties)
     requisites = ContractPartyDetails(case, settings, terms.parties, entered, issuer.specimens)
     incomplete, version = requisites.list_incomplete_parties(), len(contract.drafted_at) + 1

@@ -43,7 +43,7 @@ from shared.procedure.format import Procedure
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.form import get_request_body_schema
-from shared.web.available_commands.hearing import AnnouncingCommands
+from shared.web.available_commands.hearing import RefusalAnnouncementCommands
 from shared.web.available_commands.offer import CandidateCommand
 
 DRY_RUN_BENEFIT_PLACEHOLDERS = {"what": "-", "count": "1"}
@@ -95,9 +95,9 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
     return _add_budget_command(offers, case, day.year, summary) if gives and gives.budget else offers
 
 
-def build_announcing_commands(case: Case) -> AnnouncingCommands:
+def build_announcing_commands(case: Case) -> RefusalAnnouncementCommands:
     path_params = {"application": case.application}
-    return AnnouncingCommands(
+    return RefusalAnnouncementCommands(
         OFFICIAL_DECISION_STEP_KIND,
         CandidateCommand("intend-refusal", api.announce_refusal, path_params),
         CandidateCommand("intend-refusal-again", api.announce_refusal, path_params),

@@ -48,7 +48,7 @@ from shared.case.refusal_grounds import require_applicable_refusal_ground
 from shared.contracts.commission import ApplicationDecided, Giving, Proposed
 from shared.contracts.personal import Personal
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document
-from shared.documents.hearing import add_answers_to_refusal
+from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -117,7 +117,7 @@ async def refuse_application(
     document = build_refusal_document(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
     )
-    document = add_answers_to_refusal(document, case, answers)
+    document = add_objection_answers_to_refusal(document, case, answers)
     common_fields = await _store_signed_document(work, case, command, document, issuer)
     work.save_aggregate(
         OfficialDecision(

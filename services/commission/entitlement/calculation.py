@@ -13,9 +13,9 @@ from shared.calendar.deadline import compute_applicant_deadline
 from shared.case.case import Case
 from shared.contracts.commission import Proposed
 from shared.procedure.benefits import (
-    EVENT_DATE_FIELD,
+    LIFE_EVENT_DATE_FIELD,
     BenefitRules,
-    parse_event_date,
+    parse_life_event_date,
 )
 
 
@@ -44,9 +44,9 @@ def find_missed_application_deadline(case: Case, gives: BenefitRules, proposal: 
     this date.
     """
     happened = case.corrected_fields.get(
-        f"project.{EVENT_DATE_FIELD}", case.registered.project.other.get(EVENT_DATE_FIELD)
+        f"project.{LIFE_EVENT_DATE_FIELD}", case.registered.project.other.get(LIFE_EVENT_DATE_FIELD)
     )
-    definition, event_day = gives.get_benefit(proposal.what), parse_event_date(happened or "", case.calendar.zone)
+    definition, event_day = gives.get_benefit(proposal.what), parse_life_event_date(happened or "", case.calendar.zone)
     if definition.within is None or event_day is None:
         return None
     last = case.calendar.to_local_date(compute_applicant_deadline(event_day, definition.within, case.calendar).at)

@@ -7,13 +7,13 @@ from pydantic import AfterValidator, BeforeValidator, Field
 
 from shared.contracts.schema_names import published_as
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
-from shared.texts.amounts import reject_currency
+from shared.texts.amounts import reject_currency_sign
 from shared.web.commands import PARSE_TENGE, Command, NonEmptyInputText, PlausibleDate
 
 BenefitQuantity = Annotated[
     Decimal,
     PARSE_TENGE,
-    BeforeValidator(reject_currency),
+    BeforeValidator(reject_currency_sign),
     Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]),
 ]
 TengeAmount = Annotated[Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), PARSE_TENGE]

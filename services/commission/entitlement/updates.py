@@ -131,7 +131,7 @@ def is_benefit_stopped_by_reason(case: Case, entitlement: Entitlement, circumsta
     - The benefit ended earlier, or is already stopped for this reason and day.
     """
     (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
-    if gives is None or (stop_ground := gives.find_benefit_stop_reason(ground)) is None:
+    if gives is None or (stop_ground := gives.find_reason_to_stop_benefit(ground)) is None:
         return False
     if not (stop_ground.for_good or entitlement.share) and since < case.calendar.to_local_date(case.applied_at):
         return False

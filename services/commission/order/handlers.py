@@ -25,7 +25,7 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused, raise_combined_request_errors
-from shared.web.agency_readings import publish_names_disclosed
+from shared.web.agency_readings import record_names_disclosed_event
 from shared.web.commands import ActorContext
 
 MAX_LISTED_REFUSALS = 20
@@ -68,7 +68,7 @@ async def record_payment_order_read(
         people=tuple(people),
     )
     work.record_integration_event(f"reading:{uuid4()}", read)
-    return await publish_names_disclosed(work, agency.name, people)
+    return await record_names_disclosed_event(work, agency.name, people)
 
 
 async def report_outcomes(

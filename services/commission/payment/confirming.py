@@ -27,7 +27,7 @@ from shared.contracts.personal import Personal, derive_provider_encryption_key_i
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
-from shared.web.commands import STORED_INPUT, ActorContext
+from shared.web.commands import STORED_INPUT_VALIDATION_CONTEXT, ActorContext
 
 CONFIRMING_ROLES = (Role.EXECUTOR, Role.HEAD)
 COMMAND_TYPE_BY_KIND: dict[ConfirmationKind, type[Any]] = {
@@ -51,7 +51,9 @@ def parse_queued_command(request: ConfirmationRequest) -> Any:
     text = request.command.text if request.command else None
     if not text:
         return None
-    return COMMAND_TYPE_BY_KIND[request.proposal.kind].model_validate_json(text, context=STORED_INPUT)
+    return COMMAND_TYPE_BY_KIND[request.proposal.kind].model_validate_json(
+        text, context=STORED_INPUT_VALIDATION_CONTEXT
+    )
 
 
 async def confirm_request(work: UnitOfWork, acting: ActorContext, request_id: UUID, command: ConfirmRequest) -> str:

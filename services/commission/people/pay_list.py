@@ -63,7 +63,7 @@ async def _load_paid_batches(
         has_account = listed.get("account") is not None
         if has_account or payment.unbanked != "stay-due":
             sealed = [value["sealed"] if (value := listed.get(field)) else None for field in ENCRYPTED_FIELDS]
-            number, name, account, address = [text or "" for text in keys.open_all(person, sealed)]
+            number, name, account, address = [text or "" for text in keys.decrypt_texts(person, sealed)]
             lines.append(
                 BankTableLine(number, name, account, not has_account and payment.unbanked == "cash", each, address)
             )

@@ -18,16 +18,16 @@ from shared.case.case import Case
 from shared.case.complaint_period import DOCUMENT_KINDS_THAT_STATE_DECISION
 from shared.case.refusal_grounds import find_refusal_ground
 from shared.case.remedies import describe_how_to_complain_in_document, describe_remedies_against_refusal, find_refusal
-from shared.documents.hearing import add_recorded_answers_to_refusal
+from shared.documents.hearing import add_stored_objection_answers
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
-from shared.documents.published import LegalActDocumentSettings, load_document_settings
+from shared.documents.published import LegalActDocumentSettings, load_act_document_settings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
 from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
     format_amount_in_words,
-    format_case_date,
+    format_date_in_case_time_zone,
     format_document_date,
     to_bilingual_text,
 )
@@ -53,7 +53,7 @@ async def load_contract_party_details(
 
     If the result documents include no contract, the returned object has no parties.
     """
-    vote, settings = case.standing_vote, await load_document_settings(work, case.edition.act.code)
+    vote, settings = case.standing_vote, await load_act_document_settings(work, case.edition.act.code)
     has_contract = vote and vote.step and "contract" in list_result_document_codes(case, vote.step.outcome)
     return ContractPartyDetails(case, settings, CONTRACT_PARTIES if has_contract else (), entered, is_specimen)
 
@@ -139,7 +139,7 @@ def _build_document(
     values: dict[str, Any] = {
         "number": number,
         "application": case.registered.number,
-        "day": format_case_date(case, at),
+        "day": format_date_in_case_time_zone(case, at),
         "applicant": build_applicant_template_values(case),
         "received": format_document_date(case, case.applied_at),
         "service": to_bilingual_text(get_display_names(case.edition).service),
@@ -156,7 +156,7 @@ def _build_document(
         "signed": signed,
     }
     document = PdfDocument(kind, case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
-    return add_recorded_answers_to_refusal(document, case) if kind in DOCUMENT_KINDS_THAT_STATE_DECISION else document
+    return add_stored_objection_answers(document, case) if kind in DOCUMENT_KINDS_THAT_STATE_DECISION else document
 
 
 def _describe_ground_and_remedies(case: Case, at: datetime) -> dict[str, Any]:

@@ -26,7 +26,7 @@ from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
     format_amount_in_words,
-    format_case_datetime,
+    format_datetime_in_case_time_zone,
     to_bilingual_text,
 )
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -74,7 +74,7 @@ def build_protocol_document(
         "number": draft.number,
         "title": to_bilingual_text(first.procedure.deciding_body.title),
         "place": sitting.place,
-        "begun": format_case_datetime(first, roll.at),
+        "begun": format_datetime_in_case_time_zone(first, roll.at),
         "members": [
             {**_describe_participant(sitting, body, m), "present": m in roll.present} for m in roll.composition.members
         ],
@@ -148,7 +148,7 @@ def build_protocol_part_document(sitting: Sitting, body: DecidingBody, case: Cas
         "is_advice": not does_commission_make_final_decision(case),
         "title": to_bilingual_text(case.procedure.deciding_body.title),
         "place": sitting.place,
-        "begun": format_case_datetime(case, roll.at),
+        "begun": format_datetime_in_case_time_zone(case, roll.at),
         "members": len(roll.composition.members),
         "present": [_describe_participant(sitting, body, m) for m in roll.composition.members if m in roll.present],
         "ground": ground and to_bilingual_text(ground.title),

@@ -26,9 +26,9 @@ from shared.case.hearing_guard import build_intended_refusal_event, check_whethe
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.hearing import ObjectionAnswer
 from shared.documents.hearing import (
+    build_location_of_preliminary_decision,
     build_preliminary_decision,
-    build_preliminary_decision_location,
-    record_announcement,
+    record_refusal_announcement,
 )
 from shared.documents.issuing import DocumentIssuer, DocumentToStore
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -68,10 +68,10 @@ async def announce_refusals(
             intent = build_intended_refusal_event(case, step, item.ground, reasons, work.now, sitting=sitting.sitting)
             document = build_preliminary_decision(case, intent, None, issuer.specimens)
             announcements.append((case, intent))
-            documents.append(DocumentToStore(case.person, document, build_preliminary_decision_location(case, step)))
+            documents.append(DocumentToStore(case.person, document, build_location_of_preliminary_decision(case, step)))
     stored = await issuer.store_documents(work, documents) if documents else []
     for (case, intent), file in zip(announcements, stored, strict=True):
-        record_announcement(work, case, intent, file)
+        record_refusal_announcement(work, case, intent, file)
 
 
 async def does_item_need_hearing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:

@@ -7,7 +7,7 @@ from services.commission.sitting.state import AgendaItem
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
-from shared.web.available_commands.hearing import build_answers_schema
+from shared.web.available_commands.hearing import build_schema_for_answering_objections
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -26,7 +26,7 @@ async def offer_item_hearing_commands(
                 "answer-objections",
                 hearing_api.answer_objections,
                 path_params,
-                schema=build_answers_schema(case, hearing, language, is_required=True),
+                schema=build_schema_for_answering_objections(case, hearing, language, is_required=True),
                 example={"answers": {str(hearing.objections[0].id): "Example"}},
                 present_values={"answers": {str(objection): answer.text for objection, answer in item.answers.items()}},
                 item=item_id,

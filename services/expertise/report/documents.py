@@ -13,7 +13,7 @@ from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
-    format_case_date,
+    format_date_in_case_time_zone,
     format_document_date,
     to_bilingual_text,
 )
@@ -41,7 +41,7 @@ def build_report_document(
     values = {
         "number": case.registered.number,
         "application": case.registered.number,
-        "day": format_case_date(case, at),
+        "day": format_date_in_case_time_zone(case, at),
         "about": to_bilingual_text(case.get_step_action(step.code).title),
         "applicant": build_applicant_template_values(case),
         "unit": to_bilingual_text(unit) if (unit := case.edition.act.units.get(case.registered.unit or "")) else None,

@@ -15,7 +15,7 @@ from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
     build_applicant_template_values,
-    format_case_date,
+    format_date_in_case_time_zone,
     format_document_date,
     to_bilingual_text,
 )
@@ -106,7 +106,7 @@ async def build_inquiry_letter(
     values = {
         "number": f"{case.registered.number}-{position}",
         "application": case.registered.number,
-        "day": format_case_date(case, letter.at),
+        "day": format_date_in_case_time_zone(case, letter.at),
         "received": format_document_date(case, case.applied_at),
         "applicant": build_applicant_template_values(case),
         "service": to_bilingual_text(get_display_names(case.edition).service),

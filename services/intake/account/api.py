@@ -37,7 +37,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.store.security_log import LoginWay, SecurityEntryKind
-from shared.web.access import AnyTokenGuard, allow_anyone, allow_roles
+from shared.web.access import ValidTokenGuard, allow_anyone, allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, execute_command, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.idempotency import allow_without_idempotency_key, require_idempotency_key
@@ -162,7 +162,7 @@ async def list_my_sessions(
 @router.post(
     "/sessions/current/end", status_code=204, summary="Log out", dependencies=[Depends(allow_without_idempotency_key)]
 )
-async def log_out(request: Request, caller: Annotated[Caller, Depends(AnyTokenGuard(*ACCOUNT_ROLES))]) -> None:
+async def log_out(request: Request, caller: Annotated[Caller, Depends(ValidTokenGuard(*ACCOUNT_ROLES))]) -> None:
     """End the current session. Its access tokens stop working in every service within five seconds."""
     pool = get_service_node(request).store.pool
     await sessions.end_session(pool, caller.account, caller.session, SecurityEntryKind.LOGOUT)

@@ -13,7 +13,7 @@ from shared.identity.roles import AccountRoleGrant
 from shared.texts.languages import Language
 from shared.texts.pasted import compact_pasted_number
 from shared.web.commands import NORMALIZE_PASTED_TEXT, STORABLE_TEXT_PATTERN, Command, Signature
-from shared.web.printed_text import REQUIRE_PRINTABLE
+from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 IinOrBin = Annotated[
     str,
@@ -105,7 +105,7 @@ class OpenAccount(Command):
     """Open an official's account, or set the name, roles and password of an existing account."""
 
     number: IinOrBin
-    name: Annotated[NameText, REQUIRE_PRINTABLE]
+    name: Annotated[NameText, PRINTABLE_TEXT_VALIDATOR]
     language: Language | None = Field(None, description="If null, unchanged; Kazakh for a new account")
     email: Email | None = Field(None, description="Address for emails about sittings")
     password: Password | None = None

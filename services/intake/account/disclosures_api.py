@@ -8,14 +8,14 @@ from services.intake.account.schemas import DisclosuresPage
 from shared.case.loading import load_case
 from shared.case.representation import is_case_within_login_scope
 from shared.contracts.topics import READERS
-from shared.identity.digests import derive_holder_id
+from shared.identity.digests import derive_id_for_person_without_account
 from shared.pagination import Cursor, PageSize
 from shared.web.command_execution import get_service_node
 from shared.web.disclosures import (
     DISCLOSURES_PATH,
-    MAX_APPLICATIONS,
+    MAX_SIGNED_APPLICATION_IDS,
     ApplicantCaller,
-    build_personal_data_access_page,
+    build_page_of_personal_data_reads,
     sign_application_ids,
 )
 from shared.web.language import RequestLanguage
@@ -30,12 +30,14 @@ async def list_my_disclosures(
     """List who has read the caller's account, the caller's applications, or a list of recipients that names the caller."""
     work = await get_service_node(request).begin_unit_of_work()
     account = await accounts.load_account_by_id(work, caller.account)
-    applications = [*account.list_part_by_application, *account.applications][-MAX_APPLICATIONS:]
+    applications = [*account.list_part_by_application, *account.applications][-MAX_SIGNED_APPLICATION_IDS:]
     if scope := caller.counter_scope:
         await work.prefetch_events(map(str, applications))
         applications = [a for a in applications if is_case_within_login_scope(await load_case(work, a), scope)]
-    holder_id = derive_holder_id(account.holder)
-    page = await build_personal_data_access_page(work, caller.account, applications, language, cursor, limit, holder_id)
+    holder_id = derive_id_for_person_without_account(account.holder)
+    page = await build_page_of_personal_data_reads(
+        work, caller.account, applications, language, cursor, limit, holder_id
+    )
     signed = sign_application_ids(request.app.state.secret, caller, applications)
     links = [f"/api/{service}/v1{DISCLOSURES_PATH}?applications={signed}" for service in READERS["intake"]]
     return DisclosuresPage(items=page.items, next=page.next, elsewhere=links)

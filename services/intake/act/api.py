@@ -23,7 +23,7 @@ from shared.identity.roles import Role
 from shared.refusal import NotFound
 from shared.web import openapi
 from shared.web.access import allow_roles
-from shared.web.body_limit import limit_upload
+from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.idempotency import allow_without_idempotency_key
@@ -42,7 +42,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["acts"])
     "/acts/checks",
     name="check",
     summary="Validate an act and list its open questions, without publishing it",
-    openapi_extra=limit_upload(MAX_ARCHIVE_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_ARCHIVE_MEGABYTES),
     dependencies=[
         ACT_PARSING_CONCURRENCY_LIMIT,
         Depends(allow_roles(Role.OPERATOR)),
@@ -71,7 +71,7 @@ async def validate_act_archive(
     name="publish",
     status_code=201,
     summary="Publish an act atomically",
-    openapi_extra=limit_upload(MAX_ARCHIVE_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_ARCHIVE_MEGABYTES),
     dependencies=[ACT_PARSING_CONCURRENCY_LIMIT],
 )
 async def publish_act_archive(

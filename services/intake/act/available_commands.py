@@ -77,8 +77,8 @@ def _build_announce_call_command(edition: RegulationEdition, now: datetime, loca
         | ({} if upcoming else {"instead": None})
         | ({} if procedure.awards_sum else {"tenge": None}),
         choices={"instead": upcoming},
-        example=period | ({"tenge": "1"} if procedure.needs_call_money else {}),
-        schema={"tenge": {"type": "string"}} if procedure.needs_call_money and not upcoming else {},
+        example=period | ({"tenge": "1"} if procedure.requires_budget_per_call else {}),
+        schema={"tenge": {"type": "string"}} if procedure.requires_budget_per_call and not upcoming else {},
     )
 
 

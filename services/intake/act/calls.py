@@ -53,7 +53,7 @@ def choose_call_budget(
     calls = (call for edition in reversed(editions) for call in list_calls_for_applications(edition))
     if tenge := tenge or next((call.tenge for call in calls if call.code == instead), None):
         return {"tenge": tenge}
-    if procedure.needs_call_money:
+    if procedure.requires_budget_per_call:
         raise CallMoneyRequired
     return {}
 

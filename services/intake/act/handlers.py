@@ -51,9 +51,9 @@ from shared.contracts.intake import ActPapersPublished, FigureSet
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.published import (
     LegalActDocumentSettings,
-    build_legal_act_event_key,
-    load_document_settings,
-    parse_party_details,
+    build_subject_id_for_legal_act,
+    load_act_document_settings,
+    parse_contract_party_details,
 )
 from shared.documents.templates import find_legal_act_folder
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -255,22 +255,22 @@ def _collect_role_scope_codes(editions: Iterable[RegulationEdition]) -> set[str]
     """Return the codes of all service providers and offices at which these editions of a regulation allow roles to be
     granted.
     """
-    return {place for e in editions for place in (e.procedure.provider.code, *e.act.list_office_role_scopes())}
+    return {place for e in editions for place in (e.procedure.provider.code, *e.act.list_role_scopes_of_offices())}
 
 
 async def _publish_document_templates(work: UnitOfWork, act: ParsedLegalAct) -> None:
     """Publish the legal act's document templates and official details (address, bank) if they differ from the published
     ones.
     """
-    if await load_document_settings(work, act.code) != LegalActDocumentSettings(
-        act.templates, parse_party_details(act.requisites)
+    if await load_act_document_settings(work, act.code) != LegalActDocumentSettings(
+        act.templates, parse_contract_party_details(act.requisites)
     ):
         requisites = {
             code: Personal(person=derive_provider_encryption_key_id(code), text=text)
             for code, text in act.requisites.items()
         }
         event = ActPapersPublished(happened_at=work.now, templates=act.templates, requisites=requisites)
-        work.record_integration_event(build_legal_act_event_key(act.code), event)
+        work.record_integration_event(build_subject_id_for_legal_act(act.code), event)
 
 
 async def announce_call_for_applications(

@@ -31,7 +31,7 @@ from shared.procedure.editions import (
     InvalidRegulation,
     PublishedEdition,
     RegulationFileFault,
-    check_codes_and_prefixes_are_unique,
+    check_codes_and_number_prefixes_unique,
     list_procedure_files,
     load_legal_act_display_names,
     parse_edition,
@@ -163,7 +163,7 @@ def _load_valid_procedures(act: Path) -> Sequence[ProcedureLintInput]:
     if not procedure_texts:
         message = translate_message("there is no procedure beside act.yaml; add its file")
         raise InvalidRegulation([RegulationFileFault(act / ACT_FILE_NAME, None, "", message)])
-    check_codes_and_prefixes_are_unique((act, text.edition) for text in procedure_texts)
+    check_codes_and_number_prefixes_unique((act, text.edition) for text in procedure_texts)
     if misplaced := list(_find_misplaced_files(act, {text.procedure.code for text in procedure_texts})):
         raise InvalidRegulation(misplaced)
     return procedure_texts

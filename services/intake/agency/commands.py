@@ -14,7 +14,7 @@ from services.intake.agency.refusals import InvalidAgencyName, InvalidAgencyUrl
 from shared.contracts.topics import SERVICES
 from shared.identity.agencies import AgencyRight, RegisterQuestion
 from shared.web.commands import JOIN_INTO_LINE, STORABLE_TEXT_PATTERN, Command
-from shared.web.printed_text import REQUIRE_PRINTABLE
+from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 RESERVED_NAMES = ("admin", *SERVICES)
 """The names of Reglament's own Kafka users. An agency cannot have one of them, because its name is its Kafka user name."""
@@ -65,14 +65,14 @@ Title = Annotated[
     str,
     _build_text_constraints(200),
     JOIN_INTO_LINE,
-    REQUIRE_PRINTABLE,
+    PRINTABLE_TEXT_VALIDATOR,
     Field(description="The name that applicants see", examples=["Treasury of the region"]),
 ]
 Ground = Annotated[
     str,
     _build_text_constraints(500),
     JOIN_INTO_LINE,
-    REQUIRE_PRINTABLE,
+    PRINTABLE_TEXT_VALIDATOR,
     Field(description="The law or agreement under which it receives data", examples=["Agreement 7 of 2026"]),
 ]
 Procedures = Annotated[

@@ -19,7 +19,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.store.event_store import EventStore
 from shared.web.access import allow_anyone
-from shared.web.body_limit import MAX_BODY_BYTES_EXTENSION
+from shared.web.body_limit import OPENAPI_MAX_BODY_BYTES_KEY
 from shared.web.command_execution import get_service_node
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.problem import PROBLEM_MEDIA_TYPE
@@ -88,7 +88,7 @@ def _describe_token_form(grant_types: list[str]) -> dict[str, Any]:
     schema = {"type": "object", "required": ["grant_type"], "properties": properties}
     return {
         "requestBody": {"required": True, "content": {FORM_MEDIA_TYPE: {"schema": schema}}},
-        MAX_BODY_BYTES_EXTENSION: MAX_TOKEN_REQUEST_BYTES,
+        OPENAPI_MAX_BODY_BYTES_KEY: MAX_TOKEN_REQUEST_BYTES,
     }
 
 

@@ -18,7 +18,7 @@ from shared.case.timeline import list_filed_application_documents
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.documents.rendering import PdfDocument
-from shared.documents.values import format_case_datetime
+from shared.documents.values import format_datetime_in_case_time_zone
 from shared.identity.tokens import Caller
 from shared.refusal import NotFound
 from shared.texts.languages import Language
@@ -72,7 +72,8 @@ def build_correspondence_document(case: Case, specimen: bool) -> PdfDocument:
     if not bodies:
         raise NotFound
     entries = [
-        {"at": format_case_datetime(case, body.happened_at), **_describe_correspondence_entry(body)} for body in bodies
+        {"at": format_datetime_in_case_time_zone(case, body.happened_at), **_describe_correspondence_entry(body)}
+        for body in bodies
     ]
     day = case.calendar.to_local_date(bodies[-1].happened_at)
     return PdfDocument(

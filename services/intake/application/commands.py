@@ -20,18 +20,18 @@ from shared.texts.languages import Language
 from shared.web.commands import (
     NORMALIZE_PASTED_TEXT,
     STORABLE_TEXT_PATTERN,
-    STORED_INPUT,
+    STORED_INPUT_VALIDATION_CONTEXT,
     Command,
     NonEmptyInputText,
     PlausibleDatetime,
     Signature,
 )
 from shared.web.hearing_routes import ObjectionAnswers
-from shared.web.printed_text import REQUIRE_PRINTABLE
+from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 
 def _require_valid_phone_length(phone: str, info: ValidationInfo) -> str:
-    if info.context is not STORED_INPUT and not has_valid_phone_length(phone):
+    if info.context is not STORED_INPUT_VALIDATION_CONTEXT and not has_valid_phone_length(phone):
         raise PydanticCustomError("string_pattern_mismatch", "+7 must be followed by ten digits")
     return phone
 
@@ -306,7 +306,7 @@ class RefuseApplicationAtIntake(AnswersChecklist):
     """
 
     ground: ProcedureDefinedCode = Field(examples=["incomplete-package"])
-    reasons: Annotated[ReasonsText, REQUIRE_PRINTABLE]
+    reasons: Annotated[ReasonsText, PRINTABLE_TEXT_VALIDATOR]
     answers: ObjectionAnswers = Field(default_factory=dict)
     at: EffectiveTime = None
     signature: Signature | None = None

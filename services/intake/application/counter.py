@@ -48,9 +48,9 @@ def list_role_scopes_for_office(edition: RegulationEdition, office: str, unit: s
         return [edition.procedure.provider.code]
     act = edition.act
     return (
-        [act.get_office_role_scope(office, unit)]
+        [act.get_role_scope_for_office(office, unit)]
         if unit in act.units
-        else act.list_office_role_scopes(office_code=office)
+        else act.list_role_scopes_of_offices(office_code=office)
     )
 
 

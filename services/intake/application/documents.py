@@ -18,7 +18,7 @@ from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
     format_amount_in_words,
-    format_case_datetime,
+    format_datetime_in_case_time_zone,
     format_local_date,
     to_bilingual_text,
 )
@@ -38,8 +38,8 @@ def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | No
         "number": registered.number,
         "service": to_bilingual_text(get_display_names(case.edition).service),
         "applicant": build_applicant_template_values(case),
-        "received": format_case_datetime(case, registered.moments["receipt"]),
-        "registered": format_case_datetime(case, registered.happened_at),
+        "received": format_datetime_in_case_time_zone(case, registered.moments["receipt"]),
+        "registered": format_datetime_in_case_time_zone(case, registered.happened_at),
         "documents": [_build_document_table_row(case, document) for document in registered.documents],
         "terms": _build_receipt_deadline_rows(case),
         "cabinet": code and code.code,
@@ -140,7 +140,7 @@ def _build_receipt_deadline_rows(case: Case) -> list[dict[str, Any]]:
     if total:
         deadlines.append((None, get_overall_case_deadline(case)[0], total.paragraph))
     return [
-        {"what": title, "due": format_case_datetime(case, due), "paragraph": paragraph or "–"}
+        {"what": title, "due": format_datetime_in_case_time_zone(case, due), "paragraph": paragraph or "–"}
         for title, due, paragraph in deadlines
         if due
     ]

@@ -26,7 +26,7 @@ async def load_fee_in_tenge(work: UnitOfWork, edition: RegulationEdition, at: da
     if (fee := edition.procedure.fee) is None:
         return None
     entered = await load_entered_reference_amounts(work, edition.act.code) if fee.mci else {}
-    tenge = fee.find_tenge(edition.provider_calendar.to_local_date(at), entered)
+    tenge = fee.find_fee_in_tenge(edition.provider_calendar.to_local_date(at), entered)
     return f"{tenge:.2f}" if tenge else None
 
 

@@ -9,7 +9,7 @@ from shared.case.complaint_period import calculate_complaint_deadline, find_cont
 from shared.case.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
 from shared.case.reports import ReportAttachmentResponse, collect_reports, get_attachment_title, list_report_attachments
 from shared.case.successors import find_decision_cancelled_event
-from shared.documents.complaint_notes import load_and_add_higher_body
+from shared.documents.complaint_notes import load_and_add_appeal_body
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -77,6 +77,6 @@ async def load_remedies_response(work: UnitOfWork, case: Case, language: Languag
     )
     texts.pop("last_day", None)
     return RemediesResponse(
-        **{name: text[language] for name, text in (await load_and_add_higher_body(work, case.edition, texts)).items()},
+        **{name: text[language] for name, text in (await load_and_add_appeal_body(work, case.edition, texts)).items()},
         complain_by=case.calendar.to_local_date(deadline) if deadline else None,
     )

@@ -2,7 +2,7 @@
 
 from contextlib import suppress
 
-from shared.procedure.benefits import EVENT_DATE_FIELD
+from shared.procedure.benefits import LIFE_EVENT_DATE_FIELD
 from shared.texts.amounts import InvalidAmount, parse_tenge
 from shared.texts.pasted import normalize_pasted_text, remove_invisible_characters
 
@@ -13,8 +13,8 @@ def normalize_form_answers(answers: dict[str, str]) -> dict[str, str]:
     An unreadable amount is left as it is, so that the check of the form reports it together with the other mistakes.
     """
     normalized = {name: remove_invisible_characters(text) for name, text in answers.items()}
-    if EVENT_DATE_FIELD in answers:
-        normalized[EVENT_DATE_FIELD] = normalize_pasted_text(answers[EVENT_DATE_FIELD])
+    if LIFE_EVENT_DATE_FIELD in answers:
+        normalized[LIFE_EVENT_DATE_FIELD] = normalize_pasted_text(answers[LIFE_EVENT_DATE_FIELD])
     with suppress(InvalidAmount):
         amount = f"{parse_tenge(answers.get('amount')):f}"
         normalized["amount"] = f"{amount}0" if amount[-2:-1] == "." else amount

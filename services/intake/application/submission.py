@@ -35,7 +35,7 @@ from services.intake.application.registration import (
 from services.intake.application.scan_files import DigestsByCode, group_digests_by_code
 from shared.contracts.intake import Document
 from shared.contracts.personal import Personal
-from shared.identity.number import can_number_belong_to, get_number_holder
+from shared.identity.number import can_id_number_belong_to, get_kind_of_id_number_holder
 from shared.kernel.store.documents import StoredDocument
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
@@ -94,8 +94,8 @@ def check_iin_or_bin_fits_applicant_kind(
     list of benefit recipients may be filed under the IIN of the person who hands it in, because that applicant is paid
     nothing.
     """
-    holder = get_number_holder(number)
-    if not (can_number_belong_to(number, kind) or (procedure.people and holder == "person")):
+    holder = get_kind_of_id_number_holder(number)
+    if not (can_id_number_belong_to(number, kind) or (procedure.people and holder == "person")):
         yield NumberOfOtherApplicantKind(kind=kind, holder=holder)
 
 

@@ -20,8 +20,8 @@ from shared.documents.issuing import DocumentToStore, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
     build_applicant_template_values,
-    format_case_date,
-    format_case_datetime,
+    format_date_in_case_time_zone,
+    format_datetime_in_case_time_zone,
     to_bilingual_text,
 )
 from shared.identity.roles import Role
@@ -38,14 +38,14 @@ async def load_receipt(work: UnitOfWork, case: Case, complaint_id: UUID, specime
     registered = complaint.registered
     is_online = registered.handed_in_through == "cabinet"
     values = _build_common_template_values(case, complaint) | {
-        "registered": format_case_datetime(case, registered.happened_at),
+        "registered": format_datetime_in_case_time_zone(case, registered.happened_at),
         "representative": _find_filing_representative(work, case, registered),
         "text": registered.text and registered.text.text,
         "files": len(registered.scans),
         "late": registered.late,
         "halts_debt": complaint.about == "stop",
-        "pass_on_by": format_case_datetime(case, registered.pass_on_by),
-        "answer_by": format_case_datetime(case, registered.answer_by),
+        "pass_on_by": format_datetime_in_case_time_zone(case, registered.pass_on_by),
+        "answer_by": format_datetime_in_case_time_zone(case, registered.answer_by),
         "signers": [] if is_online else [await _load_author_as_signer(work, case, registered, Role.CHANCELLERY)],
     }
     day = case.calendar.to_local_date(registered.happened_at)
@@ -66,7 +66,7 @@ async def load_decision_notice(
     is_withdrawal = decision.decided_by == "applicant"
     values = _build_common_template_values(case, complaint) | {
         **describe_complaint_decision(case, decision),
-        "day": format_case_date(case, decision.happened_at),
+        "day": format_date_in_case_time_zone(case, decision.happened_at),
         "reasons": decision.reasons and decision.reasons.text,
         "signers": [] if is_withdrawal else [await _load_author_as_signer(work, case, decision, role)],
     }
@@ -92,7 +92,7 @@ def _build_common_template_values(case: Case, complaint: CaseComplaint) -> dict[
         "service": to_bilingual_text(get_display_names(case.edition).service),
         "applicant": build_applicant_template_values(case),
         "about": {language: get_display_name_for_code("complaints", about, language) for language in ("kk", "ru")},
-        "received": format_case_datetime(case, complaint.registered.received_at),
+        "received": format_datetime_in_case_time_zone(case, complaint.registered.received_at),
     }
 
 

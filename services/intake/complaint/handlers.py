@@ -22,8 +22,8 @@ from shared.case.loading import load_case
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
-from shared.documents.published import load_document_settings
-from shared.documents.requisites import COMPLAINTS_PARTY_CODE, find_party_official_details
+from shared.documents.published import load_act_document_settings
+from shared.documents.requisites import APPEAL_BODY_PARTY_CODE, find_party_official_details
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.documents import find_stored_documents
@@ -204,8 +204,8 @@ async def _find_higher_body_name(work: UnitOfWork, case: Case) -> str | None:
 
     The name comes from the provider's official details. Return None if they name no such body.
     """
-    requisites = (await load_document_settings(work, case.edition.act.code)).requisites
-    name = find_party_official_details(case.edition, COMPLAINTS_PARTY_CODE, requisites).to
+    requisites = (await load_act_document_settings(work, case.edition.act.code)).requisites
+    name = find_party_official_details(case.edition, APPEAL_BODY_PARTY_CODE, requisites).to
     language = get_corrected_registration_fields(case)["applicant.language"] or "kk"
     return str(getattr(name, language)) if name else None
 

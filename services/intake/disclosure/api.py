@@ -38,7 +38,7 @@ from shared.kernel.store.documents import MEDIA_TYPE_BY_MAGIC_BYTES
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.pagination import Cursor, Page, PageSize
 from shared.refusal import NotFound
-from shared.web.agency_readings import group_people_by_case, publish_names_disclosed
+from shared.web.agency_readings import group_people_by_case, record_names_disclosed_event
 from shared.web.command_execution import get_service_node
 from shared.web.documents import PDF_ROUTE_OPTIONS, issue_and_serve_pdf
 from shared.web.idempotency import allow_without_idempotency_key
@@ -201,7 +201,7 @@ async def _record_access_to_people(request: Request, agency: Agency, people: Col
 
 async def _publish_disclosure(request: Request, agency: Agency, people: Collection[DisclosedPerson]) -> None:
     """Publish `NamesDisclosed`, so that the agency is told if one of these people is erased, even during this request."""
-    publish = partial(publish_names_disclosed, agency=agency.name, people=people)
+    publish = partial(record_names_disclosed_event, agency=agency.name, people=people)
     await get_service_node(request).execute_command(publish, SYSTEM_ACTOR)
 
 

@@ -18,7 +18,7 @@ from shared.case.case import Case
 from shared.case.representation import get_representative, get_representative_name
 from shared.case.timeline import list_filed_application_documents
 from shared.contracts.intake import Relative, Representative
-from shared.identity.digests import compute_iin_or_bin_digest, derive_holder_id
+from shared.identity.digests import compute_iin_or_bin_digest, derive_id_for_person_without_account
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -51,7 +51,7 @@ async def identify_person(work: UnitOfWork, secret: bytes, number: str) -> UUID:
     account = await find_account_by_iin_or_bin(work, secret, number)
     if account and not account.erased:
         return account.account
-    return derive_holder_id(compute_iin_or_bin_digest(secret, number))
+    return derive_id_for_person_without_account(compute_iin_or_bin_digest(secret, number))
 
 
 def build_filing_response(case: Case, others: dict[str, UUID], path: str, language: Language) -> FilingResponse:

@@ -10,7 +10,7 @@ from uuid import UUID, uuid5
 from services.intake.account import accounts
 from shared.case.loading import load_case
 from shared.contracts.disclosures import ErasurePassedOn, NamesDisclosed, PaymentOrderRead
-from shared.identity.digests import derive_holder_id
+from shared.identity.digests import derive_id_for_person_without_account
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.access_log import AgencyReader, record_agency_access
 from shared.kernel.store.event_store import EventRow
@@ -43,7 +43,9 @@ async def when_a_person_is_erased_then_tell_agencies(work: UnitOfWork, row: Even
             if disclosed.person == erased:
                 await _notify_agency_of_erasure(work, event.agency, disclosed.application, erased)
     account = await accounts.load_account_by_current_or_former_id(work, erased)
-    for reading in await pool.fetch(AGENCY_ACCESSES_TO_PEOPLE_SQL, [erased, derive_holder_id(account.holder)]):
+    for reading in await pool.fetch(
+        AGENCY_ACCESSES_TO_PEOPLE_SQL, [erased, derive_id_for_person_without_account(account.holder)]
+    ):
         await _notify_agency_of_erasure(work, reading["agency"], UUID(reading["subject"]), erased)
 
 

@@ -28,7 +28,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.store import documents
 from shared.refusal import NotFound, Refused
 from shared.web.access import allow_roles
-from shared.web.body_limit import limit_upload
+from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import CommandRequest, command_request_for_roles, command_request_without_dry_run
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
@@ -114,7 +114,7 @@ async def set_draft_representative(
     name="upload",
     status_code=201,
     summary=f"Upload a scan: {SCAN_FILE_DESCRIPTION}",
-    openapi_extra=limit_upload(documents.MAX_DOCUMENT_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(documents.MAX_DOCUMENT_MEGABYTES),
 )
 async def upload_draft_scan(
     draft: UUID, by: ApplicantRequestWithoutDryRun, file: UploadFile

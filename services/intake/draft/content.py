@@ -13,7 +13,7 @@ from shared.contracts.canonical import canonical, digest_of
 from shared.procedure.format import Document, Procedure
 from shared.texts.languages import Language
 from shared.texts.texts import RenderedProblem
-from shared.web.commands import STORED_INPUT
+from shared.web.commands import STORED_INPUT_VALIDATION_CONTEXT
 
 
 def documents_to_upload(procedure: Procedure) -> list[Document]:
@@ -118,5 +118,5 @@ class DraftContent(BaseModel):
                 "documents": [*rendered_form, *documents],
                 **top_level,
             },
-            context=STORED_INPUT,
+            context=STORED_INPUT_VALIDATION_CONTEXT,
         )

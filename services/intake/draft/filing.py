@@ -38,7 +38,7 @@ from shared.kernel.node import ServiceNode
 from shared.refusal import NotFound, Refused
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import render_problem_text
-from shared.web.agency_readings import publish_names_disclosed
+from shared.web.agency_readings import record_names_disclosed_event
 from shared.web.commands import ActorContext
 
 RETRY_INTERVAL_SECONDS = 20
@@ -179,5 +179,5 @@ async def _register_signed_draft(
     signed = SignedApplication(text=text, file=stored_form.digest)
     application = await complete_registration(work, press.pen.secret, command, case, registration, signed)
     if portal := work.actor.via:  # the outside portal has seen the applicant's data, so record a disclosure
-        await publish_names_disclosed(work, portal, [DisclosedPerson(application=draft.id, person=case.person)])
+        await record_names_disclosed_event(work, portal, [DisclosedPerson(application=draft.id, person=case.person)])
     return application

@@ -100,7 +100,7 @@ def build_service_guide(
         mci=_format_tenge(mci) if any(benefit.mci for benefit in benefits) else None,
         awards_sum=procedure.awards_sum,
         ceiling=_format_tenge(asks.to_tenge(day, entered)) if asks and (asks.tenge or mci) else None,
-        fee=_format_tenge(procedure.fee.find_tenge(day, entered)) if procedure.fee else None,
+        fee=_format_tenge(procedure.fee.find_fee_in_tenge(day, entered)) if procedure.fee else None,
         income_limit=_build_income_limit(procedure, day, entered),
         time_limit=_find_time_limit_for_guide(procedure),
         stages=_list_stages(edition),

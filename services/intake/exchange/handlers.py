@@ -23,7 +23,7 @@ from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.access_log import record_agency_access
 from shared.kernel.store.security_log import LoginWay, SecurityEntryKind, write_security_entry
 from shared.texts.languages import Language
-from shared.web.agency_readings import publish_names_disclosed
+from shared.web.agency_readings import record_names_disclosed_event
 
 SUBJECTS_ACCESSED_SINCE_SQL = (
     "select subject from openings where subject = any($1::text[]) and account = $2 and route = $3 and at >= $4"
@@ -69,7 +69,9 @@ async def record_token_exchange(node: ServiceNode, portal: Agency, account: Acco
         *(DisclosedPerson(application=case.application, person=case.person) for case in represented),
     ]
     if people:
-        await node.execute_command(partial(publish_names_disclosed, agency=portal.name, people=people), SYSTEM_ACTOR)
+        await node.execute_command(
+            partial(record_names_disclosed_event, agency=portal.name, people=people), SYSTEM_ACTOR
+        )
     await _log_access_once_a_day(pool, portal, [person, *(case.application for case in represented)], route)
     await write_security_entry(
         pool, SecurityEntryKind.LOGIN, actor=portal.account, subject=person, way=LoginWay.PORTAL, agency=portal.name

@@ -11,7 +11,7 @@ from pydantic_core import from_json
 from services.intake.feed import projections
 from services.intake.feed.building import compute_feed_rows_in_this_process, load_feed_row_inputs
 from shared.kernel.checks.finding import ConsistencyProblem
-from shared.kernel.projections.projection import SELECT_EVENT_SUBJECT_IDS_PAGE_SQL
+from shared.kernel.projections.projection import SELECT_PAGE_OF_SUBJECT_IDS_SQL
 from shared.kernel.store.event_store import EventStore, EventStorePosition
 from shared.kernel.store.vault import KeyRing, KeyVault
 
@@ -25,7 +25,7 @@ async def check_feed(
 
     Return the differences, and the value of `after` for the next page, which is None after the last page.
     """
-    subjects = [row["subject"] for row in await store.pool.fetch(SELECT_EVENT_SUBJECT_IDS_PAGE_SQL, after, limit)]
+    subjects = [row["subject"] for row in await store.pool.fetch(SELECT_PAGE_OF_SUBJECT_IDS_SQL, after, limit)]
     checkpoint = await projections.find_checkpoint(store)
     tasks, context = await load_feed_row_inputs(store, vault, subjects, {})
     results = await compute_feed_rows_in_this_process(tasks, context)

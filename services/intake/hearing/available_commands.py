@@ -13,7 +13,7 @@ from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-from shared.web.available_commands.hearing import AnnouncingCommands
+from shared.web.available_commands.hearing import RefusalAnnouncementCommands
 from shared.web.available_commands.offer import CandidateCommand
 
 
@@ -38,9 +38,9 @@ def list_hearing_reply_commands(
             yield CandidateCommand("record-waiver", api.waive_hearing, path_params, announcement, schema=scans)
 
 
-def build_announcing_commands(case: Case) -> AnnouncingCommands:
+def build_announcing_commands(case: Case) -> RefusalAnnouncementCommands:
     path_params = {"application": case.application}
-    return AnnouncingCommands(
+    return RefusalAnnouncementCommands(
         "check",
         CandidateCommand("intend-refusal", api.announce_refusal, path_params),
         CandidateCommand("intend-refusal-again", api.announce_refusal, path_params),

@@ -16,9 +16,9 @@ from shared.case.refusals import StepTimeBeforePrerequisite
 from shared.contracts.hearing import ApplicantObjected, HearingChannel, HearingWaived
 from shared.contracts.personal import Personal
 from shared.documents.hearing import (
+    build_location_of_preliminary_decision,
     build_preliminary_decision,
-    build_preliminary_decision_location,
-    record_announcement,
+    record_refusal_announcement,
 )
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
@@ -49,8 +49,10 @@ async def announce_refusal_by_system(
     if find_hearing_of_refusal(case, step) is None:
         intent = build_intended_refusal_event(case, step, ground, reasons, work.now)
         document = build_preliminary_decision(case, intent, None, issuer.specimens)
-        location = build_preliminary_decision_location(case, step)
-        record_announcement(work, case, intent, await issuer.store_document(work, case.person, document, location))
+        location = build_location_of_preliminary_decision(case, step)
+        record_refusal_announcement(
+            work, case, intent, await issuer.store_document(work, case.person, document, location)
+        )
 
 
 async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application: UUID, command: ObjectToRefusal) -> str:

@@ -8,7 +8,7 @@ from services.intake.account.commands import IinOrBin, NameText
 from services.intake.application.commands import NameConfirmation, ProcedureDefinedCode
 from shared.pagination import Cursor
 from shared.web.commands import Command, NonEmptyInputText
-from shared.web.printed_text import REQUIRE_PRINTABLE
+from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 
 class TurnAwayPackage(Command):
@@ -18,7 +18,7 @@ class TurnAwayPackage(Command):
     number: IinOrBin
     name: NameText
     missing: tuple[ProcedureDefinedCode, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
-    note: Annotated[NonEmptyInputText, Field(max_length=2000), REQUIRE_PRINTABLE] | None = None
+    note: Annotated[NonEmptyInputText, Field(max_length=2000), PRINTABLE_TEXT_VALIDATOR] | None = None
     same_person: NameConfirmation = None
 
 

@@ -20,7 +20,7 @@ from shared.procedure.editions import (
 )
 from shared.procedure.format import LegalTextContradiction
 from shared.procedure.path_checks import check_all_procedure_paths
-from shared.procedure.playability import check_procedure_is_playable
+from shared.procedure.playability import check_cases_can_be_completed
 
 
 @dataclass(frozen=True)
@@ -97,5 +97,5 @@ def _find_lint_only_errors(folder: Path, editions: list[RegulationEdition]) -> I
             for fault in check_sections_name_known_procedures(edition.act, procedures)
         )
     for path, edition in zip(list_procedure_files(folder), editions, strict=True):
-        path_faults = check_all_procedure_paths(edition.procedure) or check_procedure_is_playable(edition.procedure)
+        path_faults = check_all_procedure_paths(edition.procedure) or check_cases_can_be_completed(edition.procedure)
         yield from (add_line_number_to_fault(path, fault) for fault in (*check_demo_start_date(edition), *path_faults))

@@ -8,7 +8,7 @@ from services.intake.application.commands import Phone
 from services.intake.office.refusals import TextInOneLanguageRequired
 from shared.identity.contact import trim_invisible_characters_at_ends
 from shared.web.commands import STORABLE_TEXT_PATTERN, Command
-from shared.web.printed_text import REQUIRE_PRINTABLE
+from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 MAX_LINE_LENGTH = 200
 MAX_ELIGIBILITY_LENGTH = 2000
@@ -18,7 +18,7 @@ PrintedLine = Annotated[
     TRIM_TEXT,
     Field(max_length=MAX_LINE_LENGTH, pattern=STORABLE_TEXT_PATTERN),
     AfterValidator(lambda text: " ".join(text.split())),
-    REQUIRE_PRINTABLE,
+    PRINTABLE_TEXT_VALIDATOR,
 ]
 EligibilityText = Annotated[str, TRIM_TEXT, Field(max_length=MAX_ELIGIBILITY_LENGTH, pattern=STORABLE_TEXT_PATTERN)]
 

@@ -31,7 +31,7 @@ async def load_offices(store: EventStore) -> dict[str, Office]:
     for edition in editions:
         provider = edition.procedure.provider.code
         offices[provider].services[edition.code] = get_display_names(edition).short
-        for code in (provider, *edition.act.list_office_role_scopes()):
+        for code in (provider, *edition.act.list_role_scopes_of_offices()):
             offices[code].providers.add(provider)
     return offices
 

@@ -28,7 +28,7 @@ from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
-from shared.documents.published import load_document_settings
+from shared.documents.published import load_act_document_settings
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -37,7 +37,7 @@ from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
 from shared.web.access import allow_roles
-from shared.web.body_limit import limit_upload
+from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
@@ -73,7 +73,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX + "/applications/{application}", tag
     status_code=201,
     summary="Send the list of people as XLSX or CSV",
     dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
-    openapi_extra=limit_upload(MAX_SPREADSHEET_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_SPREADSHEET_MEGABYTES),
 )
 async def upload_recipient_list(
     application: UUID,
@@ -186,7 +186,7 @@ async def print_recipient_letters(
         )
     ):
         raise NotFound
-    act_templates = await load_document_settings(work, case.edition.act.code)
+    act_templates = await load_act_document_settings(work, case.edition.act.code)
     return await serve_pdf(
         request,
         build_recipient_letters(case, act_templates, people, state.granted[1], is_demo_installation(request)),

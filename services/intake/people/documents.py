@@ -12,7 +12,7 @@ from shared.documents.published import LegalActDocumentSettings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
 from shared.documents.spelling import spell_date
-from shared.documents.values import format_case_date, to_bilingual_text
+from shared.documents.values import format_date_in_case_time_zone, to_bilingual_text
 from shared.identity.roles import Role
 from shared.procedure.display_names import get_display_names, get_participant_title
 
@@ -31,7 +31,7 @@ def build_recipient_letters(
     at, provider = granted.happened_at, find_party_official_details(case.edition, "provider", act_templates.requisites)
     values = {
         "number": granted.number,
-        "day": format_case_date(case, at),
+        "day": format_date_in_case_time_zone(case, at),
         "from": provider.address,
         "service": to_bilingual_text(get_display_names(case.edition).service),
         "for_day": {"kk": spell_date(granted.day, "kk"), "ru": spell_date(granted.day, "ru")},

@@ -11,7 +11,13 @@ from shared.identity.number import Iin, is_bin
 from shared.procedure.basics import RegulationModel
 from shared.procedure.figures import round_to_tiyn
 from shared.refusal import Refused
-from shared.tables.people import NameLocation, amount, is_account_number, is_person_row, load_people_table_definition
+from shared.tables.people import (
+    NameLocation,
+    amount,
+    is_bank_account_number,
+    is_person_row,
+    load_people_table_definition,
+)
 from shared.tables.refusals import CellWithoutHeading
 from shared.tables.rows import TableRowReader
 
@@ -99,7 +105,7 @@ class PersonRowParser:
 
     def _check_sum_in_unknown_column(self, position: int, row: TableRowReader) -> None:
         """Compare a cell in an unrecognised column with the act's sum per person, if the heading and the cell look like a sum."""
-        cell, heading = row.extra_cells[position], row.headings.get_extra_heading(position) or ""
+        cell, heading = row.extra_cells[position], row.headings.get_heading_of_unknown_column(position) or ""
         if not isinstance(cell, str | int | float):
             return
         text, mci = str(cell).strip(), self.act_mci if _MCI_HEADING_PATTERN.match(heading) else None
@@ -124,11 +130,15 @@ class PersonRowParser:
         """Record an error for each cell in an unknown column that holds a part of the name, the account or a wrong sum."""
         for position, cell in row.extra_cells.items():
             self._check_sum_in_unknown_column(position, row)
-            if is_account_number(cell) and not values.get("account"):
+            if is_bank_account_number(cell) and not values.get("account"):
                 row.add_error_at(position, refusals.AccountInUnreadColumn())
         after_name = row.headings.get_column_position("name") + 1
         is_surname_only = len(values.get("name", "").split()) == 1
-        if is_surname_only and after_name in row.extra_cells and not row.headings.get_extra_heading(after_name):
+        if (
+            is_surname_only
+            and after_name in row.extra_cells
+            and not row.headings.get_heading_of_unknown_column(after_name)
+        ):
             row.add_error_at(after_name, CellWithoutHeading())
 
     def _is_first_occurrence(self, person: dict[str, Any], row: TableRowReader) -> bool:

@@ -23,13 +23,13 @@ from services.intake.people.domain import RECIPIENTS_PER_BATCH, BenefitRecipient
 from services.intake.people.refusals import ListNamesUploader
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.tables.check import TableHasInvalidRows, iter_batches
+from shared.tables.check import TableHasInvalidRows, iter_row_batches
 from shared.tables.check_process import validate_table_in_subprocess
-from shared.tables.people import reject_differing_names
+from shared.tables.people import reject_names_differing_from_stored
 from shared.texts.languages import Language
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import CommandRequest
-from shared.web.table_uploads import TableAcceptedResponse, build_table_remarks, save_upload
+from shared.web.table_uploads import TableAcceptedResponse, build_remarks_on_ignored_columns, save_upload
 
 
 @dataclass(frozen=True)
@@ -85,10 +85,12 @@ class RecipientListUpload(RecipientListImport):
                 await asyncio.to_thread(find_duplicate_people_positions, rows_path),
             )
             await self._run_handler(handlers.create_recipient_list, self.application, *list_args)
-            for number, part in enumerate(iter_batches(read_validated_people(rows_path), RECIPIENTS_PER_BATCH), 1):
+            for number, part in enumerate(iter_row_batches(read_validated_people(rows_path), RECIPIENTS_PER_BATCH), 1):
                 await self._run_handler(handlers.import_recipient_batch, self.secret, self.application, number, part)
         accepted = await self.by.execute(handlers.create_recipient_list, self.application, *list_args)
-        return TableAcceptedResponse(**accepted.model_dump(), remarks=build_table_remarks(checked, language))
+        return TableAcceptedResponse(
+            **accepted.model_dump(), remarks=build_remarks_on_ignored_columns(checked, language)
+        )
 
     async def _require_names_match_known_iins(self, rows_path: Path) -> None:
         """Raise TableHasInvalidRows if a row's IIN is on record under another name, unless the official has confirmed that IIN.
@@ -103,13 +105,13 @@ class RecipientListUpload(RecipientListImport):
         await self.by.own_case_guard.run_handler(work, loading)
         comparison = NameComparison(self.secret)
         unconfirmed = (row for row in read_validated_people(rows_path) if row.number not in self.confirmed_iins)
-        for rows in iter_batches(unconfirmed, RECIPIENTS_PER_BATCH):
+        for rows in iter_row_batches(unconfirmed, RECIPIENTS_PER_BATCH):
             await comparison.compare_with_accounts(await self._begin_unit_of_work(), {r.number: r.name for r in rows})
         for batch in comparison.names_by_list_batch:
             await comparison.compare_with_list_batch(await self._begin_unit_of_work(), batch)
         if comparison.differing:
             locations = (row.location for row in read_validated_people(rows_path) if row.number in comparison.differing)
-            await asyncio.to_thread(reject_differing_names, locations)
+            await asyncio.to_thread(reject_names_differing_from_stored, locations)
 
     def _list_contains_uploader(self, rows_path: Path) -> bool:
         identity = self.by.actor_context.identity

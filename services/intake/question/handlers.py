@@ -22,7 +22,7 @@ from shared.case.loading import load_case
 from shared.case.questions import QuestionToAgency, accepts_agency_answers, list_questions_to_agencies
 from shared.case.refusals import UnknownApplication
 from shared.contracts.questions import FEE_QUESTION, QuestionAnswered, QuestionAsked
-from shared.documents.complaint_notes import is_complaint_note_printed
+from shared.documents.complaint_notes import does_document_say_how_to_complain
 from shared.documents.decisions import build_refusal_document
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
@@ -135,5 +135,7 @@ async def _refuse_if_unpaid(work: UnitOfWork, case: Case, answered: QuestionAnsw
         return
     application = await work.load_aggregate(Application, Application.create_id(case.application))
     document = build_refusal_document(case, "check", fee.ground, reasons, None, work.now, specimen=False)
-    application.refuse_for_unpaid_fee(fee.ground, reasons, work.now, await is_complaint_note_printed(work, document))
+    application.refuse_for_unpaid_fee(
+        fee.ground, reasons, work.now, await does_document_say_how_to_complain(work, document)
+    )
     work.save_aggregate(application)

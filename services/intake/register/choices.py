@@ -49,7 +49,7 @@ async def _load_readable_editions(work: UnitOfWork, caller: Caller) -> list[Regu
     return [
         edition
         for edition in await load_regulation_edition_contents(work.store)
-        if edition.procedure.provider.code in wanted or wanted.intersection(edition.act.list_office_role_scopes())
+        if edition.procedure.provider.code in wanted or wanted.intersection(edition.act.list_role_scopes_of_offices())
     ]
 
 

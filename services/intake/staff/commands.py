@@ -8,7 +8,7 @@ from services.intake.account.commands import NameText
 from shared.contracts.schema_names import published_as
 from shared.identity.roles import AccountRoleGrant
 from shared.web.commands import Command
-from shared.web.printed_text import REQUIRE_PRINTABLE
+from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 
 @published_as("HoldRoles")
@@ -23,7 +23,7 @@ class ReplaceAccountRoles(Command):
 class Call(Command):
     """Change the name of an account's holder."""
 
-    name: Annotated[NameText, REQUIRE_PRINTABLE]
+    name: Annotated[NameText, PRINTABLE_TEXT_VALIDATOR]
 
 
 @published_as("LookUp")

@@ -8,7 +8,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.intake.account.domain import Account
 from services.intake.account.schemas import AccountResponse, build_account_response
 from shared.contracts.schema_names import published_as
-from shared.identity.digests import derive_holder_id
+from shared.identity.digests import derive_id_for_person_without_account
 from shared.identity.roles import AccountRoleGrant
 from shared.procedure.basics import TrilingualName
 from shared.texts.languages import Language
@@ -100,7 +100,7 @@ def build_person_response(
         offices=build_official_role_responses(account.grants, titles, language),
         applications=[case for case in cases if case.id in account.applications],
         named_in=[case for case in cases if case.id not in account.applications],
-        pseudonym=derive_holder_id(account.holder),
+        pseudonym=derive_id_for_person_without_account(account.holder),
     )
 
 

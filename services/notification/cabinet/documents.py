@@ -16,10 +16,10 @@ from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.result import ResultIssued
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.hearing import add_recorded_answers_to_refusal
+from shared.documents.hearing import add_stored_objection_answers
 from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.documents.values import build_applicant_template_values, format_case_date
+from shared.documents.values import build_applicant_template_values, format_date_in_case_time_zone
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import DECISION_OUTCOMES
 from shared.refusal import NotFound
@@ -73,7 +73,7 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
     kk, ru = (LocalisedValueRenderer(language, case.calendar.zone).render(printed) for language in ("kk", "ru"))
     values = {
         "number": case.registered.number,
-        "day": format_case_date(case, at),
+        "day": format_date_in_case_time_zone(case, at),
         "applicant": build_applicant_template_values(case),
         "title": {"kk": kk["title"], "ru": ru["title"]},
         "text": {"kk": kk["text"], "ru": ru["text"]},
@@ -82,7 +82,7 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
     }
     document = PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
     is_refusal = _find_outcome_told_to_applicant(case.events[UUID(event_id)]) == "refused"
-    return add_recorded_answers_to_refusal(document, case) if is_refusal else document
+    return add_stored_objection_answers(document, case) if is_refusal else document
 
 
 def describe_how_to_complain_or_reapply(case: Case, event_id: UUID) -> dict[str, TextByLanguage] | None:

@@ -20,7 +20,7 @@ from shared.case.limits import TimeLimit, list_time_limits, list_time_limits_wit
 from shared.case.overdue import was_reopened_step_completed_on_time
 from shared.case.progress import OpenStep
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
-from shared.procedure.kinds import DEADLINE_BESIDE_STEPS_CODES
+from shared.procedure.kinds import CODES_OF_DEADLINES_WITHOUT_STEP
 
 
 def list_active_escalations(case: Case) -> list[ActionEscalated]:
@@ -154,7 +154,7 @@ def _get_reason_to_withdraw_escalation(
     case: Case, escalation: ActionEscalated, limits: Sequence[TimeLimit]
 ) -> Literal["done-in-time", "term-moved"] | None:
     """Return the code of the reason why an escalation turned out to be wrong, or None if it still stands."""
-    if escalation.action in DEADLINE_BESIDE_STEPS_CODES:
+    if escalation.action in CODES_OF_DEADLINES_WITHOUT_STEP:
         stood = find_non_step_deadline_as_of(case, escalation.action, escalation.complaint, escalation.due)
         if stood is None:
             return "done-in-time"

@@ -29,9 +29,9 @@ from shared.contracts.offices import OfficeDetailsSet
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.result import ResultIssued
 from shared.contracts.result_mail import ResultCopyOrdered
-from shared.documents.complaint_notes import load_and_add_higher_body
+from shared.documents.complaint_notes import load_and_add_appeal_body
 from shared.documents.issuing import build_pdf_file_name
-from shared.documents.result_copies import MAX_MAILED_RESULT_MEGABYTES, load_copied_files
+from shared.documents.result_copies import MAX_MAILED_RESULT_MEGABYTES, load_result_files_from_events
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.procedure.display_names import get_display_names
@@ -79,7 +79,7 @@ async def compose_email_to_applicant(
     if not address or content is None:
         return None
     rendered = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone)).render(content)
-    remedies = await load_and_add_higher_body(
+    remedies = await load_and_add_appeal_body(
         work, case.edition, describe_how_to_complain_or_reapply(case, message) or {}
     )
     paragraphs = [
@@ -99,7 +99,7 @@ async def _compose_result_email(
     Raise EventDependencyMissing if the service that issued the documents has not sent them yet.
     """
     address, language = await load_applicant_contact(work, case)
-    if not address or is_result_void(case) or (files := await load_copied_files(work, order)) is None:
+    if not address or is_result_void(case) or (files := await load_result_files_from_events(work, order)) is None:
         return None
     texts, number = load_display_names("result-mail"), case.registered.number
     params = {"number": number, "megabytes": MAX_MAILED_RESULT_MEGABYTES}

@@ -17,7 +17,7 @@ from shared.case.loading import load_case
 from shared.case.progress import OpenStep
 from shared.case.remedies import describe_how_to_complain_in_document
 from shared.contracts.notification import ApplicantNotified
-from shared.documents.complaint_notes import is_complaint_note_printed
+from shared.documents.complaint_notes import does_document_say_how_to_complain
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.samples import build_sample_document
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -101,7 +101,7 @@ async def _will_notice_say_how_to_complain(work: UnitOfWork, case: Case, at: dat
         return False
     sample = build_sample_document(case.edition, "notice")
     values = {**sample.values, "remedies": remedies}
-    return await is_complaint_note_printed(
+    return await does_document_say_how_to_complain(
         work, replace(sample, issued_on=case.calendar.to_local_date(at), values=values)
     )
 

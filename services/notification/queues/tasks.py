@@ -44,7 +44,7 @@ from shared.procedure.display_names import get_display_names, get_participant_ti
 from shared.procedure.format import ProcedureStep
 from shared.procedure.kinds import (
     APPLICANT_PARTY_CODE,
-    DEADLINE_BESIDE_STEPS_CODES,
+    CODES_OF_DEADLINES_WITHOUT_STEP,
     SIGNER_ROLE_BY_CONTRACT_PARTY,
     STEP_KINDS,
 )
@@ -131,7 +131,7 @@ def _build_escalation_columns(
     escalations = (
         event
         for event in case.events.values()
-        if isinstance(event.body, ActionEscalated) and event.body.action not in DEADLINE_BESIDE_STEPS_CODES
+        if isinstance(event.body, ActionEscalated) and event.body.action not in CODES_OF_DEADLINES_WITHOUT_STEP
     )
     return {
         "untold": min(pending, default=None),

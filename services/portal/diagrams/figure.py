@@ -9,10 +9,10 @@ from markupsafe import Markup
 
 from services.portal.diagrams.pictures import LAYOUTS, Picture, build_picture_urls
 from services.portal.visit import TEMPLATES, TRANSLATIONS, PortalRequestContext
-from shared.diagrams.legend import build_mark_legend, build_symbol_legend
+from shared.diagrams.legend import build_legend_of_step_states, build_symbol_legend
 from shared.diagrams.marks import Mark, Marks
 from shared.diagrams.model import Diagram
-from shared.diagrams.outline import build_outline
+from shared.diagrams.outline import build_text_outline_of_diagram
 from shared.diagrams.svg import measure_svg, render_svg
 
 IMAGE_HTML = Markup('<img src="{address}" width="{width}" height="{height}" alt="{title}" loading="lazy">')
@@ -53,8 +53,8 @@ def _measure_diagram_images(diagram: Diagram, marks: tuple[tuple[str, Mark], ...
 def _render_figure_html(diagram: Diagram, marks: Marks, html_by_layout: Mapping[str, str]) -> Markup:
     html = TEMPLATES.get_template("diagrams/figure.html").render(
         diagram=diagram,
-        legend=[*build_mark_legend(diagram, marks), *build_symbol_legend(diagram)],
-        outline=build_outline(diagram, marks),
+        legend=[*build_legend_of_step_states(diagram, marks), *build_symbol_legend(diagram)],
+        outline=build_text_outline_of_diagram(diagram, marks),
         t=lambda name: TRANSLATIONS[name][diagram.language],
         **html_by_layout,
     )

@@ -13,7 +13,7 @@ from services.portal.diagrams.pictures import Picture
 from services.portal.formatting import PageFormatter
 from services.portal.visit import PortalRequestContext
 from shared.diagrams.marks import Mark
-from shared.diagrams.model import END_KINDS, Diagram, Node
+from shared.diagrams.model import END_NODE_KINDS, Diagram, Node
 from shared.texts.texts import format_value_in_language
 
 
@@ -42,7 +42,7 @@ class CaseProgressMarker:
 
     def mark_nodes(self) -> dict[str, Mark]:
         marks = {node.code: self._mark_box(node) for node in self.diagram.nodes if node.steps}
-        marks |= {node.code: self._mark_end_node(node) for node in self.diagram.nodes if node.kind in END_KINDS}
+        marks |= {node.code: self._mark_end_node(node) for node in self.diagram.nodes if node.kind in END_NODE_KINDS}
         return {code: mark for code, mark in marks.items() if mark}
 
     def _list_box_steps_in_states(self, box: Node, *states: str) -> list[Mapping[str, Any]]:

@@ -22,7 +22,7 @@ from services.scoring.reporting import handlers
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
-from shared.web.body_limit import limit_upload
+from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
@@ -43,7 +43,7 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags
     "",
     summary="Import facts from XLSX or CSV: the whole file, or nothing and a list of errors",
     dependencies=[Depends(IMPORT_LIMITER)],
-    openapi_extra=limit_upload(MAX_UPLOAD_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_UPLOAD_MEGABYTES),
 )
 async def import_file(
     evaluation: UUID,

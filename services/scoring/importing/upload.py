@@ -28,11 +28,11 @@ from shared.contracts.schema_names import published_as
 from shared.kernel.commands.idempotency import IdempotencyKey, find_previous_command_result
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.node import ServiceNode
-from shared.tables.check import TableHasInvalidRows, TableValidationResult, iter_batches
+from shared.tables.check import TableHasInvalidRows, TableValidationResult, iter_row_batches
 from shared.tables.check_process import validate_table_in_subprocess
 from shared.texts.languages import Language
 from shared.web.commands import ActorContext
-from shared.web.table_uploads import TableRemarks, build_table_remarks, save_upload
+from shared.web.table_uploads import TableRemarks, build_remarks_on_ignored_columns, save_upload
 
 ROWS_PER_BATCH = 20
 """Rows saved per command. With 50, concurrent requests waited 0.3 s (p99); with 20, 0.04 s, at the same total time."""
@@ -107,7 +107,7 @@ class ReportedDataFileUpload:
         new: set[str] = set()
         done = 0
         await tracker.report_import_progress(done, checked.rows)
-        for part in iter_batches(read_validated_rows(rows), ROWS_PER_BATCH):
+        for part in iter_row_batches(read_validated_rows(rows), ROWS_PER_BATCH):
 
             async def import_batch(work: UnitOfWork, part: list[OrganisationWithReportedData] = part) -> str:
                 return await handlers.import_batch(work, self.acting, self.evaluation, file, checked.rows, part)
@@ -122,7 +122,7 @@ class ReportedDataFileUpload:
 
         async def complete_import(work: UnitOfWork) -> str:
             summary = await handlers.complete_import(work, self.acting, self.evaluation, taken)
-            remarks = build_table_remarks(checked, self.language)
+            remarks = build_remarks_on_ignored_columns(checked, self.language)
             return FileImportResponse(**json.loads(summary), remarks=remarks).model_dump_json()
 
         outcome = await self.node.execute_command(complete_import, self.actor, self.key)

@@ -6,7 +6,7 @@ from services.scoring.sheet.facts import OrganisationWithReportedData
 from services.scoring.table.rows import get_table_spec, parse_organisation_row
 from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows, TableValidationResult
 from shared.tables.columns import ColumnDefinition
-from shared.tables.headings import SheetHeadings, match_headings
+from shared.tables.headings import SheetHeadings, match_headings_to_columns
 from shared.tables.refusals import UnknownHeading
 from shared.tables.rows import TableRowReader
 from shared.tables.sheets import TableRow
@@ -16,7 +16,9 @@ class _FormRow(TableRowReader):
     def __init__(self, cells: Mapping[str, str]) -> None:
         headings, values = TableRow(1, tuple(cells)), TableRow(2, tuple(cells.values()))
         super().__init__(
-            None, values, SheetHeadings(get_table_spec(), headings, match_headings(headings, get_table_spec()))
+            None,
+            values,
+            SheetHeadings(get_table_spec(), headings, match_headings_to_columns(headings, get_table_spec())),
         )
 
     def has_column(self, column: ColumnDefinition) -> bool:

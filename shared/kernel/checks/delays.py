@@ -68,7 +68,7 @@ async def find_event_processing_delays(store: EventStore, subscriptions: Iterabl
     limit = datetime.now(UTC) - EVENT_PROCESSING_DELAY_THRESHOLD
     delays = [
         *await _find_events_lost_by_restore(store),
-        *await _list_source_service_delays(store),
+        *await _list_delivery_delays_by_source_service(store),
         *[await _find_subscription_delay(store, name) for name in subscriptions],
         *await _find_stream_version_gaps(store),
     ]
@@ -93,7 +93,7 @@ async def _find_events_lost_by_restore(store: EventStore) -> list[EventProcessin
     return [EventProcessingDelay("log", str(missing), None, None)] if missing else []
 
 
-async def _list_source_service_delays(store: EventStore) -> list[EventProcessingDelay]:
+async def _list_delivery_delays_by_source_service(store: EventStore) -> list[EventProcessingDelay]:
     watermarks = {r["source"]: r["at"] for r in await store.pool.fetch(SELECT_SOURCE_SERVICE_WATERMARKS_SQL)}
     return [
         EventProcessingDelay("source", source, None, watermarks.get(source))

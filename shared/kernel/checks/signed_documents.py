@@ -25,7 +25,7 @@ SELECT_MISSING_FILES_SQL = f"""select distinct place, owner
   and place > $1 order by place limit $2"""
 
 
-async def find_missing_documents(
+async def find_documents_with_missing_file(
     store: EventStore, vault: KeyVault, after: str, limit: int
 ) -> tuple[list[ConsistencyProblem], str | None]:
     """Report the next page of documents whose file is missing.

@@ -23,12 +23,12 @@ GAPS_SINCE_POSITION_SQL = GAPS_SQL_TEMPLATE.format(
 )
 
 
-class _CompletedSearch(NamedTuple):
+class _LastGapSearchResult(NamedTuple):
     position: EventStorePosition
     streams_with_gaps: list[str]
 
 
-_last_search_by_store = WeakKeyDictionary[EventStore, _CompletedSearch]()
+_last_search_by_store = WeakKeyDictionary[EventStore, _LastGapSearchResult]()
 
 
 async def find_stream_gaps(store: EventStore) -> list[EventRow]:
@@ -41,5 +41,5 @@ async def find_stream_gaps(store: EventStore) -> list[EventRow]:
             await connection.execute(ALLOW_SEQSCAN_SQL)
             rows = await connection.fetch(ALL_GAPS_SQL)
     if len(rows) < MAX_REPORTED_GAPS:
-        _last_search_by_store[store] = _CompletedSearch(head, [row["stream"] for row in rows])
+        _last_search_by_store[store] = _LastGapSearchResult(head, [row["stream"] for row in rows])
     return rows

@@ -26,7 +26,7 @@ CACHE_GENERATION_SECONDS = 30.0
 
 Each removal starts a new period (generation). An entry that nobody reads is dropped at the second removal.
 """
-MAX_CACHE_GENERATION_ENTRIES = 1_000
+MAX_ENTRIES_PER_CACHE_GENERATION = 1_000
 """Unused cache entries are removed early if this many entries have been used since the last removal.
 
 This limits memory use. A cached event takes about 13 KB.
@@ -69,7 +69,7 @@ def get_cached_or_parse_event(row: EventRow, keys: KeyRing | None, validate: Cal
     return cast("EventT", cached.event)
 
 
-def find_person_ids(rows: Iterable[EventRow]) -> set[UUID]:
+def find_person_ids_in_events(rows: Iterable[EventRow]) -> set[UUID]:
     """Return the ids of all persons whose encrypted data appears in these events."""
     person_ids, texts = set[UUID](), []
     for row in rows:
@@ -101,7 +101,7 @@ def build_aggregate(
         before, newer, person_ids = (
             (snapshot.copy(), rows[1:], snapshot.persons) if snapshot else (None, rows, frozenset[UUID]())
         )
-        person_ids = find_person_ids(newer) | person_ids
+        person_ids = find_person_ids_in_events(newer) | person_ids
         snapshot = AggregateSnapshot(
             cast("AggregateT", replay_events(cls, map(parse_event, newer), before)),
             rows[-1].id,
@@ -146,7 +146,7 @@ def _get_cached_event(row: EventRow) -> _CachedEvent | None:
 
 def _put_cache_entry(cache_key: UUID | str, entry: _CachedEvent | AggregateSnapshot) -> None:
     _start_cache_rotation_thread()
-    if len(_current_cache_generation) >= MAX_CACHE_GENERATION_ENTRIES:
+    if len(_current_cache_generation) >= MAX_ENTRIES_PER_CACHE_GENERATION:
         rotate_cache_generations()
     _current_cache_generation[cache_key] = entry
 

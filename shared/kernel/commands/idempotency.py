@@ -57,17 +57,17 @@ async def read_events_unless_duplicate_command(
         EventStoreReadRequest(subjects, streams, (key.scope, key.key) if key else None)
     )
     if key and record:
-        raise DuplicateCommand(_parse_stored_result(key, record.body_digest, record.result))
+        raise DuplicateCommand(_parse_stored_command_result(key, record.body_digest, record.result))
     return rows
 
 
 async def find_previous_command_result(store: EventStore, key: IdempotencyKey) -> CommandResult | None:
     """Return the result stored for this idempotency key, or None. Raises IdempotencyKeyReused if the request body differs."""
     row = await store.pool.fetchrow(SELECT_IDEMPOTENCY_RECORD_SQL, key.scope, key.key)
-    return _parse_stored_result(key, row["body"], row["result"]) if row else None
+    return _parse_stored_command_result(key, row["body"], row["result"]) if row else None
 
 
-def _parse_stored_result(key: IdempotencyKey, body_digest: str, result: str) -> CommandResult:
+def _parse_stored_command_result(key: IdempotencyKey, body_digest: str, result: str) -> CommandResult:
     if body_digest != key.body_digest:
         raise IdempotencyKeyReused
     return CommandResult(**json.loads(result), is_replayed=True)

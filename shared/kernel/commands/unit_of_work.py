@@ -31,7 +31,7 @@ from shared.kernel.store.size_limit import check_event_size
 from shared.kernel.store.stream_locks import StreamLock
 from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.refusal import NotFound
-from shared.telemetry.spans import is_recording_spans, learn_application_numbers, link_event_spans
+from shared.telemetry.spans import cache_application_numbers_from_events, is_recording_spans, link_event_spans
 from shared.telemetry.tracing import current_traceparent
 
 AggregateT = TypeVar("AggregateT", bound=Aggregate)
@@ -130,7 +130,7 @@ class UnitOfWork:
         if stream in self._aggregates:
             return cast("AggregateT | None", self._aggregates[stream])
         if stream not in self._prefetched:
-            hint = self._take_event_prefetch_hint(stream)
+            hint = self._take_prefetch_hint_for_stream(stream)
             await self.prefetch_events(hint.subjects, [stream, *hint.streams])
         self._prefetch_hint.streams.append(stream)
         rows = self._prefetched.pop(stream)
@@ -177,10 +177,10 @@ class UnitOfWork:
         snapshots = {stream: snapshot for stream in streams if (snapshot := cache.get_cached_snapshot(stream))}
         since = {stream: snapshots[stream].aggregate.version if stream in snapshots else 1 for stream in streams}
         rows = await read_events_unless_duplicate_command(self.store, key, subjects, since)
-        person_ids = cache.find_person_ids(chain(*rows.values()))
+        person_ids = cache.find_person_ids_in_events(chain(*rows.values()))
         await self.load_person_keys(person_ids.union(*(snapshot.persons for snapshot in snapshots.values())))
         self._prefetched |= rows
-        learn_application_numbers(row for subject in subjects for row in rows[subject])
+        cache_application_numbers_from_events(row for subject in subjects for row in rows[subject])
         for stream, snapshot in snapshots.items():
             if snapshot.is_valid_for(self._prefetched[stream], self._keys):
                 self._snapshots[stream] = snapshot
@@ -353,7 +353,7 @@ class UnitOfWork:
 
     # -- internals
 
-    def _take_event_prefetch_hint(self, stream: str) -> PrefetchHint:
+    def _take_prefetch_hint_for_stream(self, stream: str) -> PrefetchHint:
         """Return the streams and subjects that an earlier command read along with this stream, to load them together.
 
         The result is empty unless this is the first stream that the unit of work reads.
@@ -377,17 +377,19 @@ class UnitOfWork:
 
     def _serialize_domain_event(self, event: DomainEvent, aggregate: Aggregate) -> tuple[str, str, int]:
         registry = self.service.event_registry
-        context = EncryptionContext.for_event(event, self._keys, aggregate.get_data_owner(event, self._get_applicant))
+        context = EncryptionContext.for_event(
+            event, self._keys, aggregate.get_data_owner(event, self._get_applicant_of_loaded_case)
+        )
         return registry.names[type(event)], registry.serialize_event(event, context), event.class_version
 
     def _serialize_integration_event(self, subject: str, event: PublicFact) -> str:
         if type(event) in self.unencrypted_events:
             return event.model_dump_json(context=self._keys)
         return event.model_dump_json(
-            context=EncryptionContext.for_event(event, self._keys, self._get_applicant(subject))
+            context=EncryptionContext.for_event(event, self._keys, self._get_applicant_of_loaded_case(subject))
         )
 
-    def _get_applicant(self, subject: str) -> DataOwner | None:
+    def _get_applicant_of_loaded_case(self, subject: str) -> DataOwner | None:
         """Return the person whose key encrypts a loaded case's sensitive fields, or None if the subject is not a loaded case."""
         return getattr(self.loaded_subjects.get(subject), "data_owner", None)
 

@@ -11,8 +11,8 @@ import asyncpg
 
 ConnectionT = TypeVar("ConnectionT", bound="asyncpg.Connection[Any]")
 
-NEW_ATTEMPT_INTERVAL_SECONDS = 2.0
-MAX_CONCURRENT_ATTEMPTS = 3
+CONNECT_ATTEMPT_INTERVAL_SECONDS = 2.0
+MAX_CONCURRENT_CONNECT_ATTEMPTS = 3
 CONNECT_TIMEOUT_SECONDS = 60.0
 
 
@@ -27,21 +27,21 @@ async def connect_with_overlapping_attempts(
     try:
         async with asyncio.timeout(CONNECT_TIMEOUT_SECONDS):
             while True:
-                if len(attempts) == MAX_CONCURRENT_ATTEMPTS:
-                    _discard_attempt(attempts.pop(1))
+                if len(attempts) == MAX_CONCURRENT_CONNECT_ATTEMPTS:
+                    _discard_connection_attempt(attempts.pop(1))
                 attempts.append(asyncio.create_task(open_connection()))
                 ended, _ = await asyncio.wait(
-                    attempts, timeout=NEW_ATTEMPT_INTERVAL_SECONDS, return_when=asyncio.FIRST_COMPLETED
+                    attempts, timeout=CONNECT_ATTEMPT_INTERVAL_SECONDS, return_when=asyncio.FIRST_COMPLETED
                 )
                 if ended:
                     attempts.remove(attempt := ended.pop())
                     return attempt.result()
     finally:
         for attempt in attempts:
-            _discard_attempt(attempt)
+            _discard_connection_attempt(attempt)
 
 
-def _discard_attempt(attempt: "asyncio.Task[ConnectionT]") -> None:
+def _discard_connection_attempt(attempt: "asyncio.Task[ConnectionT]") -> None:
     """Cancel an attempt, and close its connection if it has succeeded meanwhile."""
 
     def close_connection(_: object) -> None:

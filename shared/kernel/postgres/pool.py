@@ -68,7 +68,7 @@ class DatabaseConnectionPool(Generic[RecordT]):
         for _ in range(self._size):
             await self._slots.acquire()
         while self._idle:
-            self._close_in_background(self._idle.pop()[1])
+            self._close_connection_in_background(self._idle.pop()[1])
         await asyncio.gather(*self._close_tasks)
         for _ in range(self._size):
             self._slots.release()
@@ -95,20 +95,20 @@ class DatabaseConnectionPool(Generic[RecordT]):
     def release_connection(self, connection: WatchedConnection, error: BaseException | None) -> None:
         """Return a connection to the pool. This never awaits, so a cancellation cannot interrupt it."""
         self._in_use.discard(connection)
-        if error is not None and find_cause(error, asyncpg.DiskFullError):
+        if error is not None and find_error_in_cause_chain(error, asyncpg.DiskFullError):
             self.disk_full_signal.set()
         if isinstance(error, TimeoutError) or (isinstance(error, Exception) and connection.is_closed()):
             self._discard_idle_connections()
         if not connection.is_closed():
             if self._is_terminated:  # the connection was still being opened when the others were aborted
                 connection.terminate()
-            elif _is_connection_reusable_after(error):
+            elif _is_connection_reusable_after_error(error):
                 connection.is_spare = True
                 self._idle.append((monotonic(), connection))
             else:
-                self._close_in_background(connection)
+                self._close_connection_in_background(connection)
         if self._idle and self._idle[0][0] < monotonic() - MAX_IDLE_SECONDS:
-            self._close_in_background(self._idle.pop(0)[1])
+            self._close_connection_in_background(self._idle.pop(0)[1])
         self._slots.release()
 
     def _discard_idle_connections(self) -> None:
@@ -131,7 +131,7 @@ class DatabaseConnectionPool(Generic[RecordT]):
             connection.abandon()
         return None
 
-    def _close_in_background(self, connection: WatchedConnection) -> None:
+    def _close_connection_in_background(self, connection: WatchedConnection) -> None:
         self._close_tasks.add(close_task := asyncio.create_task(_close_connection_quietly(connection)))
         close_task.add_done_callback(self._close_tasks.discard)
 
@@ -160,7 +160,7 @@ class _ConnectionLease(Generic[RecordT]):
         self.pool.release_connection(self.connection, error)
 
 
-def find_cause(error: BaseException | None, error_class: type[ErrorT]) -> ErrorT | None:
+def find_error_in_cause_chain(error: BaseException | None, error_class: type[ErrorT]) -> ErrorT | None:
     """Return the error itself or one that led to it, if it is of this class.
 
     A server that stops for lack of space also drops the connection, and asyncpg then raises that as the error.
@@ -174,7 +174,7 @@ def find_cause(error: BaseException | None, error_class: type[ErrorT]) -> ErrorT
     return None
 
 
-def _is_connection_reusable_after(error: BaseException | None) -> bool:
+def _is_connection_reusable_after_error(error: BaseException | None) -> bool:
     """Return True if a connection can be reused after this error.
 
     After an interruption, its query may still be running.

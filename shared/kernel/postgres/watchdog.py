@@ -22,12 +22,12 @@ from shared.kernel.postgres.watched_connection import CONNECTION_ERRORS, ServerS
 from shared.telemetry.log import log
 
 CHECK_INTERVAL_SECONDS = 1.0
-OVERDUE_SECONDS = 1.5
+QUERY_OVERDUE_AFTER_SECONDS = 1.5
 """The watchdog asks the server about a query that takes longer than this, and pings a connection that is idle for longer."""
-OBSERVATION_SECONDS = 1.0
+STALLED_CONNECTION_OBSERVATION_SECONDS = 1.0
 """How long both sides must be seen waiting for each other before a connection counts as dead."""
 INSPECTION_QUERY_TIMEOUT_SECONDS = 3.0
-ABANDONED_SESSION_MEMORY_SECONDS = 600.0
+FORGET_ABANDONED_SESSION_AFTER_SECONDS = 600.0
 """How long to keep trying to end the server session of a dead connection. After that, TCP keepalive has ended it."""
 INSPECTION_SESSION_SETTINGS = {"application_name": "watchdog", "idle_session_timeout": "30s"}
 
@@ -53,12 +53,12 @@ class _WatchedDatabase:
     inspection: asyncio.Task[None] | None = None
 
     def list_overdue_connections(self) -> list[WatchedConnection]:
-        limit = monotonic() - OVERDUE_SECONDS
+        limit = monotonic() - QUERY_OVERDUE_AFTER_SECONDS
         return [c for c in self.connections if c.waiting_since and c.waiting_since < limit and not c.is_closed()]
 
     def drop_closed_connections_and_old_sessions(self) -> None:
         self.connections -= {c for c in self.connections if c.is_closed()}
-        limit = monotonic() - ABANDONED_SESSION_MEMORY_SECONDS
+        limit = monotonic() - FORGET_ABANDONED_SESSION_AFTER_SECONDS
         self.abandoned_at = {session: at for session, at in self.abandoned_at.items() if at > limit}
 
 
@@ -96,7 +96,7 @@ class _Watchdog:
             del _WATCHDOG_BY_LOOP[self._loop]
 
     def _list_unused_connections(self) -> list[WatchedConnection]:
-        limit = monotonic() - OVERDUE_SECONDS
+        limit = monotonic() - QUERY_OVERDUE_AFTER_SECONDS
         return [
             c
             for database in self._databases.values()
@@ -112,7 +112,7 @@ class _Watchdog:
             await inspector.execute("set role none")  # sessions belong to the role that logged in
             if dead := await _find_dead_connections(inspector, database.list_overdue_connections()):
                 log("database-connections-dead", level=logging.WARNING, count=len(dead))
-                self._abandon_dead_and_spare_connections(dead)
+                self._close_dead_and_idle_connections(dead)
             if sessions := [*database.abandoned_at]:
                 await inspector.execute(END_SESSIONS_SQL, *zip(*sessions, strict=True))
                 database.abandoned_at = {s: at for s, at in database.abandoned_at.items() if s not in sessions}
@@ -123,7 +123,7 @@ class _Watchdog:
             if inspector:
                 inspector.terminate()
 
-    def _abandon_dead_and_spare_connections(self, dead: list[WatchedConnection]) -> None:
+    def _close_dead_and_idle_connections(self, dead: list[WatchedConnection]) -> None:
         """Close the dead connections and all idle pooled ones, and ping the other unused ones, because they probably died too."""
         spare = [c for database in self._databases.values() for c in database.connections if c.is_spare]
         for connection in (*dead, *spare):
@@ -140,7 +140,7 @@ async def open_watched_connection(dsn: str, **options: Any) -> WatchedConnection
 
     async def connect() -> WatchedConnection:
         connection: WatchedConnection = await asyncpg.connect(dsn, connection_class=WatchedConnection, **options)
-        await connection.identify_session()
+        await connection.identify_server_session()
         return connection
 
     connection = await connect_with_overlapping_attempts(connect)
@@ -175,7 +175,7 @@ async def _find_dead_connections(
     before = await _observe_stalled_connections(inspector, overdue)
     if not before:
         return []
-    await asyncio.sleep(OBSERVATION_SECONDS)
+    await asyncio.sleep(STALLED_CONNECTION_OBSERVATION_SECONDS)
     after = await _observe_stalled_connections(inspector, [*before])
     return [connection for connection, state in after.items() if state == before[connection]]
 
@@ -194,7 +194,7 @@ async def _observe_stalled_connections(
     working = {row["pid"] for row in rows if not row["waits_for_client"]}
     state_changed_at = {row["pid"]: row["state_change"] for row in rows}
     return {
-        c: (state_changed_at.get(c.session.pid), c.measure_progress())
+        c: (state_changed_at.get(c.session.pid), c.measure_network_activity())
         for c in connections
         if c.waiting_since and c.session.pid not in working
     }

@@ -46,7 +46,7 @@ class _ByteCountingProtocol(asyncio.Protocol):
         self._protocol.resume_writing()
 
 
-def _track_request(method: Callable[..., Coroutine[Any, Any, Any]]) -> Any:
+def _wrap_to_track_waiting_time(method: Callable[..., Coroutine[Any, Any, Any]]) -> Any:
     """Wrap a method of asyncpg's connection, so that the connection knows since when it waits for the server."""
 
     @wraps(method)
@@ -90,12 +90,12 @@ class WatchedConnection(asyncpg.Connection):
         self.ping: asyncio.Task[None] | None = None
         self.on_abandoned: Callable[[ServerSession], None] | None = None
 
-    execute = _track_request(asyncpg.Connection.execute)
-    executemany = _track_request(asyncpg.Connection.executemany)
-    fetch = _track_request(asyncpg.Connection.fetch)
-    fetchrow = _track_request(asyncpg.Connection.fetchrow)
-    fetchval = _track_request(asyncpg.Connection.fetchval)
-    _close_gracefully = _track_request(asyncpg.Connection.close)
+    execute = _wrap_to_track_waiting_time(asyncpg.Connection.execute)
+    executemany = _wrap_to_track_waiting_time(asyncpg.Connection.executemany)
+    fetch = _wrap_to_track_waiting_time(asyncpg.Connection.fetch)
+    fetchrow = _wrap_to_track_waiting_time(asyncpg.Connection.fetchrow)
+    fetchval = _wrap_to_track_waiting_time(asyncpg.Connection.fetchval)
+    _close_gracefully = _wrap_to_track_waiting_time(asyncpg.Connection.close)
 
     async def close(self, *, timeout: float | None = None) -> None:  # noqa: ASYNC109 - asyncpg's signature
         """Close the connection. If the server does not confirm that, abandon it, as its session may hold locks."""
@@ -115,7 +115,7 @@ class WatchedConnection(asyncpg.Connection):
         else:
             super().terminate()
 
-    async def identify_session(self) -> None:
+    async def identify_server_session(self) -> None:
         """Ask the server which session belongs to this connection. Close the connection if that fails."""
         try:
             [row] = await self.fetch(IDENTIFY_SESSION_SQL)
@@ -139,9 +139,11 @@ class WatchedConnection(asyncpg.Connection):
         """Send a trivial query in the background, so that a dead connection is found before a user needs it."""
         if self.ping is None:
             self.ping = asyncio.create_task(self._send_ping())
-            self.ping.add_done_callback(self._forget_ping)  # it also runs if the task is cancelled before it starts
+            self.ping.add_done_callback(
+                self._forget_finished_ping
+            )  # it also runs if the task is cancelled before it starts
 
-    def _forget_ping(self, _: object) -> None:
+    def _forget_finished_ping(self, _: object) -> None:
         self.ping = None
 
     async def _send_ping(self) -> None:
@@ -151,7 +153,7 @@ class WatchedConnection(asyncpg.Connection):
         except CONNECTION_ERRORS:
             self.abandon()
 
-    def measure_progress(self) -> tuple[object, ...]:
+    def measure_network_activity(self) -> tuple[object, ...]:
         """Return a value that changes whenever a request ends, or bytes arrive or leave."""
         unsent_in_kernel, transport = b"", self._watched_transport
         if self.is_closed():

@@ -78,7 +78,7 @@ def to_picklable_events(events_by_subject: Mapping[str, Sequence[EventRow]]) -> 
     return {subject: [tuple(row) for row in rows] for subject, rows in events_by_subject.items()}
 
 
-def compute_rows_in_worker(
+def compute_read_model_rows_in_worker(
     fold: EventsToRowsFunction, events_by_subject: Mapping[str, Sequence[tuple[Any, ...]]], context: Any
 ) -> tuple[JsonRows, list[EventHoldBackRequest]]:
     """Compute the read model rows of several subjects (such as applications) inside a worker process.

@@ -27,7 +27,7 @@ SELECT_STREAMS_PAGE_SQL = """with recursive s as (
   select (select stream from events where stream > s.stream and stream < $3 order by stream limit 1) from s
   where s.stream is not null
 ) select stream as subject from s where stream is not null limit $2"""
-SELECT_EVENT_SUBJECT_IDS_PAGE_SQL = """with recursive s as (
+SELECT_PAGE_OF_SUBJECT_IDS_SQL = """with recursive s as (
   (select subject from events where subject > $1 order by subject limit 1)
   union all
   select (select subject from events where subject > s.subject order by subject limit 1) from s
@@ -128,7 +128,7 @@ class Projector:
         order.
         """
         if (kind := self.projection.stream_kind) is None:
-            return [r["subject"] for r in await self.store.pool.fetch(SELECT_EVENT_SUBJECT_IDS_PAGE_SQL, after, limit)]
+            return [r["subject"] for r in await self.store.pool.fetch(SELECT_PAGE_OF_SUBJECT_IDS_SQL, after, limit)]
         rows = await self.store.pool.fetch(SELECT_STREAMS_PAGE_SQL, max(after, f"{kind}:"), limit, f"{kind};")
         return [r["subject"] for r in rows]
 

@@ -13,7 +13,11 @@ from contextlib import asynccontextmanager, suppress
 from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.postgres import connections
 from shared.kernel.postgres.collation import enforce_code_point_collation
-from shared.kernel.projections.fold import compute_rows_in_worker, start_projection_worker_pool, to_picklable_events
+from shared.kernel.projections.fold import (
+    compute_read_model_rows_in_worker,
+    start_projection_worker_pool,
+    to_picklable_events,
+)
 from shared.kernel.projections.projection import Projector
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.progress import Progress, track_progress
@@ -43,7 +47,7 @@ async def ensure_read_model_built(projector: Projector) -> None:
     """Build the read model if its table is missing or its definition has changed. Concurrent calls take turns."""
     if await is_read_model_built(projector):  # the usual case needs no connection for the lock
         return
-    async with _hold_read_model_rebuild_lock(projector):
+    async with _hold_lock_for_rebuilding_read_model(projector):
         if not await is_read_model_built(projector):
             await _build_and_swap_read_model(projector)
 
@@ -58,7 +62,7 @@ async def is_read_model_built(projector: Projector) -> bool:
 
 async def rebuild_read_model(projector: Projector) -> int:
     """Rebuild the read model in a shadow table and swap it in. Return the number of rows."""
-    async with _hold_read_model_rebuild_lock(projector):
+    async with _hold_lock_for_rebuilding_read_model(projector):
         return await _build_and_swap_read_model(projector)
 
 
@@ -134,7 +138,7 @@ async def _rebuild_read_model_chunk(
         fold_input = await projector.load_projection_input(subjects)
     if workers:
         future = workers.submit(
-            compute_rows_in_worker,
+            compute_read_model_rows_in_worker,
             projector.projection.fold,
             to_picklable_events(fold_input.events_by_subject),
             fold_input.context,
@@ -149,7 +153,7 @@ async def _rebuild_read_model_chunk(
 
 
 @asynccontextmanager
-async def _hold_read_model_rebuild_lock(projector: Projector) -> AsyncIterator[None]:
+async def _hold_lock_for_rebuilding_read_model(projector: Projector) -> AsyncIterator[None]:
     """Hold the lock that prevents concurrent builds of this read model.
 
     It is released when its own connection closes. If that connection is lost, another process may begin to build, so
@@ -160,12 +164,12 @@ async def _hold_read_model_rebuild_lock(projector: Projector) -> AsyncIterator[N
         while not await connection.fetchval(TRY_REBUILD_LOCK_SQL, projector.projection.name):  # noqa: ASYNC110 - a blocking statement would time out
             await asyncio.sleep(0.1)
         async with asyncio.timeout(None) as scope:
-            connection.add_termination_listener(lambda _: _expire_timeout(scope))
+            connection.add_termination_listener(lambda _: _trigger_timeout_now(scope))
             yield
     finally:
         await connection.close()
 
 
-def _expire_timeout(scope: asyncio.Timeout) -> None:
+def _trigger_timeout_now(scope: asyncio.Timeout) -> None:
     with suppress(RuntimeError):  # its `with` block has already ended
         scope.reschedule(asyncio.get_running_loop().time())

@@ -34,7 +34,7 @@ from shared.kernel.subscriptions.subscription import (
     get_or_create_checkpoint,
     run_subscriptions,
 )
-from shared.telemetry.spans import EventSpanSpec, learn_application_numbers, trace_events
+from shared.telemetry.spans import EventSpanSpec, cache_application_numbers_from_events, trace_events
 
 MOVE_CHECKPOINTS_SQL = """with ready as (
   select from cursors now join cursors seen on now.name = seen.name and now.xmin = seen.xmin
@@ -171,7 +171,7 @@ async def _compute_rows_per_projection(
     if not projectors:
         return []
     stored_events = await projectors[0].load_events(set().union(*subjects_by_projection.values()))
-    learn_application_numbers(row for rows in stored_events.values() for row in rows)
+    cache_application_numbers_from_events(row for rows in stored_events.values() for row in rows)
     events_per_projector = [
         p.filter_subject_ids_with_relevant_events(
             {s: stored_events[s] for s in subjects_by_projection[p.projection.name] if s in stored_events}

@@ -12,11 +12,11 @@ DISK_FULL_REASON = "DiskFull"
 MIN_FREE_BYTES = 17 * 2**20
 """A disk with less room counts as full, because PostgreSQL stops when its next log file of 16 MB does not fit."""
 MIN_FREE_INODES = 16
-WRITTEN_SUBFOLDERS = ("", "postgres", "postgres/data", "postgres/data/pg_wal", "kafka", "brokers", "logs")
+HOME_SUBFOLDERS_TO_CHECK = ("", "postgres", "postgres/data", "postgres/data/pg_wal", "kafka", "brokers", "logs")
 """The folders in the home that may be on a disk of their own."""
 
 
-class HomeDisk:
+class HomeDiskMonitor:
     """The disks of the home folder. A process that has no home, as in a container, never finds them full."""
 
     def __init__(self) -> None:
@@ -25,10 +25,10 @@ class HomeDisk:
 
     def watch(self, home: Path) -> None:
         """Watch this home from now on, in this process and in those that are forked from it."""
-        self._folders = [home.absolute() / name for name in WRITTEN_SUBFOLDERS]
-        DISK_FULL_GAUGE.labels("home").set_function(lambda: self.find_full_folder() is not None)
+        self._folders = [home.absolute() / name for name in HOME_SUBFOLDERS_TO_CHECK]
+        DISK_FULL_GAUGE.labels("home").set_function(lambda: self.find_folder_on_full_disk() is not None)
 
-    def find_full_folder(self) -> Path | None:
+    def find_folder_on_full_disk(self) -> Path | None:
         for folder in self._folders:
             with suppress(OSError):  # not every installation has every folder
                 disk = os.statvfs(folder)
@@ -37,9 +37,9 @@ class HomeDisk:
                     return folder
         return None
 
-    def report_change(self) -> None:
+    def alert_if_disk_state_changed(self) -> None:
         """Tell the operator if the disk has filled up, or has room again, since the last call."""
-        folder = self.find_full_folder()
+        folder = self.find_folder_on_full_disk()
         if folder and not self._was_full:
             alert_operator(
                 "disk-full",
@@ -51,4 +51,4 @@ class HomeDisk:
         self._was_full = folder is not None
 
 
-HOME_DISK = HomeDisk()
+HOME_DISK_MONITOR = HomeDiskMonitor()

@@ -67,14 +67,14 @@ async def run_in_subprocess(job: partial[None], on_message: MessageHandler, limi
     try:
         assert process.stdin
         process.stdin.write(pickle.dumps(job))
-        await _read_messages(process, on_message)
+        await _read_subprocess_messages(process, on_message)
     finally:
         with suppress(ProcessLookupError):
             process.kill()
         await process.communicate()
 
 
-async def _read_messages(process: Process, on_message: MessageHandler) -> None:
+async def _read_subprocess_messages(process: Process, on_message: MessageHandler) -> None:
     assert process.stdout
     async for line in process.stdout:
         match json.loads(line):
@@ -104,16 +104,16 @@ def main(memory: str, seconds: str) -> None:
     resource.setrlimit(resource.RLIMIT_CPU, (int(seconds), hard_limit))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # no core dumps: the input must not end up on disk
     try:
-        job(partial(_write_message, "told"))
+        job(partial(_write_message_to_parent, "told"))
     except MemoryError:
-        _write_message("gave-up")
+        _write_message_to_parent("gave-up")
     except Exception as error:
-        _write_message("failed", describe_failure(error))
+        _write_message_to_parent("failed", describe_failure(error))
     else:
-        _write_message("done")
+        _write_message_to_parent("done")
 
 
-def _write_message(*message: object) -> None:
+def _write_message_to_parent(*message: object) -> None:
     sys.stdout.write(json.dumps(message, default=str) + "\n")
     sys.stdout.flush()
 

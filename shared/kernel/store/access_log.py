@@ -124,7 +124,7 @@ async def list_access_log_entries(
     return Page(items=items, next=encode_cursor(rows[limit - 1]["position"]) if len(rows) > limit else None)
 
 
-async def list_disclosures(
+async def list_personal_data_reads(
     pool: DbPool, holder: UUID, subjects: Iterable[UUID], before: tuple[datetime, int] | None, limit: int
 ) -> list[Disclosure]:
     """Return the access log's entries about these applications or accounts, newest first, except the reads by `holder`."""

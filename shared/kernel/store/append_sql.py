@@ -13,7 +13,7 @@ UNNEST_EVENTS_SQL = (
     " $8::timestamptz[], $9::text[])"
 )
 UNNEST_IDEMPOTENCY_RECORDS_SQL = "select * from unnest($10::text[], $11::text[], $12::text[], $13::int[], $14::text[])"
-WITH_IDEMPOTENCY_RECORDS_SQL = "with answered as (insert into answers(scope, key, body, status, result) %s) "
+IDEMPOTENCY_RECORDS_CTE_SQL = "with answered as (insert into answers(scope, key, body, status, result) %s) "
 INSERT_EVENTS_SQL = f"insert into events({EVENT_COLUMNS}) %s"
 EVENT_COLUMN_COUNT = UNNEST_EVENTS_SQL.count("$")
 IDEMPOTENCY_RECORD_COLUMN_COUNT = UNNEST_IDEMPOTENCY_RECORDS_SQL.count("$")
@@ -29,7 +29,7 @@ def build_append_query(
     rows: Sequence[SqlValues], idempotency_records: Sequence[SqlValues], security_entries: Sequence[SecurityEntry]
 ) -> SqlValues:
     """Return the insert statement followed by its arguments."""
-    query = _build_events_query(rows, idempotency_records)
+    query = _build_insert_events_query(rows, idempotency_records)
     if not security_entries:
         return query
     statement, *arguments = query
@@ -38,13 +38,13 @@ def build_append_query(
     return logged + rest, *arguments, serialize_security_entries(security_entries)
 
 
-def _build_events_query(rows: Sequence[SqlValues], idempotency_records: Sequence[SqlValues]) -> SqlValues:
+def _build_insert_events_query(rows: Sequence[SqlValues], idempotency_records: Sequence[SqlValues]) -> SqlValues:
     if 0 < len(rows) <= MAX_EVENTS_WITHOUT_SQL_ARRAYS and len(idempotency_records) <= 1:
         return _build_append_sql_without_arrays(len(rows), bool(idempotency_records)), *chain(
             *rows, *idempotency_records
         )
     return (
-        WITH_IDEMPOTENCY_RECORDS_SQL % UNNEST_IDEMPOTENCY_RECORDS_SQL + INSERT_EVENTS_SQL % UNNEST_EVENTS_SQL,
+        IDEMPOTENCY_RECORDS_CTE_SQL % UNNEST_IDEMPOTENCY_RECORDS_SQL + INSERT_EVENTS_SQL % UNNEST_EVENTS_SQL,
         *_transpose_to_columns(rows, EVENT_COLUMN_COUNT),
         *_transpose_to_columns(idempotency_records, IDEMPOTENCY_RECORD_COLUMN_COUNT),
     )
@@ -61,7 +61,7 @@ def _build_append_sql_without_arrays(event_count: int, has_idempotency_record: b
         "values " + ", ".join(build_placeholders(EVENT_COLUMN_COUNT) for _ in range(event_count))
     )
     return (
-        WITH_IDEMPOTENCY_RECORDS_SQL % ("values " + build_placeholders(IDEMPOTENCY_RECORD_COLUMN_COUNT)) + insert_events
+        IDEMPOTENCY_RECORDS_CTE_SQL % ("values " + build_placeholders(IDEMPOTENCY_RECORD_COLUMN_COUNT)) + insert_events
         if has_idempotency_record
         else insert_events
     )

@@ -42,7 +42,7 @@ ARCHIVE_OR_PROGRAM_PATTERN = re.compile(
     rb"PK\x03\x04|Rar!|7z\xbc\xaf|\x1f\x8b|\xd0\xcf\x11\xe0|MZ|\x7fELF|.{257}ustar", re.DOTALL
 )
 """Matches the start of a file that is not a PDF, even if it contains one."""
-REFUSED_KIND_BY_PATTERN = {
+UNSUPPORTED_FORMAT_BY_BYTE_PATTERN = {
     rb"\Z": "empty",
     rb"....ftyp(hei[cxms]|hev[cx]|m[is]f1|avif)": "heic",
     rb"RIFF....WEBP|II\*\x00|MM\x00\*|GIF8|BM": "picture",
@@ -91,7 +91,9 @@ def detect_media_type(content: bytes) -> str:
     for signature, media_type in MEDIA_TYPE_BY_MAGIC_BYTES.items():
         if re.match(signature, content) and not ARCHIVE_OR_PROGRAM_PATTERN.match(content):
             return media_type
-    kinds = (kind for pattern, kind in REFUSED_KIND_BY_PATTERN.items() if re.match(pattern, content, re.DOTALL))
+    kinds = (
+        kind for pattern, kind in UNSUPPORTED_FORMAT_BY_BYTE_PATTERN.items() if re.match(pattern, content, re.DOTALL)
+    )
     raise UnsupportedDocumentFormat(kind=next(kinds, "other"))
 
 
@@ -106,7 +108,7 @@ async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: byt
 
     Raises UnsupportedDocumentFormat or RequestBodyTooLarge.
     """
-    document, encrypted = await asyncio.to_thread(_describe_and_encrypt, keys, person, content)
+    document, encrypted = await asyncio.to_thread(_build_metadata_and_encrypt_document, keys, person, content)
     await pool.execute(INSERT_DOCUMENT_SQL, person, *document, encrypted)
     return document
 
@@ -120,7 +122,9 @@ async def store_documents(pool: DbPool, keys: KeyRing, documents: Sequence[tuple
         for person, content in documents:
             await store_document(pool, keys, person, content)
         return
-    encrypted = await asyncio.to_thread(lambda: [(p, *_describe_and_encrypt(keys, p, c)) for p, c in documents])
+    encrypted = await asyncio.to_thread(
+        lambda: [(p, *_build_metadata_and_encrypt_document(keys, p, c)) for p, c in documents]
+    )
     async with pool.acquire() as connection:
         await connection.executemany(INSERT_DOCUMENT_SQL, [(p, *document, sealed) for p, document, sealed in encrypted])
 
@@ -149,6 +153,6 @@ async def delete_documents(pool: DbPool, person: UUID) -> None:
     await pool.execute(DELETE_DOCUMENTS_SQL, person)
 
 
-def _describe_and_encrypt(keys: KeyRing, person: UUID, content: bytes) -> tuple[StoredDocument, bytes]:
+def _build_metadata_and_encrypt_document(keys: KeyRing, person: UUID, content: bytes) -> tuple[StoredDocument, bytes]:
     document = StoredDocument(hashlib.sha256(content).hexdigest(), detect_media_type(content), len(content))
     return document, keys.encrypt_bytes(person, content)

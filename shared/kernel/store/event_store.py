@@ -25,9 +25,13 @@ from shared.kernel.store.prefetch import PrefetchHints
 from shared.kernel.store.read_batching import ReadBatcher
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL, build_read_query
 from shared.kernel.store.security_log import SecurityEntry
-from shared.kernel.store.stream_locks import StreamLock, lock_and_check_versions, open_transaction_if_locking
+from shared.kernel.store.stream_locks import (
+    StreamLock,
+    lock_streams_and_check_versions,
+    open_transaction_if_locks_needed,
+)
 from shared.telemetry.metrics import EVENT_APPEND_SECONDS_HISTOGRAM
-from shared.telemetry.spans import trace_append
+from shared.telemetry.spans import trace_event_store_append
 
 READ_AFTER_POSITION_SQL = (
     f"{SELECT_EVENTS_SQL} where (tx, position) > ($1, $2)"
@@ -87,7 +91,7 @@ class EventStorePosition(NamedTuple):
 START_POSITION = EventStorePosition(0, 0)
 
 
-def _column_property(name: str) -> Any:
+def _make_column_property(name: str) -> Any:
     """Return a property that reads a column.
 
     Rows are read many times, and `__getattr__` would be seven times slower.
@@ -98,17 +102,17 @@ def _column_property(name: str) -> Any:
 class EventRow(asyncpg.Record):
     """A stored event, as read from the `events` table."""
 
-    tx: int = _column_property("tx")
-    position: int = _column_property("position")
-    id: UUID = _column_property("id")
-    stream: str = _column_property("stream")
-    version: int = _column_property("version")
-    subject: str | None = _column_property("subject")
-    type: str = _column_property("type")
-    data: str = _column_property("data")
-    meta: str = _column_property("meta")
-    at: datetime = _column_property("at")
-    origin: str | None = _column_property("origin")
+    tx: int = _make_column_property("tx")
+    position: int = _make_column_property("position")
+    id: UUID = _make_column_property("id")
+    stream: str = _make_column_property("stream")
+    version: int = _make_column_property("version")
+    subject: str | None = _make_column_property("subject")
+    type: str = _make_column_property("type")
+    data: str = _make_column_property("data")
+    meta: str = _make_column_property("meta")
+    at: datetime = _make_column_property("at")
+    origin: str | None = _make_column_property("origin")
 
     @property
     def global_position(self) -> EventStorePosition:
@@ -184,7 +188,7 @@ async def append_event_batches(connection: DbPoolOrConnection, batches: Sequence
         [g for b in batches for g in b.stream_locks],
     )
     try:
-        if stream_locks and not await lock_and_check_versions(connection, stream_locks):
+        if stream_locks and not await lock_streams_and_check_versions(connection, stream_locks):
             raise Conflict
         security_entries = [entry for batch in batches for entry in batch.security_entries]
         await connection.execute(*build_append_query(rows, idempotency_records, security_entries))
@@ -211,9 +215,9 @@ class EventStore:
         self.change_signals = defaultdict[str, asyncio.Event](asyncio.Event)
         self.disk_full_notified_at = float("-inf")  # by another process, on the clock of the event loop
         self.prefetch_hints = PrefetchHints()
-        self._read_batcher = ReadBatcher(self._fetch_read_requests)
+        self._read_batcher = ReadBatcher(self._fetch_events_for_read_requests)
         self._append_timer = EVENT_APPEND_SECONDS_HISTOGRAM.labels(service)
-        self.group_commit = GroupCommit(self._commit_batch_group)
+        self.group_commit = GroupCommit(self._commit_batches_together)
 
     async def open(self, **settings: str) -> "EventStore":
         default_settings = {"search_path": "public, views", "application_name": self.service}
@@ -257,10 +261,10 @@ class EventStore:
 
         Raises Conflict, or OutcomeUnknown if the connection was lost during the commit.
         """
-        with trace_append(batch.rows), self._append_timer.time():
+        with trace_event_store_append(batch.rows), self._append_timer.time():
             await self.group_commit.write(batch)
 
-    async def _commit_batch_group(self, group: list[EventAppendBatch]) -> list[Exception | None]:
+    async def _commit_batches_together(self, group: list[EventAppendBatch]) -> list[Exception | None]:
         """Commit the event batches of several commands together.
 
         If several batches write the same stream version, the first wins and the others get a conflict.
@@ -289,7 +293,7 @@ class EventStore:
     async def _commit(self, batches: list[EventAppendBatch]) -> Exception | None:
         try:
             failpoints.trigger_test_failpoint("append: before commit")
-            async with open_transaction_if_locking(
+            async with open_transaction_if_locks_needed(
                 self.pool, [g for b in batches for g in b.stream_locks]
             ) as connection:
                 await append_event_batches(connection, batches)
@@ -331,7 +335,7 @@ class EventStore:
             rows[stream] = [row for row in matches.get(stream, ()) if row.version >= since and not row.subject]
         return rows, idempotency_records.get(read_request.key) if read_request.key else None
 
-    async def _fetch_read_requests(
+    async def _fetch_events_for_read_requests(
         self, read_requests: Sequence[EventStoreReadRequest]
     ) -> tuple[dict[str, list[EventRow]], dict[tuple[str, str], IdempotencyRecord]]:
         subjects: set[str] = set()

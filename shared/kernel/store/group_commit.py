@@ -20,7 +20,7 @@ MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT = 4
 MAX_WAIT_SECONDS = 0.01
 """The longest time that a commit waits for other commands."""
 
-SLOW_COMMAND_SECONDS = 0.1
+SLOW_COMMAND_THRESHOLD_SECONDS = 0.1
 """A commit does not wait for a command that has been running longer than this."""
 
 
@@ -69,7 +69,7 @@ class GroupCommit(Generic[WriteItemT]):
         deadline = monotonic() + MAX_WAIT_SECONDS
         while len(self._running_commands) >= MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT and (now := monotonic()) < deadline:
             recent_count = sum(
-                now - started_at < SLOW_COMMAND_SECONDS for started_at in self._running_commands.values()
+                now - started_at < SLOW_COMMAND_THRESHOLD_SECONDS for started_at in self._running_commands.values()
             )
             if recent_count < MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT or len(self._queue) >= min(
                 recent_count, MAX_WRITES_PER_COMMIT

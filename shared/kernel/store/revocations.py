@@ -70,7 +70,7 @@ class Revocation(BaseModel):
         return caller
 
 
-def _list_revocation_keys(caller: Caller) -> tuple[UUID, ...]:
+def _list_revocable_ids_of_caller(caller: Caller) -> tuple[UUID, ...]:
     """Return the values of `Revocation.account` that concern the caller."""
     return (caller.account, caller.session) if caller.portal and caller.session else (caller.account,)
 
@@ -102,20 +102,20 @@ class RevocationList:
 
         Raises TokenRevoked.
         """
-        for key in _list_revocation_keys(caller):
+        for key in _list_revocable_ids_of_caller(caller):
             for revocation in self._by_account.get(key, ()):
                 caller = revocation.apply_to(caller)
         return caller
 
     @contextmanager
-    def watch_caller(self, caller: Caller) -> Iterator[asyncio.Event]:
+    def watch_revocations_for_caller(self, caller: Caller) -> Iterator[asyncio.Event]:
         """Yield a signal that is set on each new revocation for the caller.
 
         One task polls the database for all watched callers.
         """
         wakeup = asyncio.Event()
-        self._wakeups[wakeup] = _list_revocation_keys(caller)
-        self._poll_task = self._poll_task or asyncio.create_task(self._poll())
+        self._wakeups[wakeup] = _list_revocable_ids_of_caller(caller)
+        self._poll_task = self._poll_task or asyncio.create_task(self._poll_for_revocations())
         try:
             yield wakeup
         finally:
@@ -131,7 +131,7 @@ class RevocationList:
             await self._pool.execute(INSERT_REVOCATIONS_SQL, REVOCATION_LIFETIME, texts)
             self._refreshed_at = float("-inf")
 
-    async def _poll(self) -> None:
+    async def _poll_for_revocations(self) -> None:
         while True:
             await asyncio.sleep(REFRESH_INTERVAL_SECONDS)
             await self._refresh_if_outdated()
@@ -144,10 +144,10 @@ class RevocationList:
         if self._pool is None or monotonic() - self._refreshed_at < REFRESH_INTERVAL_SECONDS:
             return True
         if self._refresh_task is None or self._refresh_task.done():
-            self._refresh_task = asyncio.create_task(self._refresh(self._pool))
+            self._refresh_task = asyncio.create_task(self._load_new_revocations(self._pool))
         return await asyncio.shield(self._refresh_task)
 
-    async def _refresh(self, pool: DatabaseConnectionPool[asyncpg.Record]) -> bool:
+    async def _load_new_revocations(self, pool: DatabaseConnectionPool[asyncpg.Record]) -> bool:
         started_at = monotonic()
         try:
             async with asyncio.timeout(REFRESH_TIMEOUT_SECONDS):
@@ -155,12 +155,14 @@ class RevocationList:
         except (*CONNECTION_ERRORS, asyncpg.PostgresError):
             return False
         self._next_tx, self._refreshed_at = row["next_tx"], started_at
-        self._forget_expired(started_at)
+        self._forget_expired_revocations(started_at)
         for text in row["revocations"]:
-            self._remember(Revocation.model_validate_json(text), started_at + REVOCATION_LIFETIME.total_seconds())
+            self._remember_revocation(
+                Revocation.model_validate_json(text), started_at + REVOCATION_LIFETIME.total_seconds()
+            )
         return True
 
-    def _remember(self, revocation: Revocation, expiry: float) -> None:
+    def _remember_revocation(self, revocation: Revocation, expiry: float) -> None:
         if revocation not in self._expiry_by_revocation:
             self._expiry_by_revocation[revocation] = expiry
             self._by_account.setdefault(revocation.account, []).append(revocation)
@@ -168,7 +170,7 @@ class RevocationList:
                 if revocation.account in keys:
                     wakeup.set()
 
-    def _forget_expired(self, now: float) -> None:
+    def _forget_expired_revocations(self, now: float) -> None:
         """Drop expired revocations. They were added in the order of their expiry."""
         for revocation, _ in [*takewhile(lambda item: item[1] < now, self._expiry_by_revocation.items())]:
             del self._expiry_by_revocation[revocation]

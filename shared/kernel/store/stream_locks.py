@@ -31,7 +31,9 @@ class StreamLock(NamedTuple):
 
 
 @asynccontextmanager
-async def open_transaction_if_locking(pool: DbPool, locks: Iterable[StreamLock]) -> AsyncIterator[DbPoolOrConnection]:
+async def open_transaction_if_locks_needed(
+    pool: DbPool, locks: Iterable[StreamLock]
+) -> AsyncIterator[DbPoolOrConnection]:
     """Yield a connection in a transaction if there are locks to hold, because locks last for one transaction.
 
     Otherwise yield the pool itself.
@@ -43,7 +45,7 @@ async def open_transaction_if_locking(pool: DbPool, locks: Iterable[StreamLock])
         yield connection
 
 
-async def lock_and_check_versions(connection: DbPoolOrConnection, locks: Iterable[StreamLock]) -> bool:
+async def lock_streams_and_check_versions(connection: DbPoolOrConnection, locks: Iterable[StreamLock]) -> bool:
     """Lock the streams until the transaction ends. Return False if any of them has changed since it was read."""
     exclusive_streams = {lock.stream for lock in locks if lock.version is None}
     read_versions = sorted({(lock.stream, lock.version) for lock in locks if lock.version is not None})

@@ -87,9 +87,9 @@ class KeyRing:
 
     def open(self, person: UUID, sealed: str) -> str | None:
         """Decrypt a text with the person's key. Return None if the key is missing or does not match."""
-        return self.open_all(person, (sealed,))[0]
+        return self.decrypt_texts(person, (sealed,))[0]
 
-    def open_all(self, person: UUID, values: Sequence[str | None]) -> list[str | None]:
+    def decrypt_texts(self, person: UUID, values: Sequence[str | None]) -> list[str | None]:
         """Decrypt several texts of one person as `open` does, but prepare the key only once. None stays None."""
         if (key := self._keys.get(person)) is None:
             return [None] * len(values)

@@ -352,7 +352,7 @@ async def commit_batch(
     Raises CheckpointMovedByAnotherWorker.
     """
     failpoints.trigger_test_failpoint("follower: before effect")
-    async with target.pool.acquire() as connection, _transaction_if_needed(connection, effect):
+    async with target.pool.acquire() as connection, _open_transaction_if_needed(connection, effect):
         if effect:
             await effect(connection)
         failpoints.trigger_test_failpoint("follower: before cursor")
@@ -364,7 +364,7 @@ async def commit_batch(
         target.notify_commit(writes_events)
 
 
-def _transaction_if_needed(
+def _open_transaction_if_needed(
     connection: DbConnection, effect: HandlerResultWriter | None
 ) -> AbstractAsyncContextManager[Any]:
     """Open a transaction only if the event handler has results to write.

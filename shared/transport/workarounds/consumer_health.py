@@ -15,7 +15,7 @@ def fetch_task_has_ended(consumer: AIOKafkaConsumer) -> bool:
     return bool(consumer._fetcher.error_future.done())
 
 
-def last_metadata_refresh(consumer: AIOKafkaConsumer) -> float:
+def get_last_metadata_refresh_time(consumer: AIOKafkaConsumer) -> float:
     """Return the Unix time, in seconds, at which a broker last answered the consumer's metadata request."""
     return float(consumer._client.cluster._last_successful_refresh_ms / 1000)
 

@@ -17,7 +17,7 @@ from shared.eds.trust import SignaturePolicy
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.refusal import Refused
 from shared.texts.languages import choose_locale
-from shared.web.available_commands.dry_run import try_candidate_commands
+from shared.web.available_commands.dry_run import dry_run_candidate_commands
 from shared.web.available_commands.form import apply_signature_policy
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse, build_command_response
@@ -25,7 +25,7 @@ from shared.web.portal_limits import PORTAL_SCOPE_KEY
 
 HTTP_STATUSES_THAT_HIDE_COMMAND = frozenset({401, 403, 404})
 """A dry run with one of these statuses hides the command: this caller may never run it."""
-INVALID_EXAMPLE_HTTP_STATUS = 422
+HTTP_STATUS_FOR_INVALID_EXAMPLE_INPUT = 422
 """The HTTP status of a dry run that failed only because of its made-up example values.
 
 The command is still available.
@@ -43,26 +43,26 @@ async def filter_available_commands(
     language = choose_locale(request.headers.get("accept-language"))
     zone = cases[0].calendar.zone if cases else zone
     commands: list[AvailableCommandResponse] = []
-    for offer, route, form, result in await try_candidate_commands(request, offers, language):
+    for offer, route, form, result in await dry_run_candidate_commands(request, offers, language):
         is_shown_as_blocked = isinstance(result, OfficialBarredFromCase) or (
             isinstance(result, Refused)
             and (result.is_temporary or offer.explain_any_refusal)
             and result.status not in HTTP_STATUSES_THAT_HIDE_COMMAND
         )
         blocker = result if isinstance(result, Refused) and is_shown_as_blocked else None
-        if isinstance(blocker, OfficialBarredFromCase) and _is_barred_reason_already_listed(commands, offer):
+        if isinstance(blocker, OfficialBarredFromCase) and _is_ban_on_official_already_explained(commands, offer):
             continue
-        if blocker or _is_available(offer, result):
+        if blocker or _is_command_available(offer, result):
             form = apply_signature_policy(form, _get_signature_policy(request))
             commands.append(build_command_response(offer, route, form, blocker, language, zone, cases))
     return commands
 
 
-def _is_available(offer: CandidateCommand, result: DryRunSucceeded | Refused) -> bool:
+def _is_command_available(offer: CandidateCommand, result: DryRunSucceeded | Refused) -> bool:
     """Return whether the dry run would have changed something, or failed only because of its example values."""
     if isinstance(result, DryRunSucceeded):
         return result.would_write
-    return result.status == INVALID_EXAMPLE_HTTP_STATUS or isinstance(result, offer.example_refusals)
+    return result.status == HTTP_STATUS_FOR_INVALID_EXAMPLE_INPUT or isinstance(result, offer.example_refusals)
 
 
 def _get_signature_policy(request: Request) -> SignaturePolicy:
@@ -74,7 +74,7 @@ def _get_signature_policy(request: Request) -> SignaturePolicy:
     return "eds" if request.scope.get(PORTAL_SCOPE_KEY) else policy
 
 
-def _is_barred_reason_already_listed(commands: list[AvailableCommandResponse], offer: CandidateCommand) -> bool:
+def _is_ban_on_official_already_explained(commands: list[AvailableCommandResponse], offer: CandidateCommand) -> bool:
     """Return whether a listed command already explains why this official may not act here, so that it need not be repeated."""
     item = None if offer.shares_dry_run else offer.item
     return any(command.blocked and command.blocked.barred and command.item == item for command in commands)

@@ -29,14 +29,14 @@ response. FastAPI keeps the state of its routing under "fastapi", which concurre
 DryRunResult = DryRunSucceeded | Refused
 
 
-class TriedCommand(NamedTuple):
+class CommandWithDryRunResult(NamedTuple):
     offer: CandidateCommand
     route: RouteContext
     form: JsonSchemaDict
     result: DryRunResult
 
 
-class _GuardedRoute(NamedTuple):
+class _RouteWithRoleGuards(NamedTuple):
     route: RouteContext
     guards: list[RoleGuard]
 
@@ -49,14 +49,14 @@ class _GuardedRoute(NamedTuple):
         return True
 
 
-async def try_candidate_commands(
+async def dry_run_candidate_commands(
     request: Request, offers: Iterable[CandidateCommand], language: Language
-) -> list[TriedCommand]:
+) -> list[CommandWithDryRunResult]:
     """Dry-run the candidates, and leave out those whose routes are closed to the caller's roles.
 
     The dry runs run concurrently, so that the event store answers their reads with one query.
     """
-    routes, caller = _index_routes(request.app), await get_optional_caller(request)
+    routes, caller = _index_routes_by_function(request.app), await get_optional_caller(request)
     admitted = [offer for offer in offers if caller is None or routes[offer.endpoint].admits(caller)]
     candidates = [(offer, routes[offer.endpoint].route, build_command_form(offer, language)) for offer in admitted]
     run_keys = [offer.name if offer.shares_dry_run else index for index, offer in enumerate(admitted)]
@@ -65,18 +65,20 @@ async def try_candidate_commands(
         if key not in runs:
             runs[key] = _dry_run_command(request, *candidate)
     results = dict(zip(runs, await asyncio.gather(*runs.values()), strict=True))
-    return [TriedCommand(*candidate, results[key]) for key, candidate in zip(run_keys, candidates, strict=True)]
+    return [
+        CommandWithDryRunResult(*candidate, results[key]) for key, candidate in zip(run_keys, candidates, strict=True)
+    ]
 
 
-def _index_routes(app: FastAPI) -> Mapping[Callable[..., Any], _GuardedRoute]:
+def _index_routes_by_function(app: FastAPI) -> Mapping[Callable[..., Any], _RouteWithRoleGuards]:
     """Return the app's routes by their functions. The first call stores them in the app."""
     if not hasattr(app.state, "routes_by_endpoint"):
         app.state.routes_by_endpoint = {
-            r.endpoint: _GuardedRoute(r, [d for d in iter_dependencies(r.dependant) if isinstance(d, RoleGuard)])
+            r.endpoint: _RouteWithRoleGuards(r, [d for d in iter_dependencies(r.dependant) if isinstance(d, RoleGuard)])
             for r in iter_route_contexts(app.routes)
             if isinstance(r.original_route, APIRoute)
         }
-    routes: Mapping[Callable[..., Any], _GuardedRoute] = app.state.routes_by_endpoint
+    routes: Mapping[Callable[..., Any], _RouteWithRoleGuards] = app.state.routes_by_endpoint
     return routes
 
 

@@ -18,11 +18,11 @@ from shared.web import hearing_routes
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse
 
-REFUSING_COMMANDS = ("refuse", "refuse-service", "refuse-instead")
-MAX_ANSWER_CHARACTERS = 8000
+COMMANDS_THAT_REFUSE_APPLICATION = ("refuse", "refuse-service", "refuse-instead")
+MAX_OBJECTION_ANSWER_CHARACTERS = 8000
 
 
-class AnnouncingCommands(NamedTuple):
+class RefusalAnnouncementCommands(NamedTuple):
     """The kind of step in which a service refuses, and its commands for announcing a refusal the first time and again."""
 
     step_kind: str
@@ -30,19 +30,19 @@ class AnnouncingCommands(NamedTuple):
     again: CandidateCommand
 
 
-async def add_hearing_to_commands(
+async def adapt_commands_to_hearing(
     work: UnitOfWork,
     case: Case,
     caller: Caller,
     offers: Iterable[CandidateCommand],
-    announcing: AnnouncingCommands,
+    announcing: RefusalAnnouncementCommands,
     language: Language,
 ) -> list[CandidateCommand]:
     """Return the candidate commands with each refusal adjusted to the case's hearing, plus the hearing's own commands."""
     result = []
     for offer in offers:
-        if offer.name in REFUSING_COMMANDS:
-            result += await _adapt_refusal(work, case, caller, offer, announcing, language)
+        if offer.name in COMMANDS_THAT_REFUSE_APPLICATION:
+            result += await _adapt_refusal_command_to_hearing(work, case, caller, offer, announcing, language)
         else:
             result.append(offer)
     hearing = find_latest_hearing(case)
@@ -53,12 +53,12 @@ async def add_hearing_to_commands(
     return result
 
 
-async def _adapt_refusal(
+async def _adapt_refusal_command_to_hearing(
     work: UnitOfWork,
     case: Case,
     caller: Caller,
     refusal: CandidateCommand,
-    announcing: AnnouncingCommands,
+    announcing: RefusalAnnouncementCommands,
     language: Language,
 ) -> list[CandidateCommand]:
     """Return the commands to offer in place of a refusal: its announcement, the refusal with fields for the answers, or both.
@@ -79,7 +79,10 @@ async def _adapt_refusal(
         return [announcement if is_required else plain]
     answering = replace(
         refusal if hearing.objections else plain,
-        schema={**refusal.schema, **build_answers_schema(case, hearing, language, is_required=is_required)},
+        schema={
+            **refusal.schema,
+            **build_schema_for_answering_objections(case, hearing, language, is_required=is_required),
+        },
         present_values={"ground": hearing.intent.ground, "reasons": hearing.intent.reasons.text},
     )
     if not is_required:
@@ -92,14 +95,16 @@ async def _adapt_refusal(
     return [replace(answering, choices={"ground": announced}), again] if announced else [announcement]
 
 
-def build_answers_schema(case: Case, hearing: Hearing, language: Language, *, is_required: bool) -> dict[str, Any]:
+def build_schema_for_answering_objections(
+    case: Case, hearing: Hearing, language: Language, *, is_required: bool
+) -> dict[str, Any]:
     if not hearing.objections:
         return {}
-    fields = {str(o.id): _build_objection_answer_schema(case, o, language) for o in hearing.objections}
+    fields = {str(o.id): _build_schema_for_one_objection(case, o, language) for o in hearing.objections}
     return {"answers": {"type": "object", "required": [*fields] if is_required else [], "properties": fields}}
 
 
-def _build_objection_answer_schema(case: Case, objection: Objection, language: Language) -> dict[str, Any]:
+def _build_schema_for_one_objection(case: Case, objection: Objection, language: Language) -> dict[str, Any]:
     """Return the schema of the field for answering one objection.
 
     Its hint quotes the objection, for the official to read.
@@ -109,7 +114,7 @@ def _build_objection_answer_schema(case: Case, objection: Objection, language: L
     hints += [texts["has-scans"].render(language, {"count": len(body.scans)})] if body.scans else []
     return {
         "type": "string",
-        "maxLength": MAX_ANSWER_CHARACTERS,
+        "maxLength": MAX_OBJECTION_ANSWER_CHARACTERS,
         "title": texts["answer-to"].render(
             language, {"received": case.format_local_time(body.happened_at.replace(second=0))}
         ),
@@ -118,6 +123,8 @@ def _build_objection_answer_schema(case: Case, objection: Objection, language: L
     }
 
 
-def shows_hearing_texts(commands: Iterable[AvailableCommandResponse]) -> bool:
+def does_any_form_quote_hearing_texts(commands: Iterable[AvailableCommandResponse]) -> bool:
     """Return whether a listed form quotes a refusal's announced reasons or an objection. Such a read must be logged."""
-    return any(c.name in REFUSING_COMMANDS and "default" in c.form["properties"]["reasons"] for c in commands)
+    return any(
+        c.name in COMMANDS_THAT_REFUSE_APPLICATION and "default" in c.form["properties"]["reasons"] for c in commands
+    )

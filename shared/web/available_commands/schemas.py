@@ -133,14 +133,14 @@ def build_command_response(
         zone=str(zone) if zone else None,
         item=offer.item,
         step=offer.step or describe_open_step(offer.step_kind, offer.item, cases, language),
-        blocked=_describe_obstacle(blocker, language) if blocker else None,
-        caution=_describe_obstacle(offer.caution, language) if offer.caution else None,
+        blocked=_describe_why_command_is_blocked(blocker, language) if blocker else None,
+        caution=_describe_why_command_is_blocked(offer.caution, language) if offer.caution else None,
         says=format_confirmation_values(offer.name, offer.summary_values, language),
         papers=[build_document_link(kind, href, language) for kind, href in offer.documents_to_sign],
     )
 
 
-def _describe_obstacle(refusal: Refused, language: Language) -> CommandBlockedReason:
+def _describe_why_command_is_blocked(refusal: Refused, language: Language) -> CommandBlockedReason:
     return CommandBlockedReason(
         **render_problem_text(refusal.text_key(), language, refusal.params)._asdict(),
         barred=isinstance(refusal, OfficialBarredFromCase),

@@ -22,7 +22,7 @@ from shared.kernel.checks.event_copies import StoredEventDigest, StreamVersion, 
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.checks.reaction_effects import find_events_handled_twice, find_missing_event_handler_results
 from shared.kernel.checks.read_models import check_read_model
-from shared.kernel.checks.signed_documents import find_missing_documents
+from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
 from shared.pagination import Cursor, decode_cursor, encode_cursor
 from shared.refusal import NotFound
@@ -147,11 +147,13 @@ async def _check_signed_documents(
     node, after = get_service_node(request), decode_cursor(cursor, tuple[str])[0] if cursor else ""
     problems: list[ConsistencyProblem] = []
     if not after.startswith(revocation_list_archive.SIGNED_TEXT_STREAM_PREFIX):
-        problems, last = await find_missing_documents(node.store, node.vault, after, EVENTS_PER_PAGE)
+        problems, last = await find_documents_with_missing_file(node.store, node.vault, after, EVENTS_PER_PAGE)
         if last:
             return _build_check_results_page(problems, encode_cursor(last))
         after = ""
-    unconfirmed, last = await revocation_list_archive.find_unconfirmed_signatures(node.store.pool, node.vault, after)
+    unconfirmed, last = await revocation_list_archive.find_signatures_with_lost_revocation_list(
+        node.store.pool, node.vault, after
+    )
     return _build_check_results_page([*problems, *unconfirmed], encode_cursor(last) if last else None)
 
 

@@ -35,15 +35,24 @@ from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, OperatorCaller
 
 UUID_PATTERN = "^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
 TRACE_OR_CORRELATION_ID_PATTERN = "^(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?$|" + UUID_PATTERN
-EVENT_TYPES_WITHOUT_PEOPLE = frozenset(
+EVENT_TYPES_WITHOUT_PERSONAL_DATA = frozenset(
     event.name()
     for event in (
         *(EditionPublished, CalendarPublished, ActPapersPublished, FigureSet, PolicySet, OfficeDetailsSet),
         *(SheetSent, EvaluationApproved),
     )
 )
-"""The event types that an operator may read in full. Of any other type, they see only `PROGRESS_EVENT_FIELDS`."""
-PROGRESS_EVENT_FIELDS = ("happened_at", "step", "ends", "number", "procedure", "edition", "provider", "sitting")
+"""The event types that an operator may read in full. Of any other type, they see only `EVENT_FIELDS_SHOWING_CASE_PROGRESS`."""
+EVENT_FIELDS_SHOWING_CASE_PROGRESS = (
+    "happened_at",
+    "step",
+    "ends",
+    "number",
+    "procedure",
+    "edition",
+    "provider",
+    "sitting",
+)
 
 
 @published_as("shared__web__operations__facts__FactShown")
@@ -88,7 +97,7 @@ class ReadModelRebuiltResponse(BaseModel):
 def _build_event_response(
     row: EventRow, data: str, names_by_account: Mapping[str, str], language: Language, whole: bool
 ) -> FactShown:
-    is_withheld = not whole and row.type not in EVENT_TYPES_WITHOUT_PEOPLE
+    is_withheld = not whole and row.type not in EVENT_TYPES_WITHOUT_PERSONAL_DATA
     return FactShown(
         id=row.id,
         stream=row.stream,
@@ -98,7 +107,9 @@ def _build_event_response(
         title=get_display_name_for_code("events", row.type, language),
         readers=list(READERS[row.source_service]),
         recorded_at=row.at,
-        by=None if is_withheld and _is_by_applicant(row) else names_by_account.get(_get_actor_account(row)),
+        by=None
+        if is_withheld and _is_event_caused_by_applicant(row)
+        else names_by_account.get(_get_actor_account(row)),
         origin=row.origin,
         data=_withhold_event_fields(data) if is_withheld else data,
         withheld=is_withheld,
@@ -108,10 +119,10 @@ def _build_event_response(
 
 def _withhold_event_fields(data: str) -> str:
     fields = from_json(data)
-    return to_json({name: fields[name] for name in PROGRESS_EVENT_FIELDS if name in fields}).decode()
+    return to_json({name: fields[name] for name in EVENT_FIELDS_SHOWING_CASE_PROGRESS if name in fields}).decode()
 
 
-def _is_by_applicant(row: EventRow) -> bool:
+def _is_event_caused_by_applicant(row: EventRow) -> bool:
     """Return whether the applicant or their representative caused the event.
 
     The author's name must then be hidden from an operator. It would be known if the applicant is also an official.
@@ -139,7 +150,7 @@ async def _build_event_responses(
     """
     rows = sorted(rows, key=lambda r: (r.at, r.stream, r.version))
     if whole:
-        subjects = {row.subject for row in rows if row.subject and row.type not in EVENT_TYPES_WITHOUT_PEOPLE}
+        subjects = {row.subject for row in rows if row.subject and row.type not in EVENT_TYPES_WITHOUT_PERSONAL_DATA}
         await log_data_access(request, caller, [UUID(s) for s in subjects if re.fullmatch(UUID_PATTERN, s)])
     work = await get_service_node(request).begin_unit_of_work()
     officials = await load_names_of_officials(

@@ -20,7 +20,7 @@ from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 from shared.web.operations.access import AuditorCaller
 
-NAME_CATEGORY_BY_DETAIL = {"role": "roles", "seat": "seats", "policy": "policies"}
+TRANSLATION_CATEGORY_BY_DETAIL_KEY = {"role": "roles", "seat": "seats", "policy": "policies"}
 StorableDatetime = Annotated[
     AwareDatetime, Field(ge=datetime.min.replace(tzinfo=UTC), le=datetime.max.replace(tzinfo=UTC))
 ]
@@ -63,26 +63,28 @@ async def list_security_log(
     before = decode_cursor(cursor, tuple[AwareDatetime, UUID]) if cursor else None
     entries = await list_security_entries(store.pool, SecurityLogFilter(account, kind, since, until), before, limit + 1)
     titles = build_provider_and_office_titles(await load_regulation_edition_contents(store))
-    items = [_build_item(entry, titles, language) for entry in entries[:limit]]
+    items = [_build_security_log_item(entry, titles, language) for entry in entries[:limit]]
     return Page(items=items, next=items[-1].cursor if len(entries) > limit else None)
 
 
-def _build_item(entry: SecurityEntry, titles: Mapping[str, TrilingualName], language: Language) -> SecurityLogItem:
+def _build_security_log_item(
+    entry: SecurityEntry, titles: Mapping[str, TrilingualName], language: Language
+) -> SecurityLogItem:
     return SecurityLogItem(
         **entry._asdict(),
         title=get_display_name_for_code("security_log", entry.kind, language),
-        summary=", ".join(_describe_details(entry.details, titles, language)),
+        summary=", ".join(_translate_log_entry_details(entry.details, titles, language)),
         cursor=encode_cursor(entry.at, entry.id),
     )
 
 
-def _describe_details(
+def _translate_log_entry_details(
     details: Mapping[str, str], titles: Mapping[str, TrilingualName], language: Language
 ) -> list[str]:
     """Translate a log entry's details: the role, seat or policy, the office, the date, and the reason for a refusal."""
     parts = [
         get_display_name_for_code(category, details[name], language)
-        for name, category in NAME_CATEGORY_BY_DETAIL.items()
+        for name, category in TRANSLATION_CATEGORY_BY_DETAIL_KEY.items()
         if details.get(name) in load_display_names(category)
     ]
     if provider := details.get("provider"):

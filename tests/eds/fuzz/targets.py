@@ -14,8 +14,8 @@ from asn1crypto import cms, core, ocsp, pem
 from reglament.demo.certificates import CertificateWithKey, append_signature
 from shared.eds import gost
 from shared.eds.certificates import Certificate
-from shared.eds.der import ASN1_PARSE_ERRORS, get_original_bytes, iterate_der_elements
-from shared.eds.revocation_lists import InvalidRevocationList, require_certificate_not_listed, verify_revocation_list
+from shared.eds.der import ASN1_PARSE_ERRORS, get_original_der_bytes, iterate_der_elements
+from shared.eds.revocation_lists import InvalidRevocationList, require_not_on_revocation_lists, verify_revocation_list
 from shared.eds.signed_data import SignedData, find_cms_attribute_values
 from shared.eds.time_stamps import verify_time_stamp
 from shared.eds.verification import (
@@ -133,7 +133,7 @@ def _build_signature_samples(
 ) -> Iterator[Sample]:
     yield Sample("signature", signature, partial(_judge_signature, text, issuers, at))
     attributes = SignedData.parse_der(signature).signer_info["unsigned_attrs"]
-    for token in map(get_original_bytes, find_cms_attribute_values(attributes, "signature_time_stamp_token")):
+    for token in map(get_original_der_bytes, find_cms_attribute_values(attributes, "signature_time_stamp_token")):
         embed = partial(replace_encoded_value, signature, token)
         yield Sample("time-stamp", token, lambda data, embed=embed: _judge_time_stamp(issuers, embed(data)))
 
@@ -167,7 +167,7 @@ def _build_samples_signed_afterwards() -> Iterator[Sample]:
     for status in (OCSP_GOOD, OCSP_REVOKED):
         response = root.build_ocsp_response(build_ocsp_request(certificate, root.certificate), NOW, status)
         yield Sample(
-            "signed-ocsp", get_original_bytes(ocsp.OCSPResponse.load(response).response_data), judge_ocsp, True
+            "signed-ocsp", get_original_der_bytes(ocsp.OCSPResponse.load(response).response_data), judge_ocsp, True
         )
     for base_number in (None, 14):
         content = build_revocation_list(root, {certificate.serial_number: "certificate_hold"}, base_number=base_number)
@@ -214,7 +214,7 @@ def _judge_list(root: CertificateWithKey, certificate: Certificate, data: bytes)
     lists = [found := verify_revocation_list(data, [root.certificate])]
     if found.base_number is not None:
         lists.insert(0, verify_revocation_list(build_revocation_list(root), [root.certificate]))
-    require_certificate_not_listed(certificate, root.certificate, lists, NOW)
+    require_not_on_revocation_lists(certificate, root.certificate, lists, NOW)
     return _describe_list(found)
 
 

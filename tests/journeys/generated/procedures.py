@@ -14,7 +14,7 @@ import yaml
 from reglament.demo.people import VILLAGE_OFFICE_ROLES
 from services.intake.lint.report import load_procedures_for_lint
 from shared.identity.roles import Role
-from shared.procedure.act_checks import OFFICE_STEP_KINDS
+from shared.procedure.act_checks import STEP_KINDS_DONE_BY_OFFICES
 from shared.procedure.editions import InvalidRegulation, PublishedEdition, to_published_edition
 from shared.procedure.kinds import STEP_KINDS
 
@@ -62,7 +62,7 @@ class ProcedureBuilder:
 
     def continue_with(self, kind: str, **more: Any) -> str:
         self.last = [self.add_step(kind, self.last, **more)]
-        if kind in OFFICE_STEP_KINDS and self.steps[-1]["role"] in VILLAGE_OFFICE_ROLES and self.chance(0.3):
+        if kind in STEP_KINDS_DONE_BY_OFFICES and self.steps[-1]["role"] in VILLAGE_OFFICE_ROLES and self.chance(0.3):
             self.steps[-1]["office"] = ["provider", "village"] if kind == "register" else "village"
         return self.last[0]
 

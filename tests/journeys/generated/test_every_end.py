@@ -9,8 +9,8 @@ from random import Random
 
 import pytest
 
-from shared.procedure.paths import select_awaited_steps
-from shared.procedure.playability import list_paths_to_end
+from shared.procedure.paths import select_prerequisite_steps_on_path
+from shared.procedure.playability import list_paths_to_case_ending
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.generated.player import CasePlayer, publish_act
 from tests.journeys.generated.procedures import generate_accepted_procedure
@@ -29,7 +29,9 @@ async def test_accepted_procedure_can_be_played_to_each_end(
     for _, step in procedure.steps.values():  # shown if the test fails
         print(step.code, step.role, "after", *step.after, "only", *step.only)
     for end in procedure.ends:
-        outcomes = select_awaited_steps(procedure, random.choice(list_paths_to_end(procedure, end)), end.after)
+        outcomes = select_prerequisite_steps_on_path(
+            procedure, random.choice(list_paths_to_case_ending(procedure, end)), end.after
+        )
         print("playing", outcomes)
         case = await CasePlayer(stage, installation=installation, outcomes=outcomes, random=random).play()
         assert case.progress.ended

@@ -31,7 +31,7 @@ async def load_offices_with_strong_login(work: UnitOfWork) -> RoleScopes:
     scopes: RoleScopes = {None}
     for edition in await load_regulation_edition_contents(work.store):
         if policies.is_on(Policy.STRONG_LOGIN, provider := edition.procedure.provider.code):
-            scopes.update([provider], edition.act.list_office_role_scopes())
+            scopes.update([provider], edition.act.list_role_scopes_of_offices())
     return scopes
 
 

@@ -15,7 +15,7 @@ from shared.identity.number import parse_bin
 from shared.procedure.basics import MONTH_DAY_PATTERN, PARAGRAPH_REFERENCE_PATTERN, Code
 from shared.texts.pasted import normalize_pasted_text
 from shared.web.commands import PARSE_TENGE, STORABLE_TEXT_PATTERN, Command, PlausibleDate
-from shared.web.printed_text import REQUIRE_PRINTABLE
+from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 MAX_ENTRIES_PER_FIELD = 100
 _MCI_UNIT_PATTERN = re.compile(r"(мрп|аек|mci)$", re.IGNORECASE)
@@ -67,8 +67,8 @@ CalculationIndexMultiple = Annotated[
 ]
 Tenge = Annotated[Decimal, Field(gt=0, lt=10**12, decimal_places=2, examples=["150000"]), PARSE_TENGE, _AS_PLAIN_NUMBER]
 _PrintedText = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1, pattern=STORABLE_TEXT_PATTERN)]
-TitleText = Annotated[_PrintedText, Field(max_length=1000), REQUIRE_PRINTABLE]
-OfficialDetailText = Annotated[_PrintedText, Field(max_length=200), REQUIRE_PRINTABLE]
+TitleText = Annotated[_PrintedText, Field(max_length=1000), PRINTABLE_TEXT_VALIDATOR]
+OfficialDetailText = Annotated[_PrintedText, Field(max_length=200), PRINTABLE_TEXT_VALIDATOR]
 TimeLimitKey = Annotated[str, StringConstraints(max_length=200)]
 
 

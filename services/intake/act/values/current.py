@@ -8,7 +8,7 @@ from pydantic import BaseModel
 
 from services.intake.act.values import commands
 from shared.calendar.term import Term
-from shared.documents.requisites import COMPLAINTS_PARTY_CODE, PartyOfficialDetails
+from shared.documents.requisites import APPEAL_BODY_PARTY_CODE, PartyOfficialDetails
 from shared.procedure.basics import RuleWithLegalSource, StepPrecondition, TimeLimitStartPoint
 from shared.procedure.format import PROVIDER_OFFICE_CODE, PrescribedAction, Procedure
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
@@ -57,7 +57,7 @@ def list_parties_printed_on_documents(procedure: Procedure) -> list[str]:
     """
     parts = (part for _, step in procedure.steps.values() for part in step.parts if part != APPLICANT_PARTY_CODE)
     signers = (part for part in parts if part in SIGNER_ROLE_BY_CONTRACT_PARTY)
-    return list(dict.fromkeys([PROVIDER_OFFICE_CODE, *signers, COMPLAINTS_PARTY_CODE]))
+    return list(dict.fromkeys([PROVIDER_OFFICE_CODE, *signers, APPEAL_BODY_PARTY_CODE]))
 
 
 def read_procedure_values(procedure: Procedure, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
@@ -89,7 +89,7 @@ def read_procedure_values(procedure: Procedure, requisites: Mapping[str, PartyOf
 
 
 def _dump_editable_party_details(party: str, details: PartyOfficialDetails) -> Values:
-    if party == COMPLAINTS_PARTY_CODE:
+    if party == APPEAL_BODY_PARTY_CODE:
         return {"to": details.to and details.to.model_dump(), "address": details.address}
     return details.model_dump(exclude={"to"})
 

@@ -21,7 +21,7 @@ from services.intake.act.values.refusals import ActNotAmendable, AmendmentOutsid
 from services.intake.act.values.schemas import ProcedureValuesResponse
 from services.intake.edition.editions import get_date_in_act_time_zone
 from shared.case.figures import load_entered_reference_amounts
-from shared.documents.published import load_document_settings
+from shared.documents.published import load_act_document_settings
 from shared.documents.requisites import PartyOfficialDetails, find_party_official_details
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
@@ -106,7 +106,7 @@ async def _load_official_details_by_party(
     work: UnitOfWork, edition: RegulationEdition
 ) -> dict[str, PartyOfficialDetails]:
     """Return the official details, such as address and bank account, that the procedure's documents print, by organisation."""
-    published = (await load_document_settings(work, edition.act.code)).requisites
+    published = (await load_act_document_settings(work, edition.act.code)).requisites
     return {
         p: find_party_official_details(edition, p, published)
         for p in list_parties_printed_on_documents(edition.procedure)

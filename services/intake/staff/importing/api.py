@@ -25,7 +25,7 @@ from shared.tables.check import TableHasInvalidRows, TableValidationResult, read
 from shared.tables.check_process import validate_table_in_subprocess
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
-from shared.web.body_limit import limit_upload
+from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_request import CommandRequest, begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
@@ -33,7 +33,7 @@ from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import (
     ConfirmedIins,
     build_cell_errors_response,
-    build_table_remarks,
+    build_remarks_on_ignored_columns,
     parse_confirmed_iins,
     save_upload,
 )
@@ -48,7 +48,7 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/accounts/imports", tags=["staff"
     status_code=201,
     summary="Open accounts and grant roles from a table",
     dependencies=[Depends(ConcurrencyLimit(2, retry_after_seconds=5))],
-    openapi_extra=limit_upload(MAX_TABLE_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_TABLE_MEGABYTES),
 )
 async def import_staff_table(
     request: Request,
@@ -78,7 +78,7 @@ async def import_staff_table(
     return StaffImportResponse(
         id="staff",
         after=accepted.after,
-        remarks=build_table_remarks(checked, language),
+        remarks=build_remarks_on_ignored_columns(checked, language),
         created=counts["created"],
         updated=counts["updated"],
         unchanged=counts["unchanged"],

@@ -92,4 +92,4 @@ def _iter_office_titles(edition: RegulationEdition) -> Iterator[tuple[str, Trili
     yield from build_provider_and_office_titles([edition]).items()
     yield provider.code, provider.title
     for code in (code for code, office in act.offices.items() if office.per_unit):
-        yield from ((act.get_office_role_scope(code, unit), title) for unit, title in act.units.items())
+        yield from ((act.get_role_scope_for_office(code, unit), title) for unit, title in act.units.items())
