@@ -18,15 +18,15 @@ from services.commission.payment.list_available_commands import offer_recipient_
 from services.commission.projections import CommissionCaseEntry, get_scheduled_sitting, query_commission_case_entries
 from services.commission.result.available_commands import offer_result_document_commands
 from services.commission.sitting.agenda_available_commands import (
-    describe_agenda_entry,
+    format_case_label_for_agenda_choice,
     offer_agenda_commands,
     offer_convene_command,
 )
 from services.commission.sitting.available_commands import (
     offer_agenda_item_corrections,
     offer_member_commands,
-    offer_scan_addition,
     offer_secretary_commands,
+    offer_to_add_protocol_scan,
 )
 from services.commission.sitting.competition.available_commands import offer_ranking_commands, offer_scoring_commands
 from services.commission.sitting.domain import Sitting
@@ -91,7 +91,7 @@ async def offer_sitting_commands(
     """
     if sitting.end_reason:
         return []
-    scan_offers = [] if selected_item else await _offer_scan_commands(work, sitting, caller)
+    scan_offers = [] if selected_item else await _offer_add_protocol_scan_command(work, sitting, caller)
     if sitting.protocol and sitting.protocol.is_final:
         return scan_offers
     body, items = (
@@ -104,7 +104,9 @@ async def offer_sitting_commands(
     if body.is_secretary(caller.account, sitting.to_local_date(work.now)):
         names = defaultdict(lambda: "–", {a: name.text for a, name in body.names.items() if name.text})
         docket = await query_commission_case_entries(work.store, sitting.items)
-        titles = defaultdict(lambda: "–", {a: describe_agenda_entry(e.summary, language) for a, e in docket.items()})
+        titles = defaultdict(
+            lambda: "–", {a: format_case_label_for_agenda_choice(e.summary, language) for a, e in docket.items()}
+        )
         benefit_choices = await _load_benefit_choices(work, sitting, docket, language)
         offers += offer_secretary_commands(sitting, items, names, titles, benefit_choices, body.without_account)
         offers += await offer_sum_proposals(work, sitting, items)
@@ -115,17 +117,24 @@ async def offer_sitting_commands(
     return offers + scan_offers
 
 
-async def _offer_scan_commands(work: UnitOfWork, sitting: Sitting, caller: Caller) -> list[CandidateCommand]:
+async def _offer_add_protocol_scan_command(
+    work: UnitOfWork, sitting: Sitting, caller: Caller
+) -> list[CandidateCommand]:
     if not (sitting.protocol and sitting.protocol.scans):
         return []
     body = await load_deciding_body(work, sitting.body)
-    return [offer_scan_addition(sitting)] if body.is_secretary(caller.account, sitting.to_local_date(work.now)) else []
+    return (
+        [offer_to_add_protocol_scan(sitting)]
+        if body.is_secretary(caller.account, sitting.to_local_date(work.now))
+        else []
+    )
 
 
 async def _load_benefit_choices(
     work: UnitOfWork, sitting: Sitting, docket: Mapping[UUID, CommissionCaseEntry], language: Language
 ) -> dict[UUID, dict[str, str]]:
-    """Return, for each application, the label of each benefit by code, in the order in which the act lists them.
+    """Return, for each application, the labels of the benefits that can be proposed, by code, in the order in which the act lists
+    them.
 
     They are sorted here because the read model stores them as JSON, which does not keep the order of keys.
     """
@@ -133,14 +142,14 @@ async def _load_benefit_choices(
     index_by_act = await load_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
     return {
         application: {
-            code: _label_benefit(benefit, index_by_act.get(entry.summary["act"]), language)
+            code: _format_benefit_choice_label(benefit, index_by_act.get(entry.summary["act"]), language)
             for code, benefit in sorted(entry.summary["gives"].items(), key=lambda pair: pair[1]["place"])
         }
         for application, entry in docket.items()
     }
 
 
-def _label_benefit(benefit: Mapping[str, Any], index: Decimal | None, language: Language) -> str:
+def _format_benefit_choice_label(benefit: Mapping[str, Any], index: Decimal | None, language: Language) -> str:
     label: str = benefit["choice"][language]
     tenge = convert_to_tenge(benefit["most"], "mci", index) if benefit["unit"] == "mci" else None
     return f"{label} – {format_money(tenge)}\N{NO-BREAK SPACE}₸" if tenge else label

@@ -12,7 +12,7 @@ from services.commission.body.access import load_all_deciding_bodies, load_decid
 from services.commission.body.titles import collect_required_deciding_bodies
 from services.commission.body_available_commands import offer_create_deciding_body_commands, offer_membership_commands
 from services.commission.circumstance.other_names import describe_people_reported_under_other_names
-from services.commission.determination.available_commands import build_announcing_commands
+from services.commission.determination.available_commands import build_announce_refusal_commands
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.agenda_available_commands import list_applications_named_in_forms
 from services.commission.sitting.domain import Sitting
@@ -30,7 +30,7 @@ from shared.web.read_your_writes import ReadYourWrites
 
 AnyCaller = Annotated[Caller, Depends(allow_roles(*ACCOUNT_ROLES))]
 
-COMMANDS_WITH_NAME_WARNING = ("grant-service", "grant-instead", "refuse-service", "pay-list")
+COMMANDS_THAT_WARN_OF_NAME_MISMATCH = ("grant-service", "grant-instead", "refuse-service", "pay-list")
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
@@ -46,12 +46,16 @@ async def list_application_commands(
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     offers = await offer_application_commands(work, case, caller, language, is_specimen=is_demo_installation(request))
-    offers = await adapt_commands_to_hearing(work, case, caller, offers, build_announcing_commands(case), language)
+    offers = await adapt_commands_to_hearing(
+        work, case, caller, offers, build_announce_refusal_commands(case), language
+    )
     commands = await filter_available_commands(request, offers, case)
     if does_any_form_quote_hearing_texts(commands):
         await log_data_access(request, caller, [application])
     await _log_cases_named_in_forms(request, caller, commands)
-    warned = [command for command in commands if command.name in COMMANDS_WITH_NAME_WARNING and not command.blocked]
+    warned = [
+        command for command in commands if command.name in COMMANDS_THAT_WARN_OF_NAME_MISMATCH and not command.blocked
+    ]
     if not (warned and case.procedure.gives):
         return commands
     if people := await describe_people_reported_under_other_names(work, request.app.state.secret, case, language):
@@ -116,7 +120,7 @@ async def list_sitting_commands(
 
 
 async def _log_cases_named_in_forms(request: Request, caller: Caller, commands: list[AvailableCommandResponse]) -> None:
-    """Write an access log entry for each case whose personal data appears in the forms of these commands."""
+    """Write an access log entry for each case whose personal data appears in the forms of the commands offered to the caller."""
     objected = {UUID(command.item) for command in commands if command.name == "answer-objections" and command.item}
     if applications := list_applications_named_in_forms(commands) | objected:
         await log_data_access(request, caller, applications)

@@ -65,7 +65,7 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
                 summary_values={"seat": load_display_names("seats")[seat]},
             )
             if seat is not DecidingBodySeat.SECRETARY:
-                yield _offer_appointment_by_name(body, seat, today)
+                yield _offer_to_appoint_person_without_account(body, seat, today)
     for tenure in current_tenures:
         name = body.names.get(tenure.account)
         earliest = max(today, tenure.since).isoformat()
@@ -81,7 +81,9 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
         )
 
 
-def _offer_appointment_by_name(body: DecidingBody, seat: DecidingBodySeat, today: date) -> CandidateCommand:
+def _offer_to_appoint_person_without_account(
+    body: DecidingBody, seat: DecidingBodySeat, today: date
+) -> CandidateCommand:
     return CandidateCommand(
         "appoint-by-name",
         api.appoint_by_name,

@@ -12,7 +12,7 @@ from services.commission.body.access import load_deciding_body
 from services.commission.contract.access import is_contract_visible
 from services.commission.contract.api import build_printable_contract
 from services.commission.contract.domain import GrantContract, contract_stream_id
-from services.commission.determination.api import build_printable_decision, is_visible_to_applicant
+from services.commission.determination.api import build_printable_decision, is_decision_visible_to_applicant
 from services.commission.determination.corrections import list_official_decisions
 from services.commission.result.access import load_result_documents, require_result_document_access
 from services.commission.result.api import build_printable_result_document
@@ -127,7 +127,7 @@ def _iter_official_decision_documents(case: Case, caller: Caller, is_applicant: 
     Those who may read bank accounts also get the table of payees for the bank.
     """
     determination = case.get_latest_event(ApplicationDetermined)
-    if determination is None or (is_applicant and not is_visible_to_applicant(case)):
+    if determination is None or (is_applicant and not is_decision_visible_to_applicant(case)):
         return
     with suppress(Refused):
         if not is_applicant:
@@ -199,7 +199,7 @@ async def _find_decision_by_verification_code(
         version_number,
         [case.calendar.to_local_date(determination.happened_at) for determination in list_official_decisions(case)],
     )
-    if not is_visible_to_applicant(case):
+    if not is_decision_visible_to_applicant(case):
         raise DocumentNotYetSignedOrIssued
     return await build_printable_decision(work, case, is_demo_installation(request))
 

@@ -21,12 +21,12 @@ from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.contracts.people import PeopleProposed, PersonStruck
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-CHECKING_STEP_KINDS = ("register", "check", "inquire", "report", "compute-income", "examine")
+STEP_KINDS_THAT_CHECK_A_CASE = ("register", "check", "inquire", "report", "compute-income", "examine")
 """The kinds of step that count as checking a case.
 
 Assigning a case and forwarding its documents are not included, so a head who does only that may still decide the case.
 """
-CHECKING_EVENT_TYPES = (
+EVENT_TYPES_THAT_CHECK_A_CASE = (
     RegistrationCorrected,
     ApplicantDetailsGiven,
     CorrectionsAsked,
@@ -36,8 +36,8 @@ CHECKING_EVENT_TYPES = (
     ExpertiseCorrected,
 )
 """The events that belong to registering or checking a case but complete no step."""
-DECIDING_STEP_KINDS = ("determine", "approve-protocol")
-HAS_VOTED_SQL = (
+STEP_KINDS_THAT_DECIDE_A_CASE = ("determine", "approve-protocol")
+HAS_ACCOUNT_VOTED_ON_CASE_SQL = (
     "select exists(select from events where stream = 'sitting:' || $1"
     " and type in ('sitting.voted', 'sitting.vote-recorded', 'sitting.vote-corrected',"
     " 'sitting.points-given', 'sitting.points-recorded', 'sitting.points-corrected')"
@@ -56,13 +56,14 @@ async def find_accounts_barred_from_deciding(
     authors = {
         event.author
         for event in case.events.values()
-        if isinstance(event.body, CHECKING_EVENT_TYPES) or _get_step_kind(case, event) in CHECKING_STEP_KINDS
+        if isinstance(event.body, EVENT_TYPES_THAT_CHECK_A_CASE)
+        or _get_step_kind_of_event(case, event) in STEP_KINDS_THAT_CHECK_A_CASE
     }
     checkers = {account for account in accounts if account in authors or account in get_assigned_experts(case)}
     if numbers:
         known = await load_iins_of_officials(work, {*filter(None, authors), *get_assigned_experts(case)})
         checkers |= {member for member, number in numbers.items() if number in known.values()}
-    return checkers if checkers and await are_duties_separated(work, case.registered.provider) else set()
+    return checkers if checkers and await is_separate_duties_policy_on(work, case.registered.provider) else set()
 
 
 async def require_may_decide(work: UnitOfWork, case: Case, account: UUID) -> None:
@@ -76,41 +77,49 @@ async def require_may_pay(work: UnitOfWork, case: Case, account: UUID) -> None:
 
     Call it before recording a payment, or changing the bank account to which the case's money goes.
     """
-    if await is_barred_from_paying(work, case, account):
+    if await is_account_barred_from_paying_case(work, case, account):
         raise DeciderMayNotPay
 
 
-async def is_barred_from_paying(work: UnitOfWork, case: Case, account: UUID) -> bool:
-    return await _has_decided(work, case, account) and await are_duties_separated(work, case.registered.provider)
+async def is_account_barred_from_paying_case(work: UnitOfWork, case: Case, account: UUID) -> bool:
+    return await _has_account_helped_decide_case(work, case, account) and await is_separate_duties_policy_on(
+        work, case.registered.provider
+    )
 
 
-async def are_duties_separated(work: UnitOfWork, provider: str) -> bool:
+async def is_separate_duties_policy_on(work: UnitOfWork, provider: str) -> bool:
     return (await load_policies(work)).is_on(Policy.SEPARATE_DUTIES, provider)
 
 
-async def _has_decided(work: UnitOfWork, case: Case, account: UUID) -> bool:
-    """Return whether the account determined the case, approved its protocol or voted on it.
+async def _has_account_helped_decide_case(work: UnitOfWork, case: Case, account: UUID) -> bool:
+    """Return whether this official granted or refused the case, voted on it, or approved the sitting's protocol about it.
 
     Votes are stored only in the sitting's stream, which costs a query. Every voter is asked to sign or approve the
     protocol, so that query runs only for an account that appears as a signer.
     """
-    events, ids = case.events.values(), {account} | await _find_seats_without_account(work, case, account)
-    if any(_get_step_kind(case, event) in DECIDING_STEP_KINDS and _get_decider(event) in ids for event in events):
+    events, ids = case.events.values(), {account} | await _find_accountless_member_ids_of_official(work, case, account)
+    if any(
+        _get_step_kind_of_event(case, event) in STEP_KINDS_THAT_DECIDE_A_CASE
+        and _get_account_that_decided(event) in ids
+        for event in events
+    ):
         return True
     decided = case.get_latest_event(ApplicationDecided)
     for signer in {event.step.part for event in events if event.step}.intersection(map(str, ids)):
-        if decided and await work.store.pool.fetchval(HAS_VOTED_SQL, str(decided.sitting), case.subject, signer):
+        if decided and await work.store.pool.fetchval(
+            HAS_ACCOUNT_VOTED_ON_CASE_SQL, str(decided.sitting), case.subject, signer
+        ):
             return True
     return False
 
 
-def _get_decider(event: CaseEvent) -> UUID | None:
-    """Return the event's author, unless the secretary only recorded another person's approval on paper."""
+def _get_account_that_decided(event: CaseEvent) -> UUID | None:
+    """Return the account that caused a deciding event, unless a secretary only recorded another person's approval on paper."""
     return (event.body.approver if isinstance(event.body, ProtocolApproved) else None) or event.author
 
 
-async def _find_seats_without_account(work: UnitOfWork, case: Case, account: UUID) -> set[UUID]:
-    """Return the member ids under which this official sits on the case's commission as a member without an account.
+async def _find_accountless_member_ids_of_official(work: UnitOfWork, case: Case, account: UUID) -> set[UUID]:
+    """Return the member ids under which this official was appointed by name, not by account, to the case's commission.
 
     Such members sign only on paper, so the lookup is skipped unless the case's protocol has a scan.
     """
@@ -122,5 +131,5 @@ async def _find_seats_without_account(work: UnitOfWork, case: Case, account: UUI
     return {member for member, number in numbers.items() if number == own_number}
 
 
-def _get_step_kind(case: Case, event: CaseEvent) -> str | None:
+def _get_step_kind_of_event(case: Case, event: CaseEvent) -> str | None:
     return case.procedure.steps[event.step.step][1].kind if event.step else None

@@ -10,7 +10,7 @@ from services.commission.body.members_without_account import (
     seat_member_without_account,
 )
 from services.commission.body.refusals import UnknownPerson
-from services.commission.duties import are_duties_separated
+from services.commission.duties import is_separate_duties_policy_on
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.paper_protocol import require_paper_signatures_accepted
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_iins_of_officials, load_official_name
@@ -43,7 +43,7 @@ async def appoint_to_deciding_body(
     await require_not_member_without_account(work, body, command.account, display_name or "", command.since)
     body.appoint_to_seat(command.account, command.seat, command.since, name)
     for sitting in body.list_sittings_on_or_after(command.since):
-        await _invite_to_sitting(work, body, sitting, command.account)
+        await _invite_new_member_to_sitting(work, body, sitting, command.account)
     work.save_aggregate(body)
     return str(body.body)
 
@@ -60,7 +60,7 @@ async def appoint_member_without_account(
     require_paper_signatures_accepted(issuer)  # otherwise the member could never sign
     member = await seat_member_without_account(work, acting, body, command)
     for sitting in body.list_sittings_on_or_after(command.since):
-        await _invite_to_sitting(work, body, sitting, member)
+        await _invite_new_member_to_sitting(work, body, sitting, member)
     work.save_aggregate(body)
     return str(member)
 
@@ -69,13 +69,13 @@ async def _require_no_self_appointment(
     work: UnitOfWork, acting: ActorContext, body: DecidingBody, account: UUID
 ) -> None:
     """Raise SelfGrantForbidden if the caller appoints themselves while the policy `separate-duties` is on."""
-    if await are_duties_separated(work, body.provider):
+    if await is_separate_duties_policy_on(work, body.provider):
         numbers = (await load_iins_of_officials(work, [account])).values()
         if account == acting.account or any(map(acting.identity.has_number, numbers)):
             raise SelfGrantForbidden().attach_to_field("/account")
 
 
-async def _invite_to_sitting(work: UnitOfWork, body: DecidingBody, sitting_id: UUID, account: UUID) -> None:
+async def _invite_new_member_to_sitting(work: UnitOfWork, body: DecidingBody, sitting_id: UUID, account: UUID) -> None:
     sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting_id))
     if account in body.get_membership_on_day(sitting.terms.to_local_date(sitting.starts_at)).members:
         await work.prepare_to_record_events(str(sitting_id))

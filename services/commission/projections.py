@@ -70,7 +70,7 @@ UNSIGNED_CONTRACTS_SQL = (
 
 @dataclass(frozen=True, slots=True)
 class CommissionCaseEntry:
-    """One row of the docket, the commission service's read model of cases.
+    """One row of the commission service's read model of cases, which is called the docket.
 
     `summary` holds the case's display data and, under `steps`, its open commission steps by kind.
     """
@@ -93,7 +93,7 @@ def project_commission_case_row(subject: str, rows: list[EventRow], context: Pro
             "person": case.person,
             "applicant": case.registered.applicant.account,
             "provider": case.registered.provider,
-            "terms": make_agenda_key(case.procedure.deciding_body.kind, get_sitting_rules(case)),
+            "terms": make_key_for_cases_sharing_agenda(case.procedure.deciding_body.kind, get_sitting_rules(case)),
             "holder": get_assigned_executor(case)
             if case.get_current_step(CONVENE_SITTING_STEP_KIND).role == Role.EXECUTOR
             else None,
@@ -156,7 +156,7 @@ def get_scheduled_sitting(case: Case) -> UUID | None:
     )
 
 
-def make_agenda_key(body: str, terms: SittingRules) -> str:
+def make_key_for_cases_sharing_agenda(body: str, terms: SittingRules) -> str:
     """Return a key that is equal for all cases that can share one sitting's agenda.
 
     It consists of the kind of commission or council and the rules of its sittings.
@@ -194,7 +194,7 @@ async def query_cases_awaiting_sitting(store: EventStore, provider: str, terms: 
     ]
 
 
-async def query_open_sittings(store: EventStore, providers: Iterable[str]) -> list[UUID]:
+async def query_sittings_with_unapproved_protocol(store: EventStore, providers: Iterable[str]) -> list[UUID]:
     """Return the ids of these providers' sittings whose protocol is not yet approved, most urgent first."""
     return [row["sitting"] for row in await store.pool.fetch(OPEN_SITTINGS_SQL, list(providers))]
 

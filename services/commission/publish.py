@@ -9,38 +9,42 @@ from typing import Any
 from services.commission.body.domain import DecidingBody
 from services.commission.body.security_entries import record_seat_security_entry
 from services.commission.contract.domain import GrantContract
-from services.commission.contract.publish import publish_contract_event
+from services.commission.contract.publish import contract_event_to_integration_events
 from services.commission.determination.domain import OfficialDecision
-from services.commission.determination.publish import publish_official_decision_event as publish_determination_event
+from services.commission.determination.publish import (
+    decision_event_to_integration_events as publish_determination_event,
+)
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.publish import publish_entitlement_event
+from services.commission.entitlement.publish import entitlement_event_to_integration_events
 from services.commission.people.domain import GrantedRecipientBatch, RecipientListPayment
-from services.commission.people.publish import publish_recipient_list_event as publish_people_event
+from services.commission.people.publish import recipient_list_event_to_integration_events as publish_people_event
 from services.commission.result.domain import ResultDocuments
-from services.commission.result.publish import publish_result_document_event as publish_result_event
+from services.commission.result.publish import result_event_to_integration_events as publish_result_event
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.publish import publish_sitting_event
+from services.commission.sitting.publish import sitting_event_to_integration_events
 from shared.contracts.common import PublicFact
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish_commission_event(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def translate_to_integration_events(
+    event: DomainEvent, aggregate: Any, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     """Return the integration events for a domain event that is being saved.
 
     The cases concerned must already be loaded.
     """
     match aggregate:
         case Sitting():
-            return publish_sitting_event(event, aggregate, work)
+            return sitting_event_to_integration_events(event, aggregate, work)
         case OfficialDecision():
             return publish_determination_event(event, aggregate, work)
         case Entitlement():
-            return publish_entitlement_event(event, aggregate, work)
+            return entitlement_event_to_integration_events(event, aggregate, work)
         case GrantedRecipientBatch() | RecipientListPayment():
             return publish_people_event(event, aggregate, work)
         case GrantContract():
-            return publish_contract_event(event, aggregate, work)
+            return contract_event_to_integration_events(event, aggregate, work)
         case ResultDocuments():
             return publish_result_event(event, aggregate, work)
         case DecidingBody():

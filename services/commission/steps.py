@@ -31,7 +31,7 @@ def build_new_or_repeated_step_completion(
     events that the step depends on now. Raises StepNotOpenYet or StepTimeBeforePrerequisite.
     """
     step = case.get_current_step(kind).code
-    previous = _find_completion_event(case, step, part)
+    previous = _find_event_that_completed_step(case, step, part)
     open_step = case.progress.get_open_step(step)
     if previous is None or previous.step is None or (open_step and (part is None or part in open_step.missing_parts)):
         return case.build_step_completion_data(step, outcome=outcome, at=at, part=part, parts=parts, pins=pins)
@@ -44,7 +44,7 @@ def build_new_or_repeated_step_completion(
         update={
             "outcome": outcome,
             "happened_at": at,
-            "rests_on": _get_event_dependency_ids(case, step),
+            "rests_on": _get_event_ids_of_prerequisite_steps(case, step),
             "pins": tuple(pins),
         }
     )
@@ -69,7 +69,7 @@ def require_no_later_step_done(case: Case, kind: str) -> None:
 
 
 def _require_case_not_handed_over_since(case: Case, step: str) -> None:
-    """Raise LaterStepReliesOnSitting if the case has gone to another service since this step.
+    """Raise LaterStepReliesOnSitting if another service has taken over the case since this step was done.
 
     It is then too late to change the step. The sitting would accept the change but the case would ignore it, and both
     would be stuck.
@@ -79,12 +79,12 @@ def _require_case_not_handed_over_since(case: Case, step: str) -> None:
         raise LaterStepReliesOnSitting(number=case.registered.number)
 
 
-def _find_completion_event(case: Case, step: str, part: str | None) -> CaseEvent | None:
+def _find_event_that_completed_step(case: Case, step: str, part: str | None) -> CaseEvent | None:
     """Return the event that completed this step (or this part of the step) and is still in effect, if any."""
     candidates = [e for e in case.progress.effective_events if e.step and e.step.step == step and e.step.part == part]
     return next((e for e in candidates if e.step and not e.step.undone), None)
 
 
-def _get_event_dependency_ids(case: Case, step: str) -> tuple[UUID, ...]:
+def _get_event_ids_of_prerequisite_steps(case: Case, step: str) -> tuple[UUID, ...]:
     completions = [case.progress.get_step_completion(a.step) for a in case.procedure.steps[step][1].after]
     return tuple(e.id for done in completions if done for e in done.events)

@@ -14,7 +14,11 @@ from tests.commission.test_payment_details import wait_for_last_batch
 async def test_progress_counts_the_people_of_the_granted_batches(
     shared_office: CommissionDriver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    grant_batch, is_at_last_batch, may_finish = granting._grant_recipient_batch, asyncio.Event(), asyncio.Event()
+    grant_batch, is_at_last_batch, may_finish = (
+        granting._grant_benefit_to_batch_of_recipients,
+        asyncio.Event(),
+        asyncio.Event(),
+    )
 
     async def pause_before_last_batch(work: Any, application: Any, part: int, so_far: int) -> None:
         if part == 3:
@@ -25,7 +29,7 @@ async def test_progress_counts_the_people_of_the_granted_batches(
     async def read_progress() -> tuple[object, ...]:
         return tuple((await shared_office.get_json(HEAD, f"/lists/{listed}/granting")).values())
 
-    monkeypatch.setattr(granting, "_grant_recipient_batch", pause_before_last_batch)
+    monkeypatch.setattr(granting, "_grant_benefit_to_batch_of_recipients", pause_before_last_batch)
     shared_office.grants.clear()
     listed = await (await District(shared_office).set_up()).propose_list([0, 1, 2], [3], [4, 5])
     assert await read_progress() == (False, 0, 0)

@@ -11,7 +11,7 @@ import pytest
 from pypdf import PdfReader
 
 from reglament.demo.people import make_valid_iin_or_bin
-from services.commission.duties import is_barred_from_paying
+from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.loading import load_case
 from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.commission import ProtocolApproved
@@ -216,7 +216,10 @@ async def test_official_appointed_by_name_still_may_not_pay_their_decision(body:
         assert (await body.appoint("Ерлан Сағатов"))["code"] == "member-number-required"
         work = await office.node.begin_unit_of_work()
         case = await load_case(work, application)
-        assert [await is_barred_from_paying(work, case, account) for account in (CLERK, FARIDA)] == [True, False]
+        assert [await is_account_barred_from_paying_case(work, case, account) for account in (CLERK, FARIDA)] == [
+            True,
+            False,
+        ]
     finally:
         await set_policy(False)
 

@@ -56,7 +56,7 @@ async def test_unbanked_people_of_every_batch_stay_due_and_go_on_a_later_pay_lis
 async def test_bank_table_keeps_the_order_of_a_list_that_takes_several_queries(
     district: District, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(pay_list, "BATCHES_PER_QUERY", 2)
+    monkeypatch.setattr(pay_list, "RECIPIENT_BATCHES_PER_QUERY", 2)
     listed = await district.propose_list([4, 0], [3], [1, 2])
     await district.office.post_ok(HEAD, f"/determinations/{listed}/grant")
     await wait_for_last_batch(district.office, listed, "PeopleGranted")

@@ -12,9 +12,9 @@ from services.commission.result.domain import ResultDocuments
 from services.commission.result.refusals import ResultDocumentsChanged
 from services.commission.result.signed_texts import (
     ResultDocumentData,
-    build_signed_texts,
-    hash_texts,
-    select_result_documents,
+    build_result_texts_to_sign,
+    hash_document_texts,
+    select_result_document_codes_to_prepare,
 )
 from shared.contracts.personal import Personal
 
@@ -42,7 +42,9 @@ def build_terms(*papers: str, **overrides: Any) -> ResultDocumentData:
 
 def build_prepared_result() -> ResultDocuments:
     terms = build_terms()
-    return ResultDocuments(terms, REASONS, hash_texts(build_signed_texts(terms, REASONS.text)), NOW, {})
+    return ResultDocuments(
+        terms, REASONS, hash_document_texts(build_result_texts_to_sign(terms, REASONS.text)), NOW, {}
+    )
 
 
 class TestResultDocumentSelection:
@@ -59,12 +61,12 @@ class TestResultDocumentSelection:
     def test_result_documents_follow_from_procedure_and_outcome(
         self, given: tuple[str, ...], outcome: str, papers: tuple[str, ...]
     ) -> None:
-        assert select_result_documents(given, outcome) == papers
+        assert select_result_document_codes_to_prepare(given, outcome) == papers
 
 
 class TestSignedTexts:
     def test_extract_contains_the_decision_and_its_reasons(self) -> None:
-        extract = json.loads(build_signed_texts(build_terms(), "feasible plan")["extract"])
+        extract = json.loads(build_result_texts_to_sign(build_terms(), "feasible plan")["extract"])
         assert (extract["outcome"], extract["protocol_number"], extract["reasons"]) == (
             "granted",
             "3/2019",
@@ -72,14 +74,14 @@ class TestSignedTexts:
         )
 
     def test_cover_letter_refers_to_the_extract_by_digest(self) -> None:
-        signed_texts = build_signed_texts(build_terms(), "feasible plan")
+        signed_texts = build_result_texts_to_sign(build_terms(), "feasible plan")
         expected = hashlib.sha256(signed_texts["extract"].encode()).hexdigest()
         assert json.loads(signed_texts["cover-letter"])["encloses"] == {"extract": expected}
 
     def test_different_reasons_change_both_extract_and_cover_letter(self) -> None:
         one, other = (
-            hash_texts(build_signed_texts(build_terms(), "feasible plan")),
-            hash_texts(build_signed_texts(build_terms(), None)),
+            hash_document_texts(build_result_texts_to_sign(build_terms(), "feasible plan")),
+            hash_document_texts(build_result_texts_to_sign(build_terms(), None)),
         )
         assert not set(one.values()) & set(other.values())
 
@@ -90,7 +92,7 @@ class TestResultFormat2:
     def test_format_2_refers_to_the_file_instead_of_the_reasons(self) -> None:
         files = {"extract": "e" * 64, "cover-letter": "c" * 64}
         first, second = (
-            json.loads(build_signed_texts(terms, "feasible plan")["extract"])
+            json.loads(build_result_texts_to_sign(terms, "feasible plan")["extract"])
             for terms in (build_terms(), build_terms(form=2, files=files))
         )
         assert second == {name: value for name, value in first.items() if name != "reasons"} | {"file": "e" * 64}
@@ -111,5 +113,7 @@ class TestPreparedResult:
         result.sign_documents(HEAD, dict(result.digests), NOW)
         result.register_documents({"extract": "KRG-1/2019"}, NOW)
         again = build_terms(protocol_digest="c" * 64)
-        result.prepare_documents_again(again, REASONS, hash_texts(build_signed_texts(again, REASONS.text)), NOW, {})
+        result.prepare_documents_again(
+            again, REASONS, hash_document_texts(build_result_texts_to_sign(again, REASONS.text)), NOW, {}
+        )
         assert (result.signed_by, result.numbers, result.channel) == (None, {}, None)

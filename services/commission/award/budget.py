@@ -12,9 +12,9 @@ application again) takes only the sum that the earlier cases' contracts do not c
 from collections.abc import Iterable, Mapping
 from decimal import Decimal
 
-from services.commission.award.calls import record_shares_in_call_budgets
+from services.commission.award.calls import record_granted_sums_in_call_budgets
 from services.commission.award.shares import load_grant_shares
-from services.commission.entitlement.budget import NO_GRANT, GrantShare, YearlyBudget
+from services.commission.entitlement.budget import ZERO_GRANT_SHARE, GrantShare, YearlyBudget
 from services.commission.entitlement.updates import save_budget
 from shared.case.award import is_money_grant_in_force
 from shared.case.case import Case
@@ -38,22 +38,25 @@ async def record_grants_in_budgets(work: UnitOfWork, cases: Iterable[Case]) -> N
             require_vote_not_worse_than_before(case)
             if share.sum:
                 await require_sum_within_ceiling(work, case.edition, case.applied_at, Decimal(case.awarded), "")
-    await _record_shares_in_budgets(work, shares)
+    await _record_granted_sums_in_budgets(work, shares)
 
 
 async def release_money_if_no_longer_granted(work: UnitOfWork, case: Case) -> None:
-    """Release the case's sum in the budgets if the sum is no longer granted. For an ended case, this raises no refusal."""
+    """Free the money that the budgets hold for a case whose grant no longer applies.
+
+    For an ended case, this raises no refusal.
+    """
     if not is_money_grant_in_force(case):
-        await _record_shares_in_budgets(work, await load_grant_shares(work, [case]))
+        await _record_granted_sums_in_budgets(work, await load_grant_shares(work, [case]))
 
 
-async def _record_shares_in_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
-    await record_shares_in_call_budgets(work, shares)
+async def _record_granted_sums_in_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
+    await record_granted_sums_in_call_budgets(work, shares)
     for case, share in sorted(shares.items(), key=lambda pair: bool(pair[1].sum)):  # a new ranking frees money first
-        await _record_share_in_yearly_budget(work, case, share)
+        await _record_granted_sum_in_yearly_budget(work, case, share)
 
 
-async def _record_share_in_yearly_budget(work: UnitOfWork, case: Case, share: GrantShare) -> None:
+async def _record_granted_sum_in_yearly_budget(work: UnitOfWork, case: Case, share: GrantShare) -> None:
     """Record the case's granted sum in the budget of the year of its latest vote, and clear it in earlier votes' years."""
     if not case.procedure.awards_sum:
         return
@@ -61,5 +64,5 @@ async def _record_share_in_yearly_budget(work: UnitOfWork, case: Case, share: Gr
     years = [case.calendar.to_local_date(e.at).year for e in events if isinstance(e.body, ApplicationDecided)]
     for year in set(years):
         if budget := await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year)):
-            budget.set_grant_share(case.application, share if year == years[-1] else NO_GRANT)
+            budget.set_grant_share(case.application, share if year == years[-1] else ZERO_GRANT_SHARE)
             await save_budget(work, budget)

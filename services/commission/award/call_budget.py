@@ -9,7 +9,7 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.commission.award.refusals import CallMoneyExceeded
-from services.commission.entitlement.budget import NO_GRANT, GrantShare
+from services.commission.entitlement.budget import ZERO_GRANT_SHARE, GrantShare
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.contracts.sensitive import DataOwner, SensitiveModel, SensitiveText
 from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
@@ -59,13 +59,13 @@ class CallBudget(Aggregate):
         return sum((share.sum for share in shares if is_final in (None, share.is_final)), Decimal(0))
 
     def set_shares(self, shares: Mapping[UUID, GrantShare], money: Decimal | None, kept: Container[UUID] = ()) -> None:
-        """Earmark, reserve or release these applications' sums. Raises CallMoneyExceeded if the total would exceed
+        """Set the sum that each application takes from the call's budget. Raises CallMoneyExceeded if the total would exceed
         `money`.
 
         Sums that are already reserved remain valid even if a later edition of the regulation lowers `money` below their
         total. The applications in `kept` only take over or hold such a reserved sum, so they are not refused either.
         """
-        changed = {a: share for a, share in shares.items() if share != self.shares.get(a, NO_GRANT)}
+        changed = {a: share for a, share in shares.items() if share != self.shares.get(a, ZERO_GRANT_SHARE)}
         total = self.sum_shares(without=shares) + sum(share.sum for share in shares.values())
         takes_money = any(
             share.sum and a not in kept and (a in changed or not share.is_final) for a, share in shares.items()

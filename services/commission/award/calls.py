@@ -22,7 +22,7 @@ from shared.procedure.act import RegulationEdition
 from shared.procedure.calls import Call, local_time_to_instant
 from shared.refusal import NotFound
 
-APPLICATIONS_IN_PERIOD_SQL = (
+APPLICATIONS_FILED_IN_PERIOD_SQL = (
     "select subject from events where type = 'ApplicationRegistered' and data::jsonb ->> 'procedure' = $1"
     " and coalesce(data::jsonb #>> '{moments,applied}', data::jsonb #>> '{moments,receipt}')::timestamptz"
     " between $2 and $3"
@@ -86,7 +86,7 @@ async def load_current_call(work: UnitOfWork, key: CallKey) -> CurrentCall:
 
 async def load_cases_of_call(work: UnitOfWork, current: CurrentCall) -> list[Case]:
     """Return every case filed in this call for applications, including ended cases and their successors."""
-    rows = await work.store.pool.fetch(APPLICATIONS_IN_PERIOD_SQL, current.key.procedure, *current.period)
+    rows = await work.store.pool.fetch(APPLICATIONS_FILED_IN_PERIOD_SQL, current.key.procedure, *current.period)
     subjects = [row["subject"] for row in rows]
     await work.prefetch_events(subjects)
     cases = [await load_case(work, subject) for subject in subjects]
@@ -117,7 +117,7 @@ def calculate_call_money_left(current: CurrentCall, budget: CallBudget, without:
     return None if money is None else max(money - budget.sum_shares(without=set(without)), Decimal(0))
 
 
-async def record_shares_in_call_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
+async def record_granted_sums_in_call_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
     """Record each case's granted sum in the budget of its call for applications. Raises CallMoneyExceeded.
 
     The money limit comes from the latest edition of the regulation, because it may have been added after the case was

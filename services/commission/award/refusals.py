@@ -4,20 +4,20 @@ from shared.refusal import Refused
 
 
 class SumAboveRequest(Refused):
-    """The proposed sum is more than the applicant requested."""
+    """A sum cannot be proposed for the commission's vote, because it is more than the applicant requested."""
 
     status = 422
     field = "/sum"
 
 
 class SumNotDecidedHere(Refused):
-    """A sum was proposed, but the procedure grants a benefit. A benefit's sum is calculated from `what` and `count`."""
+    """A sum cannot be proposed for the vote, because the procedure grants a benefit, whose sum comes from `what` and `count`."""
 
     status = 422
     field = "/sum"
 
 
 class CallMoneyExceeded(Refused):
-    """The total granted in a call for applications would exceed the call's money limit."""
+    """The sum cannot be granted, because the total granted in the call for applications would exceed the call's budget."""
 
     param_names = ("money", "needed")

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from uuid import UUID
 
-from services.commission.entitlement.budget import NO_GRANT, GrantShare
+from services.commission.entitlement.budget import ZERO_GRANT_SHARE, GrantShare
 from shared.case.award import is_money_grant_in_force, is_sitting_protocol_final
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -13,7 +13,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def load_grant_shares(work: UnitOfWork, cases: Iterable[Case]) -> dict[Case, GrantShare]:
-    """Return the sum that each case takes from the budgets, and the sum that its predecessor still holds for it.
+    """Return the sum that each case takes from the budgets, and the sum still held for the cancelled case that it replaces.
 
     When a complaint cancels a decision, the case is closed and a successor case decides again. The closed case keeps
     its sum until the successor is granted or ends, so that the money goes to nobody else meanwhile.
@@ -22,11 +22,13 @@ async def load_grant_shares(work: UnitOfWork, cases: Iterable[Case]) -> dict[Cas
     for case in cases:
         if is_closed_after_successful_complaint(case):
             continue
-        shares[case] = share = _build_share(case) if is_money_grant_in_force(case) else NO_GRANT
+        shares[case] = share = _build_budget_share_of_case(case) if is_money_grant_in_force(case) else ZERO_GRANT_SHARE
         if case.registered.held and (earlier_id := case.registered.anew_of):
             earlier = await load_case(work, earlier_id)
             if is_closed_after_successful_complaint(earlier):
-                shares[earlier] = NO_GRANT if share.sum or case.progress.ended else _build_share(earlier)
+                shares[earlier] = (
+                    ZERO_GRANT_SHARE if share.sum or case.progress.ended else _build_budget_share_of_case(earlier)
+                )
     return shares
 
 
@@ -35,7 +37,11 @@ def find_applications_with_reserved_sums(shares: Mapping[Case, GrantShare]) -> s
 
     These are cases that were closed after a successful complaint, and their successor cases if they take no larger sum.
     """
-    kept = {case.application: _build_share(case).sum for case in shares if is_closed_after_successful_complaint(case)}
+    kept = {
+        case.application: _build_budget_share_of_case(case).sum
+        for case in shares
+        if is_closed_after_successful_complaint(case)
+    }
     return {*kept} | {
         case.application
         for case, share in shares.items()
@@ -43,5 +49,9 @@ def find_applications_with_reserved_sums(shares: Mapping[Case, GrantShare]) -> s
     }
 
 
-def _build_share(case: Case) -> GrantShare:
-    return GrantShare(Decimal(get_contract_sum(case)), is_sitting_protocol_final(case)) if case.awarded else NO_GRANT
+def _build_budget_share_of_case(case: Case) -> GrantShare:
+    return (
+        GrantShare(Decimal(get_contract_sum(case)), is_sitting_protocol_final(case))
+        if case.awarded
+        else ZERO_GRANT_SHARE
+    )

@@ -23,7 +23,7 @@ async def build_verdict_response(work: UnitOfWork, case: Case, language: Languag
         raise NotFound
     values: dict[str, str | None] = dict.fromkeys(("benefit", "calculation", "payments", "sum", "requested"))
     if gives and vote.gives:
-        values |= await _describe_supported_benefit(work, case, gives, vote.gives, language)
+        values |= await _describe_benefit_voted_for(work, case, gives, vote.gives, language)
     elif vote.step.outcome == "granted" and case.procedure.awards_sum and case.awarded:
         is_lower = Decimal(case.awarded) < Decimal(case.requested_amount)
         values |= {"sum": case.awarded, "requested": case.requested_amount if is_lower else None}
@@ -43,7 +43,7 @@ async def build_verdict_response(work: UnitOfWork, case: Case, language: Languag
     )
 
 
-async def _describe_supported_benefit(
+async def _describe_benefit_voted_for(
     work: UnitOfWork, case: Case, gives: BenefitRules, proposed: Proposed, language: Language
 ) -> dict[str, str | None]:
     definition = gives.get_benefit(proposed.what)

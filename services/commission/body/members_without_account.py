@@ -10,7 +10,7 @@ from uuid import UUID, uuid4
 from services.commission.body.commands import AppointMemberWithoutAccount
 from services.commission.body.domain import DecidingBody
 from services.commission.body.refusals import MemberHasAccount, MemberNumberRequired, MemberSeatedByName
-from services.commission.duties import are_duties_separated
+from services.commission.duties import is_separate_duties_policy_on
 from shared.case.officials import load_iins_of_officials
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
@@ -27,17 +27,17 @@ async def seat_member_without_account(
 
     Raises MemberNumberRequired, SelfGrantForbidden or MemberHasAccount.
     """
-    if await are_duties_separated(work, body.provider):
+    if await is_separate_duties_policy_on(work, body.provider):
         if command.iin is None:
             raise MemberNumberRequired
         if acting.identity.has_number(command.iin):
             raise SelfGrantForbidden().attach_to_field("/iin")
-    accounts = _get_seat_holders(body, command.since) - set(body.without_account)
+    accounts = _get_accounts_with_seat_on_or_after(body, command.since) - set(body.without_account)
     numbers = await load_iins_of_officials(work, accounts)
-    if _find_same_person(body, accounts, numbers, command.name, command.iin):
+    if _find_member_by_iin_or_name(body, accounts, numbers, command.name, command.iin):
         raise MemberHasAccount
     numbers = body.get_iins_of_members_without_account()
-    member = _find_same_person(body, body.without_account, numbers, command.name, command.iin) or uuid4()
+    member = _find_member_by_iin_or_name(body, body.without_account, numbers, command.name, command.iin) or uuid4()
     office = derive_provider_encryption_key_id(body.provider)
     await work.load_person_keys([office])
     number = Personal(person=office, text=command.iin) if command.iin else None
@@ -54,20 +54,20 @@ async def require_not_member_without_account(
 
     A second appointment would make that person count twice in a quorum.
     """
-    if members := _get_seat_holders(body, since).intersection(body.without_account):
+    if members := _get_accounts_with_seat_on_or_after(body, since).intersection(body.without_account):
         number = (await load_iins_of_officials(work, [account])).get(account)
-        if _find_same_person(body, members, body.get_iins_of_members_without_account(), name, number):
+        if _find_member_by_iin_or_name(body, members, body.get_iins_of_members_without_account(), name, number):
             raise MemberSeatedByName
 
 
-def _get_seat_holders(body: DecidingBody, since: date) -> set[UUID]:
+def _get_accounts_with_seat_on_or_after(body: DecidingBody, since: date) -> set[UUID]:
     return {tenure.account for tenure in body.tenures if tenure.is_seat_held_on_or_after(since)}
 
 
-def _find_same_person(
+def _find_member_by_iin_or_name(
     body: DecidingBody, members: Collection[UUID], numbers: Mapping[UUID, str], name: str, number: str | None
 ) -> UUID | None:
-    """Return the member who has this IIN (`number`), or else one who has this name and no different IIN on record."""
+    """Return the commission member who has this IIN (`number`), or else one who has this name and no different IIN on record."""
     if number and (found := next((member for member in members if numbers.get(member) == number), None)):
         return found
     for member in members:
@@ -78,7 +78,7 @@ def _find_same_person(
     return None
 
 
-async def build_texts_about_members(
+async def wrap_member_texts_as_personal_data(
     work: UnitOfWork, body: DecidingBody, texts: dict[UUID, str]
 ) -> dict[UUID, Personal]:
     """Wrap a text about each member, such as the reason for a recusal, as personal data.

@@ -4,24 +4,24 @@ from shared.refusal import NotFound, Refused
 
 
 class CommissionSeatAlreadyTaken(Refused, code="seat-taken"):
-    """Another person holds this position in the commission or council on or after that day.
+    """The person cannot be appointed, because somebody else holds this position in the commission on or after the start date.
 
     Remove that person first.
     """
 
 
 class PersonAlreadyAppointed(Refused, code="appointed-already"):
-    """The person already holds this position in the commission or council, with a different start date."""
+    """The person cannot be appointed again: they already hold this position in the commission or council, from another date."""
 
     param_names = ("since",)
 
 
 class PersonDoesNotHoldPosition(Refused, code="not-seated"):
-    """The person does not hold this position in the commission or council."""
+    """The person cannot be removed from this position in the commission or council, because they do not hold it."""
 
 
 class RemovalDateBeforeAppointment(Refused, code="relieved-before-appointed"):
-    """The person's position in the commission or council would end before it began."""
+    """The person cannot be removed from the commission or council on a date before their appointment began."""
 
     status = 422
     field = "/until"
@@ -29,9 +29,7 @@ class RemovalDateBeforeAppointment(Refused, code="relieved-before-appointed"):
 
 
 class WrongDecidingBodyForApplication(Refused, code="other-body"):
-    """The procedure requires a commission or council of another kind, or of another service provider, for this
-    application.
-    """
+    """This commission or council cannot decide the application: the procedure requires one of another kind or provider."""
 
 
 class UnknownPerson(NotFound):
@@ -46,13 +44,13 @@ class BodyTooSmall(Refused):
 
 
 class MemberHasAccount(Refused):
-    """The person cannot be appointed by name, because a member with an account has the same IIN or name."""
+    """A person cannot be appointed to the commission without an account, because a member's account has their IIN or name."""
 
     field = "/name"
 
 
 class MemberSeatedByName(Refused):
-    """The account cannot be appointed, because a member without an account has the same IIN or name."""
+    """An account's holder cannot be appointed to the commission, because a member without an account has their IIN or name."""
 
     field = "/account"
 

@@ -5,13 +5,13 @@ from datetime import date
 
 from services.commission.body.domain import DecidingBody, DecidingBodyMembership
 from services.commission.body.refusals import BodyTooSmall
-from services.commission.duties import are_duties_separated
+from services.commission.duties import is_separate_duties_policy_on
 from shared.case.loading import load_regulation_edition_contents
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.format import Procedure
 
 
-async def require_minimum_size(
+async def require_minimum_member_count(
     work: UnitOfWork, provider: str, composition: DecidingBodyMembership, procedures: Iterable[Procedure]
 ) -> None:
     """Raise BodyTooSmall if a commission has fewer members than one of these procedures requires.
@@ -19,17 +19,17 @@ async def require_minimum_size(
     The minimum applies only under the policy `separate-duties`.
     """
     for rule in (procedure.deciding_body.minimum_size_rule for procedure in procedures):
-        if len(composition.members) < rule.members and await are_duties_separated(work, provider):
+        if len(composition.members) < rule.members and await is_separate_duties_policy_on(work, provider):
             raise BodyTooSmall(members=len(composition.members), minimum=rule.members, paragraph=rule.paragraph)
 
 
-def list_memberships_from(body: DecidingBody, day: date) -> dict[date, DecidingBodyMembership]:
-    """Return the body's membership on this day, and on each later day on which somebody leaves it."""
+def list_current_and_future_memberships(body: DecidingBody, day: date) -> dict[date, DecidingBodyMembership]:
+    """Return who sits on the commission or council on this day, and on each later day on which a member leaves."""
     days = {day, *(tenure.until for tenure in body.tenures if tenure.until and tenure.until > day)}
     return {each: body.get_membership_on_day(each) for each in days}
 
 
-async def require_minimum_size_after_removal(
+async def require_enough_members_after_removal(
     work: UnitOfWork, body: DecidingBody, before: dict[date, DecidingBodyMembership]
 ) -> None:
     """Raise BodyTooSmall if removing a member has taken a commission or council below its minimum size.
@@ -44,4 +44,4 @@ async def require_minimum_size_after_removal(
     ]
     for day, earlier in before.items():
         satisfied = [p for p in procedures if len(earlier.members) >= p.deciding_body.minimum_size_rule.members]
-        await require_minimum_size(work, body.provider, body.get_membership_on_day(day), satisfied)
+        await require_minimum_member_count(work, body.provider, body.get_membership_on_day(day), satisfied)

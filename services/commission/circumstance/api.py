@@ -54,7 +54,7 @@ async def import_benefit_stop_reason_table(
     table: Annotated[UploadFile, File()],
     same_people: ConfirmedIins = "",
 ) -> RegistryImportResponse:
-    registry_upload = upload.RegistryUpload(by, provider, ground, parse_confirmed_iins(same_people))
+    registry_upload = upload.BenefitStopTableUpload(by, provider, ground, parse_confirmed_iins(same_people))
     try:
         return await registry_upload.import_table(table, language)
     except TableHasInvalidRows as wrong:
@@ -85,7 +85,7 @@ async def download_benefit_stop_table_template(
     provider: str, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
-    content = await asyncio.to_thread(registry.build_empty_table_template, language)
+    content = await asyncio.to_thread(registry.build_benefit_stop_table_template, language)
     return Response(
         content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": "attachment; filename=registry.xlsx"}
     )

@@ -32,7 +32,7 @@ The case then shows that an executor must resume the benefit. The executor sees 
 
 
 async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: EventRow) -> None:
-    """Resume the benefit or, under the policy `four-eyes`, queue the resumption for a second official."""
+    """Resume a benefit whose reason to stop was cancelled. Under the policy `four-eyes`, queue this for a second official."""
     decided = ComplaintDecided.model_validate_json(row.data)
     if (decided.about, decided.outcome) != ("stop", "cancelled"):
         return

@@ -26,7 +26,7 @@ from services.commission.entitlement.recipient import BenefitRecipient, ReasonTo
 from services.commission.entitlement.refusals import BenefitStopDateInFuture
 from services.commission.entitlement.updates import (
     is_benefit_stopped_by_reason,
-    load_recipients,
+    load_benefit_recipients,
     save_entitlement_and_budget_on_exit,
     save_reasons_to_stop_benefits,
 )
@@ -67,7 +67,7 @@ async def record_reasons_to_stop_benefits(
         raise BenefitStopDateInFuture
     await require_no_own_benefit(work, acting.identity, provider, [entry.iin for entry in entries])
     marks = [compute_person_pseudonym(secret, entry.iin) for entry in entries]
-    recipients_by_mark = await load_recipients(work, provider, marks)
+    recipients_by_mark = await load_benefit_recipients(work, provider, marks)
     stopped = [
         str(index)
         for index, (mark, entry) in enumerate(zip(marks, entries, strict=True))
@@ -111,7 +111,7 @@ async def cancel_stop_reason_or_queue_for_confirmation(
         return await cancel(work)
     await run_command_without_commit(work, cancel)
     mark = compute_person_pseudonym(secret, command.number)
-    benefit = await anext(iter_entitlements(work, (await load_recipients(work, provider, [mark]))[mark]), None)
+    benefit = await anext(iter_entitlements(work, (await load_benefit_recipients(work, provider, [mark]))[mark]), None)
     if benefit is None:
         return await cancel(work)
     case, payee = benefit[0], get_payee(*benefit)
@@ -137,7 +137,7 @@ async def cancel_reason_to_stop_benefits(
     mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
     if command.ground in payer.permanent_grounds and not mistaken:
         raise GroundIsPermanent
-    recipient = (await load_recipients(work, provider, [mark]))[mark]
+    recipient = (await load_benefit_recipients(work, provider, [mark]))[mark]
     lifted = recipient.cancel_reason_to_stop_benefits(command.ground, mistaken, acting.account, work.now)
     await save_reasons_to_stop_benefits(work, recipient)
     if mistaken:

@@ -11,7 +11,7 @@ from uuid import UUID
 from services.commission.circumstance.handlers import iter_entitlements
 from services.commission.circumstance.registry import BenefitStopTableEntry
 from services.commission.entitlement.payee import get_applicant_name, get_payee
-from services.commission.entitlement.updates import load_recipients
+from services.commission.entitlement.updates import load_benefit_recipients
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.people import PeopleListed
@@ -29,24 +29,24 @@ select subject from events listed where type = 'PeopleListed'
   and not exists(select from events where subject = listed.subject and type = 'PeopleGranted')"""
 
 
-class RecipientNames:
+class KnownRecipientNameLookup:
     """Looks up the known names of a provider's benefit recipients, and of people whose cases still await a decision."""
 
     def __init__(self, secret: bytes, provider: str) -> None:
         self._secret, self._provider = secret, provider
         self._pending_names_by_mark: dict[str, list[str]] = defaultdict(list)
 
-    async def find_pending_list_batches(self, work: UnitOfWork) -> list[str]:
-        """Return the event subjects of the batches of people on the provider's undecided lists of recipients.
+    async def find_batches_of_undecided_lists(self, work: UnitOfWork) -> list[str]:
+        """Return the event subject of each batch of people on the provider's lists of benefit recipients that await a decision.
 
-        No index finds a person on such a list, so the caller must load every batch with `load_list_batch`.
+        No index finds a person on such a list, so the caller must load every batch with `load_recipient_list_batch`.
         """
         subjects = [row["subject"] for row in await work.store.pool.fetch(UNGRANTED_LIST_BATCHES_SQL)]
         lists = {subject.partition(":")[0] for subject in subjects}
         pending = {list_id for list_id in lists if await self._load_pending_case(work, list_id)}
         return [subject for subject in subjects if subject.partition(":")[0] in pending]
 
-    async def load_list_batch(self, work: UnitOfWork, subject: str) -> None:
+    async def load_recipient_list_batch(self, work: UnitOfWork, subject: str) -> None:
         rows = (row for row in await work.load_events(subject) if row.type == PeopleListed.name())
         for person in (person for row in rows for person in work.parse_event(PeopleListed, row).people):
             self._pending_names_by_mark[person.mark].append(person.name.text or "")
@@ -60,7 +60,7 @@ class RecipientNames:
         for row in await work.store.pool.fetch(APPLICATIONS_BY_PSEUDONYM_SQL, marks):
             if case := await self._load_pending_case(work, row["subject"]):
                 names[row["mark"]].append(get_applicant_name(case))
-        for mark, recipient in (await load_recipients(work, self._provider, marks)).items():
+        for mark, recipient in (await load_benefit_recipients(work, self._provider, marks)).items():
             names[mark] += [get_payee(*benefit).name async for benefit in iter_entitlements(work, recipient)]
         return [
             entry

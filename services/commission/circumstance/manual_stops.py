@@ -14,11 +14,11 @@ from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payment_handlers import load_entitlement_for_executor, open_entitlement_for_update
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.entitlement.refusals import BenefitStopDateInFuture, DateTooLongBeforeApplication
-from services.commission.entitlement.succession import list_other_entitlements_of_chain
+from services.commission.entitlement.succession import list_replaced_and_replacing_entitlements
 from services.commission.entitlement.updates import (
     apply_reasons_to_stop_benefit,
     get_payee_pseudonym,
-    load_recipients,
+    load_benefit_recipients,
     save_entitlement_and_budget_on_exit,
     save_reasons_to_stop_benefits,
 )
@@ -44,9 +44,9 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
             raise DateTooLongBeforeApplication
         entitlement.stop_benefit(command.ground, command.since, acting.account, work.now, case.calendar.zone)
     reason = ReasonToStopBenefits(command.ground, command.since, acting.account)
-    for other_case, other in await list_other_entitlements_of_chain(work, case, entitlement):
+    for other_case, other in await list_replaced_and_replacing_entitlements(work, case, entitlement):
         await apply_reasons_to_stop_benefit(work, other_case, other, [reason])
-    if recipient := await _load_recipient_for_permanent_benefit_stop(work, case, entitlement, command.ground):
+    if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
         await stop_all_entitlements(work, recipient, reason)
     return str(key)
 
@@ -70,13 +70,13 @@ async def resume_stopped_benefit(
         reason = get_payee(case, entitlement).as_personal_data(command.reason)
         entitlement.resume_benefit(mistaken_stop, reason, by, work.now)
     await require_no_overlapping_grant(work, case, entitlement)
-    for other_case, other in await list_other_entitlements_of_chain(work, case, entitlement):
+    for other_case, other in await list_replaced_and_replacing_entitlements(work, case, entitlement):
         if mistaken_stop and (same_stop := other.find_payment_stop(command.ground, mistaken_stop.arose)):
             async with save_entitlement_and_budget_on_exit(work, other):
                 other.resume_benefit(same_stop, reason, by, work.now)
             await require_no_overlapping_grant(work, other_case, other)
     if mistaken_stop and (
-        recipient := await _load_recipient_for_permanent_benefit_stop(work, case, entitlement, command.ground)
+        recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground)
     ):
         recipient.retract_mistaken_benefit_stop_reason(mistaken_stop.ground, mistaken_stop.arose, by, work.now)
         await save_reasons_to_stop_benefits(work, recipient)
@@ -84,7 +84,7 @@ async def resume_stopped_benefit(
         await resume_all_entitlements(work, recipient, mistake, command.reason)
 
 
-async def _load_recipient_for_permanent_benefit_stop(
+async def _load_recipient_if_stop_is_permanent(
     work: UnitOfWork, case: Case, entitlement: Entitlement, ground: str
 ) -> BenefitRecipient | None:
     """Return the benefit's recipient if the reason to stop payments is permanent, such as death.
@@ -97,4 +97,4 @@ async def _load_recipient_for_permanent_benefit_stop(
     )
     if not (stop_ground and stop_ground.for_good and mark):
         return None
-    return (await load_recipients(work, case.registered.provider, [mark]))[mark]
+    return (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark]

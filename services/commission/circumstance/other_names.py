@@ -7,7 +7,7 @@ belongs to the IIN.
 
 from typing import NamedTuple
 
-from services.commission.entitlement.erasures import forget_reasons_of_erased_recipients
+from services.commission.entitlement.erasures import forget_stop_reasons_of_erased_recipients
 from services.commission.entitlement.payee import get_applicant_name
 from services.commission.entitlement.recipient import BenefitRecipient
 from services.commission.people.granting import get_people_removed_from_list
@@ -18,7 +18,7 @@ from shared.identity.names import hash_each_word_of_name
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
-MAX_PEOPLE_IN_WARNING = 50
+MAX_PEOPLE_IN_NAME_MISMATCH_WARNING = 50
 LISTED_PEOPLE_WITH_STOP_REASON_SQL = """
 select (person ->> 'person')::uuid as id, person::text
   from events listed, jsonb_array_elements(listed.data::jsonb -> 'people') with ordinality p(person, place)
@@ -27,7 +27,7 @@ select (person ->> 'person')::uuid as id, person::text
   order by array_position($1, listed.subject), place"""
 
 
-class _Person(NamedTuple):
+class _PersonInCase(NamedTuple):
     mark: str
     name: str
     number: str
@@ -36,21 +36,24 @@ class _Person(NamedTuple):
 async def describe_people_reported_under_other_names(
     work: UnitOfWork, secret: bytes, case: Case, language: Language
 ) -> tuple[str, ...]:
-    """Return a warning line for each person in the case whom a registry reported, for example as dead, under another
-    name.
+    """Return a warning for each person in the case whose IIN was reported, for example as dead, under a different name.
 
     A line gives the person's name and IIN, and the reported reason. Lines beyond the limit are replaced by their count.
     """
-    people = await _load_listed_people_with_stop_reason(work, case) if case.procedure.people else _list_applicant(case)
+    people = (
+        await _load_listed_people_with_stop_reason(work, case)
+        if case.procedure.people
+        else _list_applicant_if_identified(case)
+    )
     streams = [BenefitRecipient.create_id(case.registered.provider, person.mark) for person in people]
     await work.prefetch_events((), streams)
     doubted = []
     for person, stream in zip(people, streams, strict=True):
         recipient = await work.find_aggregate(BenefitRecipient, stream)
         words = hash_each_word_of_name(secret, person.mark, person.name)
-        if recipient and (reasons := recipient.list_reasons_under_other_names(words)):
+        if recipient and (reasons := recipient.list_stop_reasons_under_other_names(words)):
             doubted.append((person, recipient, reasons))
-    await forget_reasons_of_erased_recipients(work, [recipient for _, recipient, _ in doubted])
+    await forget_stop_reasons_of_erased_recipients(work, [recipient for _, recipient, _ in doubted])
     titles = get_titles_of_reasons_to_stop_benefit(case, language)
     lines = [
         f"{person.name} ({person.number}): {titles[reason.ground]} ({reason.since:%d.%m.%Y})"
@@ -58,16 +61,18 @@ async def describe_people_reported_under_other_names(
         for reason in reasons
         if reason.ground in titles and reason in recipient.circumstances
     ]
-    rest = len(lines) - MAX_PEOPLE_IN_WARNING
-    return (*lines[:MAX_PEOPLE_IN_WARNING], f"… (+{rest})") if rest > 0 else tuple(lines)
+    rest = len(lines) - MAX_PEOPLE_IN_NAME_MISMATCH_WARNING
+    return (*lines[:MAX_PEOPLE_IN_NAME_MISMATCH_WARNING], f"… (+{rest})") if rest > 0 else tuple(lines)
 
 
-def _list_applicant(case: Case) -> list[_Person]:
+def _list_applicant_if_identified(case: Case) -> list[_PersonInCase]:
     applicant = case.registered.applicant
-    return [_Person(applicant.mark, get_applicant_name(case), applicant.number.text or "")] if applicant.mark else []
+    return (
+        [_PersonInCase(applicant.mark, get_applicant_name(case), applicant.number.text or "")] if applicant.mark else []
+    )
 
 
-async def _load_listed_people_with_stop_reason(work: UnitOfWork, case: Case) -> list[_Person]:
+async def _load_listed_people_with_stop_reason(work: UnitOfWork, case: Case) -> list[_PersonInCase]:
     """Return the people on the case's list of recipients for whom a reason to stop benefits was ever recorded.
 
     The query filters them before decryption, because decrypting a whole list is slow.
@@ -79,4 +84,4 @@ async def _load_listed_people_with_stop_reason(work: UnitOfWork, case: Case) -> 
     removed = get_people_removed_from_list(case)
     keys = await work.vault.load_keys({row["id"] for row in rows} - removed)
     people = (ListedPerson.model_validate_json(row["person"], context=keys) for row in rows if row["id"] not in removed)
-    return [_Person(person.mark, person.name.text or "", person.number.text or "") for person in people]
+    return [_PersonInCase(person.mark, person.name.text or "", person.number.text or "") for person in people]

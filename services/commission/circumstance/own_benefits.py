@@ -13,7 +13,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 async def require_no_own_benefit(
     work: UnitOfWork, identity: CallerIdentity, provider: str, numbers: Sequence[str]
 ) -> None:
-    """Raise OwnBenefit if the caller has a personal interest in the benefits of one of these IINs (`numbers`).
+    """Raise OwnBenefit if the calling official has a personal interest in the benefits of anyone with these IINs (`numbers`).
 
     The caller has an interest if the IIN is their own, or if they are a party to a case that granted the person a
     benefit. The conflict-of-interest check that every command passes is not enough here: a recorded reason to stop

@@ -5,7 +5,7 @@ from shared.tables.refusals import TableImportError
 
 
 class BenefitStopDateTooLongAgo(Refused, code="too-long-ago"):
-    """The date given for a reason to stop benefits (such as death) is too far in the past.
+    """A reason to stop benefits, such as death, cannot be recorded, because its date is too far in the past.
 
     It is probably a mistyped year or a date of birth. Stopping benefits from that date would turn all past payments
     into a debt.

@@ -20,7 +20,7 @@ from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.languages import Language
 from shared.web.commands import EARLIEST_ACCEPTED_DATE
 
-MAX_NAME_LENGTH = 200
+MAX_PERSON_NAME_LENGTH = 200
 _TEMPLATE_WORKSHEET_NAME = TrilingualName(kk="Мәліметтер", ru="Сведения", en="Registry")
 
 
@@ -31,7 +31,7 @@ class BenefitStopTableEntry(RegulationModel):
     location: people.NameLocation = people.NameLocation()
 
 
-class _ColumnConfig(RegulationModel):
+class _StopTableColumnConfig(RegulationModel):
     day: ColumnDefinition
     for_good: tuple[str, ...]
     passing: tuple[str, ...]
@@ -39,13 +39,13 @@ class _ColumnConfig(RegulationModel):
 
 
 @cache
-def _load_column_config() -> _ColumnConfig:
-    return _ColumnConfig.model_validate(load_bundled_yaml(Path(__file__).with_name("columns.yaml")))
+def _load_stop_table_column_config() -> _StopTableColumnConfig:
+    return _StopTableColumnConfig.model_validate(load_bundled_yaml(Path(__file__).with_name("columns.yaml")))
 
 
 @cache
 def get_benefit_stop_table_format() -> TableDefinition:
-    people_table, config = people.load_people_table_definition(), _load_column_config()
+    people_table, config = people.load_people_table_definition(), _load_stop_table_column_config()
     since = config.day.model_copy(update={"also": config.day.also + config.for_good + config.passing})
     iin, *others = (
         column.model_copy(update={"also": column.also + config.also.get(column.code, ())})
@@ -58,24 +58,30 @@ def get_benefit_stop_table_format() -> TableDefinition:
         since,
         *(c.model_copy(update=name if c.code in people.NAME_COLUMN_CODES else unread) for c in others),
     )
-    return replace(people_table, columns=columns, readers={"iin": people.iin, "day": cells.day, "name": _read_name})
+    return replace(
+        people_table, columns=columns, readers={"iin": people.iin, "day": cells.day, "name": _read_person_name_cell}
+    )
 
 
-def _read_name(cell: cells.CellValue) -> str:
+def _read_person_name_cell(cell: cells.CellValue) -> str:
     """Read a person's name from a table cell without validating it, because it is only compared with known names."""
-    name = cells.text(cell)[:MAX_NAME_LENGTH]
+    name = cells.text(cell)[:MAX_PERSON_NAME_LENGTH]
     return "" if is_placeholder_for_no_value(name, may_be_name=True) else name
 
 
 def get_date_headings_of_other_stop_reasons(payer: PayingProvider, ground: str) -> tuple[str, ...]:
-    """Return the date column headings which show that an uploaded table is about another reason to stop payments.
+    """Return the headings of date columns that belong to other reasons to stop benefits, to detect an upload of the wrong table.
 
     For example, if the chosen reason (`ground`) is moving away, the result includes "date of death". Headings only tell
     permanent reasons from temporary ones. So the result is empty if the provider's acts mark no reason as permanent.
     """
     if not payer.permanent_grounds:
         return ()
-    return _load_column_config().passing if ground in payer.permanent_grounds else _load_column_config().for_good
+    return (
+        _load_stop_table_column_config().passing
+        if ground in payer.permanent_grounds
+        else _load_stop_table_column_config().for_good
+    )
 
 
 def validate_benefit_stop_table(
@@ -123,5 +129,5 @@ def _parse_benefit_stop_table_row(
 
 
 @cache
-def build_empty_table_template(language: Language) -> bytes:
+def build_benefit_stop_table_template(language: Language) -> bytes:
     return build_xlsx_template(get_benefit_stop_table_format(), _TEMPLATE_WORKSHEET_NAME, language, {})

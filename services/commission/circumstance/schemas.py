@@ -4,7 +4,7 @@ from pydantic import BaseModel, Field
 
 from shared.web.table_uploads import TableAcceptedResponse
 
-MAX_NAMED_STOPPED_PEOPLE = 1000
+MAX_STOPPED_PEOPLE_IN_RESPONSE = 1000
 
 
 class StoppedPerson(BaseModel):
@@ -19,4 +19,4 @@ class RegistryImportResponse(TableAcceptedResponse):
 
     rows: int = Field(description="Number of people in the table, with or without a benefit")
     stopped: int = Field(description="Number of people who had a benefit stopped by this table")
-    people: list[StoppedPerson] = Field(description=f"The first {MAX_NAMED_STOPPED_PEOPLE} of those people")
+    people: list[StoppedPerson] = Field(description=f"The first {MAX_STOPPED_PEOPLE_IN_RESPONSE} of those people")

@@ -13,16 +13,20 @@ from tempfile import TemporaryDirectory
 from fastapi import UploadFile
 
 from services.commission.circumstance import handlers
-from services.commission.circumstance.known_names import RecipientNames
+from services.commission.circumstance.known_names import KnownRecipientNameLookup
 from services.commission.circumstance.own_benefits import require_no_own_benefit
 from services.commission.circumstance.registry import (
     BenefitStopTableEntry,
     get_date_headings_of_other_stop_reasons,
     validate_benefit_stop_table,
 )
-from services.commission.circumstance.schemas import MAX_NAMED_STOPPED_PEOPLE, RegistryImportResponse, StoppedPerson
+from services.commission.circumstance.schemas import (
+    MAX_STOPPED_PEOPLE_IN_RESPONSE,
+    RegistryImportResponse,
+    StoppedPerson,
+)
 from services.commission.entitlement.payee import get_payee
-from services.commission.entitlement.updates import load_recipients
+from services.commission.entitlement.updates import load_benefit_recipients
 from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.kernel.commands.idempotency import find_previous_command_result
@@ -35,11 +39,11 @@ from shared.web.command_execution import execute_command, get_service_node
 from shared.web.command_request import CommandRequest, log_data_access
 from shared.web.table_uploads import build_remarks_on_ignored_columns, save_upload
 
-ROWS_PER_BATCH = 100
+TABLE_ROWS_PER_COMMAND = 100
 
 
 @dataclass(frozen=True)
-class RegistryUpload:
+class BenefitStopTableUpload:
     """One upload of a table of people who died or moved away."""
 
     by: CommandRequest
@@ -48,7 +52,7 @@ class RegistryUpload:
     confirmed_iins: set[str]
 
     async def import_table(self, upload: UploadFile, language: Language) -> RegistryImportResponse:
-        """Validate the table, record its rows in batches, and say whose benefits were stopped.
+        """Validate an uploaded table of people who died or moved away, record it in batches, and return whose benefits stopped.
 
         The request's idempotency key ensures that each batch is recorded once, and that a retry gets the same counts.
         Raises IdempotencyKeyReused, TableHasInvalidRows, CheckFailed, or an error from recording a row.
@@ -69,43 +73,44 @@ class RegistryUpload:
             if checked.problems:
                 raise TableHasInvalidRows(checked)
             if not is_retry:
-                await self._check_all_batches(rows)
-            after, stopped = await self._record_batches(rows, checked.rows)
+                await self._check_all_rows_before_recording(rows)
+            after, stopped = await self._record_stop_reasons_in_batches(rows, checked.rows)
         return RegistryImportResponse(
             id=self.provider,
             after=after,
             remarks=build_remarks_on_ignored_columns(checked, language),
             rows=checked.rows,
             stopped=len(stopped),
-            people=await self._load_stopped_people(stopped[:MAX_NAMED_STOPPED_PEOPLE]),
+            people=await self._load_names_of_stopped_recipients(stopped[:MAX_STOPPED_PEOPLE_IN_RESPONSE]),
         )
 
     @property
     def _secret(self) -> bytes:
         return self.by.actor_context.identity.secret
 
-    def _read_entries(self, rows: Path) -> Iterator[BenefitStopTableEntry]:
-        """Yield the table's validated rows. If the official has confirmed a row's IIN, clear its name to skip the name
-        check.
+    def _read_validated_rows(self, rows: Path) -> Iterator[BenefitStopTableEntry]:
+        """Yield the table's validated rows.
+
+        A row whose IIN the official has confirmed loses its name, so the name is not checked.
         """
         for entry in read_validated_rows(rows, BenefitStopTableEntry):
             yield entry.model_copy(update={"name": ""}) if entry.iin in self.confirmed_iins else entry
 
-    async def _check_all_batches(self, rows: Path) -> None:
+    async def _check_all_rows_before_recording(self, rows: Path) -> None:
         """Check every row for a wrong name or a conflict of interest before any is recorded, so that a refusal changes
         nothing.
         """
-        names, differing = RecipientNames(self._secret, self.provider), list[BenefitStopTableEntry]()
-        for subject in await names.find_pending_list_batches(await self._begin_unit_of_work()):
-            await names.load_list_batch(await self._begin_unit_of_work(), subject)
-        for batch in iter_row_batches(self._read_entries(rows), ROWS_PER_BATCH):
+        names, differing = KnownRecipientNameLookup(self._secret, self.provider), list[BenefitStopTableEntry]()
+        for subject in await names.find_batches_of_undecided_lists(await self._begin_unit_of_work()):
+            await names.load_recipient_list_batch(await self._begin_unit_of_work(), subject)
+        for batch in iter_row_batches(self._read_validated_rows(rows), TABLE_ROWS_PER_COMMAND):
             work = await self._begin_unit_of_work()
             await require_no_own_benefit(work, self.by.actor_context.identity, self.provider, [e.iin for e in batch])
             if named := [entry for entry in batch if entry.name]:
                 differing += await names.find_rows_with_differing_names(work, named)
         reject_names_differing_from_stored(entry.location for entry in differing)
 
-    async def _record_batches(self, rows: Path, row_count: int) -> tuple[str, list[str]]:
+    async def _record_stop_reasons_in_batches(self, rows: Path, row_count: int) -> tuple[str, list[str]]:
         """Record the table's rows with one command per batch.
 
         Return the last command's consistency token, and the IINs of the people whose benefits were stopped.
@@ -114,8 +119,8 @@ class RegistryUpload:
             handlers.record_reasons_to_stop_benefits, secret=self._secret, provider=self.provider, ground=self.ground
         )
         by, after, stopped = self.by, "", list[str]()
-        for number, batch in enumerate(iter_row_batches(self._read_entries(rows), ROWS_PER_BATCH)):
-            if (number + 1) * ROWS_PER_BATCH >= row_count:
+        for number, batch in enumerate(iter_row_batches(self._read_validated_rows(rows), TABLE_ROWS_PER_COMMAND)):
+            if (number + 1) * TABLE_ROWS_PER_COMMAND >= row_count:
                 accepted = await by.execute(record, entries=batch)
             else:
                 key = replace(by.idempotency_key, key=f"{by.idempotency_key.key}:{number}")
@@ -125,11 +130,11 @@ class RegistryUpload:
             stopped += (batch[int(index)].iin for index in accepted.id.split()[1:])
         return after, list(dict.fromkeys(stopped))
 
-    async def _load_stopped_people(self, numbers: list[str]) -> list[StoppedPerson]:
+    async def _load_names_of_stopped_recipients(self, numbers: list[str]) -> list[StoppedPerson]:
         """Look up the name of the benefit recipient for each IIN, and record the official's access in the access log."""
         work, people, applications = await self._begin_unit_of_work(), [], set()
         marks = [compute_person_pseudonym(self._secret, number) for number in numbers]
-        recipients = await load_recipients(work, self.provider, marks)
+        recipients = await load_benefit_recipients(work, self.provider, marks)
         for number, mark in zip(numbers, marks, strict=True):
             if benefit := await anext(handlers.iter_entitlements(work, recipients[mark]), None):
                 people.append(StoppedPerson(number=number, name=get_payee(*benefit).name))

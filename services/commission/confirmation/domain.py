@@ -27,13 +27,13 @@ ConfirmationKind = Literal[
     "list-payment",
 ]
 ConfirmationState = Literal["waiting", "confirmed", "rejected", "replaced"]
-KINDS_COMPARED_BY_REQUEST_BODY = ("repayment", "lifting")
+COMMAND_KINDS_DEDUPLICATED_BY_BODY = ("repayment", "lifting")
 """The kinds of queued command that count as duplicates only if their request bodies are equal too.
 
 One recipient may have several of these waiting. They share one `target`, because the target is stored unencrypted and
 so must not contain the sum or the reason that tells them apart.
 """
-REMEMBERED_REJECTION_COUNT = 10
+MAX_REJECTED_REQUESTS_KEPT_IN_QUEUE = 10
 
 
 class Proposal(BaseModel):
@@ -115,14 +115,17 @@ class ConfirmationRequest(Aggregate):
 
     def repeats(self, older: "ConfirmationRequest") -> bool:
         """Return whether this queued command replaces `older`, a queued command that changes the same thing."""
-        return self.proposal.kind not in KINDS_COMPARED_BY_REQUEST_BODY or self.command == older.command
+        return self.proposal.kind not in COMMAND_KINDS_DEDUPLICATED_BY_BODY or self.command == older.command
 
     def require_waiting(self) -> None:
         if self.state != "waiting":
             raise ConfirmationAlreadyClosed
 
     def require_may_confirm(self, official: UUID) -> None:
-        """Raise ConfirmationAlreadyClosed, or SecondOfficialNeeded if the official made the request."""
+        """Check that this official may confirm the queued command.
+
+        Raises ConfirmationAlreadyClosed, or SecondOfficialNeeded for its author.
+        """
         self.require_waiting()
         if official == self.requested_by:
             raise SecondOfficialNeeded
@@ -179,7 +182,7 @@ class ConfirmationQueue(Aggregate):
     def remove_request(self, request: UUID, state: ConfirmationState) -> None:
         del self.waiting[request]
         if state == "rejected":
-            self.rejected = [request, *self.rejected][:REMEMBERED_REJECTION_COUNT]
+            self.rejected = [request, *self.rejected][:MAX_REJECTED_REQUESTS_KEPT_IN_QUEUE]
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {

@@ -82,10 +82,10 @@ async def close_duplicate_confirmation_requests(work: UnitOfWork, newer: Confirm
     queue = await load_confirmation_queue(work, newer.proposal.provider)
     for entry in [entry for entry in queue.waiting.values() if entry.target == newer.proposal.target]:
         if newer.repeats(older := await load_confirmation_request(work, entry.request)):
-            await close_request(work, older, "replaced", None, newer.requested_by)
+            await close_confirmation_request(work, older, "replaced", None, newer.requested_by)
 
 
-async def close_request(
+async def close_confirmation_request(
     work: UnitOfWork, request: ConfirmationRequest, state: ConfirmationState, note: Personal | None, by: UUID
 ) -> None:
     """Give a queued command its final `state` and remove it from the queue. Raises ConfirmationAlreadyClosed."""

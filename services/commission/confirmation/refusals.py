@@ -10,11 +10,11 @@ class SecondOfficialNeeded(Refused):
 
 
 class ConfirmationAlreadyClosed(Refused):
-    """The queued command was already confirmed, rejected or replaced by a newer one."""
+    """The queued command cannot be confirmed or rejected, because it was already confirmed, rejected or replaced."""
 
 
 class ConfirmationOutdated(Refused):
-    """The benefit has changed since the command was queued, so the command would no longer do what its author intended."""
+    """The queued command cannot be confirmed, because the benefit that it affects has changed since it was queued."""
 
 
 class BankReferenceMissing(Refused):

@@ -25,7 +25,7 @@ def should_case_get_contract(case: Case) -> bool:
 
 
 def is_contract_visible(case: Case, contract: GrantContract, *, to_applicant: bool) -> bool:
-    """Return whether the case has come far enough for its contract to be read.
+    """Return whether the case has reached the stage at which its grant contract may be read.
 
     A contract is visible once its signing step has opened. Officials also see it while signing waits only for the
     notice to the applicant. That the contract is stored is not enough, because the decision may still be corrected or
@@ -34,10 +34,10 @@ def is_contract_visible(case: Case, contract: GrantContract, *, to_applicant: bo
     step = case.get_current_step(SIGN_CONTRACT_STEP)
     if contract.signatures or contract.end_state or case.progress.get_open_step(step.code):
         return True
-    return not to_applicant and should_case_get_contract(case) and _is_only_notice_awaited(case, step)
+    return not to_applicant and should_case_get_contract(case) and _does_step_wait_only_for_notification(case, step)
 
 
-def _is_only_notice_awaited(case: Case, step: ProcedureStep) -> bool:
+def _does_step_wait_only_for_notification(case: Case, step: ProcedureStep) -> bool:
     notices = {o.step.code for o in case.progress.open_steps if o.step.kind == "notify"}
     awaited = {a.step for a in step.after if not case.progress.get_step_completion_or_skip(a.step)}
     return bool(awaited) and awaited <= notices

@@ -7,7 +7,7 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.contract import api
 from services.commission.contract.domain import GrantContract
 from services.commission.contract.requisites import ContractPartyDetails, build_missing_party_details_error
-from services.commission.duties import is_barred_from_paying
+from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.case import Case
 from shared.case.representation import can_act_for_applicant
 from shared.documents.published import load_act_document_settings
@@ -41,9 +41,9 @@ async def offer_contract_completion(
     settings, parties = await load_act_document_settings(work, case.edition.act.code), contract.terms.parties
     requisites = ContractPartyDetails(case, settings, parties, contract.entered_requisites, is_specimen=False)
     own = [party for party in parties if is_head or party == APPLICANT_PARTY_CODE]
-    if await is_barred_from_paying(work, case, caller.account):
+    if await is_account_barred_from_paying_case(work, case, caller.account):
         own = [party for party in own if party != APPLICANT_PARTY_CODE]
-    schema = requisites.build_form_schema(own, [APPLICANT_PARTY_CODE] if is_head else [], language)
+    schema = requisites.build_missing_details_form_schema(own, [APPLICANT_PARTY_CODE] if is_head else [], language)
     awaited = set(own) - {APPLICANT_PARTY_CODE} if is_head and case.registered.channel != "paper" else set(own)
     is_due = bool(awaited & set(contract.incomplete))
     if not (is_due or schema["properties"]):

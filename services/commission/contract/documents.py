@@ -72,7 +72,7 @@ def build_signature_blocks(
     """Return the contract's signature blocks in signing order. A representative appears under their own name."""
     names, roles = (
         {**parties, APPLICANT_PARTY_CODE: build_applicant_template_values(case)["name"]},
-        {p: _get_role_title(case, p) for p in parties},
+        {p: _get_signer_role_title(case, p) for p in parties},
     )
     applicant_signature = contract.signatures.get(APPLICANT_PARTY_CODE)
     for representative in list_representatives(case):
@@ -94,14 +94,14 @@ def build_signature_blocks(
     ]
 
 
-def _get_role_title(case: Case, party: str) -> BilingualText:
+def _get_signer_role_title(case: Case, party: str) -> BilingualText:
     return to_bilingual_text(get_participant_title(case.edition, SIGNER_ROLE_BY_CONTRACT_PARTY[party]))
 
 
 def _build_contract_party_details(
     case: Case, document_settings: LegalActDocumentSettings, party: str, signed_by: str | None, added: Mapping[str, str]
 ) -> dict[str, Any]:
-    role = _get_role_title(case, party)
+    role = _get_signer_role_title(case, party)
     if party == APPLICANT_PARTY_CODE:
         applicant = build_applicant_template_values(case)
         signs = {"name": applicant["name"], "role": role}

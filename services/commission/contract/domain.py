@@ -225,9 +225,7 @@ class GrantContract(Aggregate):
         self._record_contract_closed(reason, at, None)
 
     def close_for_successor(self, complaint: UUID, reason: Personal, at: datetime) -> None:
-        """Close the contract because a complaint has cancelled the decision behind it. A contract in force is left
-        unchanged.
-        """
+        """Close the contract because a complaint has cancelled the decision to grant. A contract in force is left unchanged."""
         if not (self.in_force or self.end_state):
             self._record_contract_closed(reason, at, complaint)
 

@@ -54,7 +54,7 @@ async def draft_contracts_if_granted(
     protocol_digest: str,
     at: datetime,
 ) -> None:
-    """Draft a contract from a final protocol for each case that was granted, needs a contract and has none yet."""
+    """Draft a grant contract for each case that a sitting's final protocol (minutes) grants, if it needs one and has none yet."""
     granted = [case for case in cases if not case.progress.ended and should_case_get_contract(case)]
     await work.prefetch_events((), [contract_stream_id(case.application) for case in granted])
     drafts = [
@@ -90,7 +90,7 @@ def _create_contract(
     terms: GrantContractTerms, requisites: ContractPartyDetails, stored: StoredDocument, at: datetime
 ) -> GrantContract:
     channel, applicant = requisites.case.registered.channel, requisites.case.registered.applicant.account
-    text, incomplete = terms.text_to_sign, requisites.list_incomplete_parties()
+    text, incomplete = terms.text_to_sign, requisites.list_parties_with_missing_details()
     return GrantContract(terms, text, digest_of(text), channel, applicant, at, stored.code, incomplete)
 
 
@@ -106,7 +106,7 @@ async def complete_contract(
     terms, settings = contract.terms, await load_act_document_settings(work, case.edition.act.code)
     entered = merge_party_details(contract.entered_requisites, command.requisites, terms.parties)
     requisites = ContractPartyDetails(case, settings, terms.parties, entered, issuer.specimens)
-    incomplete, version = requisites.list_incomplete_parties(), len(contract.drafted_at) + 1
+    incomplete, version = requisites.list_parties_with_missing_details(), len(contract.drafted_at) + 1
     if (entered, incomplete) != (contract.entered_requisites, contract.incomplete):
         document = _prepare_contract_document(
             issuer, requisites, terms.amount, terms.protocol_number, work.now, version
@@ -304,7 +304,7 @@ def _attribute_events_to_chancellery(work: UnitOfWork, acting: ActorContext, cas
 
 
 def _save_contract(work: UnitOfWork, contract: GrantContract, case: Case, at: datetime) -> None:
-    """Save the contract's new events if the signing step is open.
+    """Save the contract's new events if the case is at the step of signing the contract.
 
     Raises StepNotOpenYet, CaseEnded or StepTimeBeforePrerequisite.
     """

@@ -21,7 +21,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 
 
-def publish_contract_event(
+def contract_event_to_integration_events(
     event: DomainEvent, contract: GrantContract, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
     return [(str(contract.terms.application), event) for event in _to_integration_events(event, contract, work)]
@@ -38,14 +38,17 @@ def _to_integration_events(event: DomainEvent, contract: GrantContract, work: Un
             yield _build_contract_signed_event(contract, event, work)
         case GrantContract.DeclinedByApplicant(reason=reason, at=at):
             yield ContractDeclined(
-                happened_at=at, ends="declined", rests_on=_get_handover_dependency_ids(contract, work), reason=reason
+                happened_at=at,
+                ends="declined",
+                rests_on=_get_ids_of_case_handover_events(contract, work),
+                reason=reason,
             )
         case GrantContract.UnsignedContractClosed(reason=reason, at=at, complaint=complaint):
-            rests_on = _get_handover_dependency_ids(contract, work)
+            rests_on = _get_ids_of_case_handover_events(contract, work)
             yield CaseClosed(happened_at=at, ends="closed", rests_on=rests_on, reason=reason, complaint=complaint)
 
 
-def _get_handover_dependency_ids(contract: GrantContract, work: UnitOfWork) -> tuple[UUID, ...]:
+def _get_ids_of_case_handover_events(contract: GrantContract, work: UnitOfWork) -> tuple[UUID, ...]:
     return get_loaded_case(work, contract.terms.application).handover_dependency_ids
 
 

@@ -40,7 +40,7 @@ class ContractPartyDetails:
     entered: ContractDetailsByParty
     is_specimen: bool
 
-    def list_unset_fields(self, party: str) -> list[str]:
+    def list_missing_details_of_party(self, party: str) -> list[str]:
         """Return the names of the party's details, such as `account`, that neither the settings nor the application
         provide.
         """
@@ -54,17 +54,21 @@ class ContractPartyDetails:
         names = ("bin", "address", "account") if party == "provider" else ("name", "bin", "address", "account")
         return [name for name in names if getattr(details, name) is None]
 
-    def list_incomplete_parties(self) -> tuple[str, ...]:
+    def list_parties_with_missing_details(self) -> tuple[str, ...]:
         if self.is_specimen:
             return ()
-        return tuple(p for p in self.parties if set(self.list_unset_fields(p)) - set(self.entered.get(p, {})))
+        return tuple(
+            p for p in self.parties if set(self.list_missing_details_of_party(p)) - set(self.entered.get(p, {}))
+        )
 
     def build_extra_party_details(self) -> ContractDetailsByParty:
         """Return the details of each party that the contract prints in addition to those in the operator's settings."""
         additions = {}
         for party in self.parties:
             values = {**(DEMO_PARTY_DETAILS if self.is_specimen else {}), **self.entered.get(party, {})}
-            additions[party] = {name: values[name] for name in self.list_unset_fields(party) if name in values}
+            additions[party] = {
+                name: values[name] for name in self.list_missing_details_of_party(party) if name in values
+            }
         known = {
             "account": get_applicant_bank_account(self.case, self.entered),
             "address": get_applicant_address(self.case),
@@ -72,7 +76,9 @@ class ContractPartyDetails:
         applicant = additions.get(APPLICANT_PARTY_CODE, {}) | {name: text for name, text in known.items() if text}
         return additions | {APPLICANT_PARTY_CODE: applicant}
 
-    def build_form_schema(self, parties: Iterable[str], optional: Iterable[str], language: Language) -> dict[str, Any]:
+    def build_missing_details_form_schema(
+        self, parties: Iterable[str], optional: Iterable[str], language: Language
+    ) -> dict[str, Any]:
         """Return the JSON schema of a form that asks for these parties' missing details, prefilled with earlier entries."""
         groups = {
             party: {
@@ -82,7 +88,7 @@ class ContractPartyDetails:
                 "properties": {name: self._build_field_schema(party, name) for name in names},
             }
             for party in parties
-            if (names := self.list_unset_fields(party))
+            if (names := self.list_missing_details_of_party(party))
         }
         return {"type": "object", "required": [p for p in groups if p not in optional], "properties": groups}
 

@@ -106,14 +106,14 @@ async def download_decision(application: UUID, request: Request, caller: Decisio
     if not can_act_for_applicant(case, caller, work.now):
         require_may_read_case_part(caller, CasePart.DECISION, CaseScope.from_case(case))
         await log_data_access(request, caller, [application])
-    elif not is_visible_to_applicant(case):
+    elif not is_decision_visible_to_applicant(case):
         raise NotFound
     location = build_document_location("determination", application, version=len(list_official_decisions(case)))
     document = await build_printable_decision(work, case, is_demo_installation(request))
     return await issue_and_serve_pdf(request, document, location)
 
 
-def is_visible_to_applicant(case: Case) -> bool:
+def is_decision_visible_to_applicant(case: Case) -> bool:
     """Return whether the applicant may already see the decision, which is so once the case has ended."""
     return case.progress.ended is not None
 

@@ -14,15 +14,15 @@ from services.commission.determination.handlers import (
     OFFICIAL_DECISION_STEP_KIND,
     get_benefit_proposed_by_commission,
 )
-from services.commission.determination.referral import find_advising_sitting
+from services.commission.determination.referral import find_sitting_that_advised_official
 from services.commission.entitlement import api as entitlements
-from services.commission.entitlement.available_commands import DRY_RUN_BUDGET
+from services.commission.entitlement.available_commands import EXAMPLE_BUDGET_FOR_DRY_RUN
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.calculation import find_missed_application_deadline, validate_benefit_proposal
 from services.commission.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
-from services.commission.entitlement.handlers import get_budget_stream
+from services.commission.entitlement.handlers import get_yearly_budget_stream_id
 from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
-from services.commission.entitlement.updates import load_recipients
+from services.commission.entitlement.updates import load_benefit_recipients
 from services.commission.people.granting import get_benefit_occasion_date
 from shared.case.benefit_texts import (
     describe_benefit,
@@ -64,8 +64,8 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
         return []
     path_params, gives = {"application": case.application}, case.procedure.gives
     day = get_benefit_occasion_date(case) if case.procedure.people else case.calendar.to_local_date(work.now)
-    summary = await _build_decision_summary(work, case, gives, day, language) if gives else {}
-    form = _build_benefit_form(case.procedure, language)
+    summary = await _build_summary_for_deciding_official(work, case, gives, day, language) if gives else {}
+    form = _build_benefit_fields_of_grant_form(case.procedure, language)
     form["preset_fields"] |= {"total": summary.get("total")}
     rights = await find_renewable_non_cash_benefits(work, case)
     grounds = {"ground": get_refusal_ground_titles(case, language, work.now)}
@@ -90,12 +90,12 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
         "refuse-service", api.refuse_application, path_params, choices=grounds, step_kind=OFFICIAL_DECISION_STEP_KIND
     )
     offers = [_add_benefit_renewal_choice(grant, rights, language), refuse]
-    if find_advising_sitting(case):
+    if find_sitting_that_advised_official(case):
         offers.append(CandidateCommand("send-back", api.send_application_back, path_params, step_kind=grant.step_kind))
-    return _add_budget_command(offers, case, day.year, summary) if gives and gives.budget else offers
+    return _add_set_budget_command(offers, case, day.year, summary) if gives and gives.budget else offers
 
 
-def build_announcing_commands(case: Case) -> RefusalAnnouncementCommands:
+def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
     path_params = {"application": case.application}
     return RefusalAnnouncementCommands(
         OFFICIAL_DECISION_STEP_KIND,
@@ -108,7 +108,7 @@ def _is_official_decision_step_open(case: Case) -> bool:
     return any(open_step.step.kind == OFFICIAL_DECISION_STEP_KIND for open_step in case.progress.open_steps)
 
 
-def _add_budget_command(
+def _add_set_budget_command(
     offers: list[CandidateCommand], case: Case, year: int, summary: dict[str, object]
 ) -> list[CandidateCommand]:
     """Add the command that sets the yearly budget to `offers`. It comes first if the budget is too small for the grant."""
@@ -120,7 +120,7 @@ def _add_budget_command(
         "set-budget",
         entitlements.set_budget,
         {"provider": case.registered.provider, "year": year},
-        example=DRY_RUN_BUDGET,
+        example=EXAMPLE_BUDGET_FOR_DRY_RUN,
         summary_values={"budget_year": str(year), **({"left": left} if left else {})},
     )
     can_be_granted = not case.procedure.body or get_benefit_proposed_by_commission(case)
@@ -146,10 +146,8 @@ def _add_benefit_renewal_choice(
     )
 
 
-def _build_benefit_form(procedure: Procedure, language: Language) -> dict[str, Any]:
-    """Return the `Offer` arguments for the benefit fields: prefilled values, choices, required fields and dry-run
-    values.
-    """
+def _build_benefit_fields_of_grant_form(procedure: Procedure, language: Language) -> dict[str, Any]:
+    """Return the prefilled values, choices, required fields and dry-run values for the benefit in the form that grants it."""
     gives = procedure.gives
     preset_fields: dict[str, Any] = {} if gives and gives.in_kind else {"in_kind": None}
     if gives is None or procedure.body or procedure.people:
@@ -178,7 +176,7 @@ def _build_required_field_schemas(*fields: str) -> dict[str, Any]:
     return {name: get_request_body_schema(api.grant_application)["properties"][name] for name in fields}
 
 
-async def _build_decision_summary(
+async def _build_summary_for_deciding_official(
     work: UnitOfWork, case: Case, gives: BenefitRules, day: date, language: Language
 ) -> dict[str, object]:
     """Return what the official needs to know before deciding on an application.
@@ -186,7 +184,7 @@ async def _build_decision_summary(
     That is the benefit to confirm (fixed by a list of recipients or by a commission), any recorded reasons to stop the
     applicant's benefits, and the remaining budget. Amounts are calculated as of `day`.
     """
-    stream = get_budget_stream(case, day.year)
+    stream = get_yearly_budget_stream_id(case, day.year)
     budget = await work.find_aggregate(YearlyBudget, stream) if stream else None
     proposed_benefit = (
         validate_benefit_proposal(gives, case.registered.what, None)
@@ -195,7 +193,7 @@ async def _build_decision_summary(
     )
     summary = {
         **(
-            await _describe_benefit_to_confirm(work, case, gives, proposed_benefit, day, language)
+            await _describe_benefit_about_to_be_granted(work, case, gives, proposed_benefit, day, language)
             if proposed_benefit
             else {}
         ),
@@ -206,7 +204,7 @@ async def _build_decision_summary(
     return {name: value for name, value in summary.items() if value}
 
 
-async def _describe_benefit_to_confirm(
+async def _describe_benefit_about_to_be_granted(
     work: UnitOfWork, case: Case, gives: BenefitRules, proposed_benefit: Proposed, day: date, language: Language
 ) -> dict[str, object]:
     definition, admitted = gives.get_benefit(proposed_benefit.what), case.get_latest_event(ApplicationAdmitted)
@@ -234,7 +232,7 @@ async def _describe_reasons_to_stop_benefits(work: UnitOfWork, case: Case, langu
     if (mark := case.registered.applicant.mark) is None:
         return ()
     recipient, titles = (
-        (await load_recipients(work, case.registered.provider, [mark]))[mark],
+        (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark],
         get_titles_of_reasons_to_stop_benefit(case, language),
     )
     return tuple(

@@ -81,7 +81,7 @@ async def grant_application(
     document = build_grant_decision_document(
         case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
     )
-    common_fields = await _store_signed_document(work, case, command, document, issuer)
+    common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
     common_fields["late_payment_escalates"] = late_payment_escalates
     work.save_aggregate(
         OfficialDecision(
@@ -118,7 +118,7 @@ async def refuse_application(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
     )
     document = add_objection_answers_to_refusal(document, case, answers)
-    common_fields = await _store_signed_document(work, case, command, document, issuer)
+    common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
     work.save_aggregate(
         OfficialDecision(
             application, "refused", command.ground, by=acting.account, at=at, answers=answers, **common_fields
@@ -153,16 +153,14 @@ async def _begin_official_decision(
     return at, case, await load_official_name(work, acting.account)
 
 
-async def _store_signed_document(
+async def _store_signed_decision_document(
     work: UnitOfWork,
     case: Case,
     command: GrantApplication | RefuseApplication,
     document: PdfDocument,
     issuer: DocumentIssuer,
 ) -> dict[str, Any]:
-    """Store the signed document and return the `OfficialDecision` arguments that a grant and a refusal have in
-    common.
-    """
+    """Store an official's signed grant or refusal, and return the `OfficialDecision` arguments that both have in common."""
     version_number = len(list_official_decisions(case)) + 1
     location = build_document_location("determination", case.application, version=version_number)
     stored = await issuer.store_and_sign_document(work, case, document, location, command.signature)
@@ -178,7 +176,7 @@ async def _store_signed_document(
 
 async def _grant_benefit(work: UnitOfWork, case: Case, command: GrantApplication, at: datetime) -> Giving | None:
     gives = case.procedure.gives
-    benefit = _resolve_benefit(case, gives, command) if gives else None
+    benefit = _choose_benefit_to_grant(case, gives, command) if gives else None
     if command.in_kind and not (gives and benefit and gives.in_kind and not gives.get_benefit(benefit.what).valid):
         raise GoodsInsteadOfMoneyNotAllowed
     if gives is None or benefit is None:
@@ -207,8 +205,8 @@ async def _find_non_cash_benefit_to_renew(
     return rights.get(number or NOT_A_RENEWAL_CHOICE)
 
 
-def _resolve_benefit(case: Case, gives: BenefitRules, command: GrantApplication) -> Proposed:
-    """Return the benefit to grant.
+def _choose_benefit_to_grant(case: Case, gives: BenefitRules, command: GrantApplication) -> Proposed:
+    """Return the benefit to grant: the official's choice, the commission's proposal, or the one named for a list of people.
 
     A list of recipients or a commission's conclusion may already fix it. Otherwise the official's choice applies.
     Raises CommissionFoundNoNeedForAssistance, UnknownBenefit, BenefitAmountFixedByLaw, or an error from validating the choice.

@@ -13,7 +13,7 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish_official_decision_event(
+def decision_event_to_integration_events(
     event: DomainEvent, _: OfficialDecision, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
     match event:

@@ -12,7 +12,7 @@ class DecisionNoLongerCorrectable(Refused, code="determination-stands"):
 
 
 class BenefitToRenewNotSpecified(Refused, code="which-right-is-renewed"):
-    """The official must say which of the applicant's non-cash benefits this grant renews.
+    """The application cannot be granted until the official says which of the applicant's non-cash benefits it renews.
 
     An applicant may hold several, or may be asking for an additional one.
     """
@@ -23,7 +23,7 @@ class BenefitToRenewNotSpecified(Refused, code="which-right-is-renewed"):
 
 
 class BenefitAmountChanged(Refused, code="sum-changed"):
-    """The sum has changed since the official saw it, because the benefit or a yearly reference amount changed."""
+    """The application cannot be granted, because the benefit's sum has changed since the official saw it in the form."""
 
     param_names = ("total",)
 

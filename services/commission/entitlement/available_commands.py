@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from services.commission.entitlement import api
 from shared.web.available_commands.offer import CandidateCommand
 
-DRY_RUN_BUDGET = {"amount": "1" + "0" * 12}
+EXAMPLE_BUDGET_FOR_DRY_RUN = {"amount": "1" + "0" * 12}
 """The request body for a dry run of `set-budget`. The amount is huge, because a budget below the sums granted is refused."""
 
 
@@ -15,7 +15,7 @@ def offer_budget_commands(provider: str, years: Iterable[int]) -> Iterator[Candi
             "set-budget",
             api.set_budget,
             {"provider": provider, "year": year},
-            example=DRY_RUN_BUDGET,
+            example=EXAMPLE_BUDGET_FOR_DRY_RUN,
             item=year,
             summary_values={"budget_year": year},
         )

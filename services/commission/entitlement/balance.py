@@ -15,7 +15,9 @@ from shared.contracts.money import Standing
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
-def spread_over_months(received: Mapping[date, Decimal], months: Iterable[date], each: Decimal) -> dict[date, Decimal]:
+def spread_received_sums_over_months(
+    received: Mapping[date, Decimal], months: Iterable[date], each: Decimal
+) -> dict[date, Decimal]:
     """Distribute sums that were already received over a benefit's months, and return the amount counted for each month.
 
     Each month is worth `each`. A sum counts towards its own month first. Any excess goes to the earliest months not yet
@@ -68,7 +70,7 @@ class EntitlementBalance:
 
     @property
     def paid_sums(self) -> dict[date, Decimal]:
-        """The sum paid for each month, without the payments that the bank returned."""
+        """The sum paid to the benefit's recipient for each month, not counting payments that the bank returned."""
         sums: dict[date, Decimal] = {}
         for payment in self.unreturned_payments:
             sums[payment.month] = sums.get(payment.month, 0) + payment.sum
@@ -95,7 +97,7 @@ class EntitlementBalance:
         return sums
 
     def get_months_due_for_payment(self, until: date) -> tuple[date, ...]:
-        """Return the unpaid months up to the day `until`.
+        """Return the months of the benefit that are due by the day `until` and not paid yet.
 
         If payments were stopped, only months before the stop count.
         """
@@ -105,7 +107,7 @@ class EntitlementBalance:
         )
 
     def list_unreturned_payments(self, ordinal: int) -> tuple[SentPayment, ...]:
-        """Return the monthly parts of the payment with this ordinal, without the parts that the bank returned."""
+        """Return each month's part of the benefit payment with this sequence number, except parts that the bank returned."""
         return tuple(payment for payment in self.unreturned_payments if payment.ordinal == ordinal)
 
     def find_unreturned_payment(self, month: date, ordinal: int | None = None) -> SentPayment | None:
@@ -135,11 +137,11 @@ class EntitlementBalance:
         return sum((p.sum for p in self.unreturned_payments if self._is_overpayment(p, stops)), Decimal(0))
 
     def _is_overpayment(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
-        """Return whether the payment was an overpayment, because one of these stops of the benefit covers its month."""
+        """Return whether a payment was made for a month in which the benefit was stopped by one of these stops."""
         return any(payment.month >= s.since and payment.ordinal not in self.spared_payments[s] for s in stops)
 
-    def calculate_sum_for_months(self, months: Collection[date]) -> Decimal:
-        """Return what is still to be paid for these months."""
+    def calculate_unpaid_sum_for_months(self, months: Collection[date]) -> Decimal:
+        """Return the sum of the benefit that is still to be paid for these months."""
         return sum((rest for month, rest in self.unpaid_sums.items() if month in months), Decimal(0))
 
     @property
@@ -158,7 +160,7 @@ class EntitlementBalance:
     def cost_to_budget(self) -> Decimal:
         """The entitlement's cost to the budget: everything paid and not repaid, plus all future payments."""
         received = sum((*self.paid_sums.values(), *self.earlier_sums.values()), Decimal(0)) - self.repaid_amount
-        return received + self.calculate_sum_for_months(self.get_months_due_for_payment(date.max))
+        return received + self.calculate_unpaid_sum_for_months(self.get_months_due_for_payment(date.max))
 
     @property
     def reservations(self) -> dict[str, Decimal]:
@@ -191,7 +193,7 @@ class EntitlementBalance:
 
         Such a benefit can be paid in several parts if it replaces the benefit of a cancelled decision.
         """
-        paid_by_then = self._list_payments_made_by(day, zone)
+        paid_by_then = self._list_payments_made_up_to_day(day, zone)
         return bool(paid_by_then) and len(paid_by_then) == len(self.unreturned_payments) and not self.unpaid_sums
 
     def _list_payments_kept_despite_stop(self, arose: date, zone: tzinfo) -> tuple[int, ...]:
@@ -201,9 +203,9 @@ class EntitlementBalance:
         """
         if self.gives.every or self.was_one_time_benefit_paid_by_date(arose, zone):
             return ()
-        return tuple(payment.ordinal for payment in self._list_payments_made_by(arose, zone))
+        return tuple(payment.ordinal for payment in self._list_payments_made_up_to_day(arose, zone))
 
-    def _list_payments_made_by(self, day: date, zone: tzinfo) -> list[SentPayment]:
+    def _list_payments_made_up_to_day(self, day: date, zone: tzinfo) -> list[SentPayment]:
         return [payment for payment in self.unreturned_payments if payment.at.astimezone(zone).date() <= day]
 
     def calculate_benefit_stop_date(self, arose: date, zone: tzinfo) -> date:

@@ -16,13 +16,13 @@ from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainE
 
 
 class GrantShare(NamedTuple):
-    """The sum that a commission granted to one application. It is only earmarked until the protocol is final."""
+    """The sum that a commission granted to one application. It is held provisionally until the sitting's protocol is final."""
 
     sum: Decimal
     is_final: bool
 
 
-NO_GRANT = GrantShare(Decimal(0), is_final=True)
+ZERO_GRANT_SHARE = GrantShare(Decimal(0), is_final=True)
 
 
 class YearlyBudget(Aggregate):
@@ -110,8 +110,11 @@ class YearlyBudget(Aggregate):
         self._record_reserved_money_released(application, f"{amount:.2f}")
 
     def set_grant_share(self, application: UUID, share: GrantShare) -> None:
-        """Earmark, reserve or free the sum of a commission's grant. Raises InsufficientBudget."""
-        earlier = self.grants.get(application, NO_GRANT)
+        """Set the sum that a commission's grant takes from the yearly budget, provisionally or finally.
+
+        Raises InsufficientBudget.
+        """
+        earlier = self.grants.get(application, ZERO_GRANT_SHARE)
         if share.sum > (left := self.available_amount + earlier.sum):
             raise InsufficientBudget(year=self.year, left=f"{left:.2f}", needed=f"{share.sum:.2f}")
         if share != earlier:
@@ -119,7 +122,7 @@ class YearlyBudget(Aggregate):
 
     @event(GrantShareSet)
     def _record_grant_share_set(self, application: UUID, sum: str, is_final: bool) -> None:
-        earlier, share = self.grants.get(application, NO_GRANT), GrantShare(Decimal(sum), is_final)
+        earlier, share = self.grants.get(application, ZERO_GRANT_SHARE), GrantShare(Decimal(sum), is_final)
         for change, is_reserved in ((-earlier.sum, earlier.is_final), (share.sum, share.is_final)):
             if is_reserved:
                 self.reserved += change

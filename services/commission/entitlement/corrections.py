@@ -8,12 +8,15 @@ from services.commission.confirmation.handlers import (
     is_confirmation_required,
     queue_for_confirmation,
 )
-from services.commission.duties import is_barred_from_paying
+from services.commission.duties import is_account_barred_from_paying_case
 from services.commission.entitlement.commands import ChooseCashPayment, SetBankAccount
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, build_confirmation_target
+from services.commission.entitlement.four_eyes import (
+    CONFIRMATION_KIND_BY_COMMAND_TYPE,
+    build_queued_command_deduplication_key,
+)
 from services.commission.entitlement.payee import get_applicant_name, get_personal_text_or_empty
-from services.commission.entitlement.succession import load_newest_entitlement
+from services.commission.entitlement.succession import load_last_replacement_of_entitlement
 from services.commission.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -36,10 +39,12 @@ async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, 
     case = await load_case(work, row.subject or "")
     payment = work.parse_event(ApplicantDetailsGiven, row).payment
     is_relevant = pays_money_to_applicant(case.procedure) and work.key_ring.has_key(case.person)
-    if payment is None or not is_relevant or await _is_correction_handled(work, case, row.id):
+    if payment is None or not is_relevant or await _is_correction_applied_or_queued(work, case, row.id):
         return
-    request = _build_correction_request(work, case, payment, row.id, clerk)
-    if await is_confirmation_required(work, case.registered.provider) or await is_barred_from_paying(work, case, clerk):
+    request = _build_request_to_confirm_correction(work, case, payment, row.id, clerk)
+    if await is_confirmation_required(work, case.registered.provider) or await is_account_barred_from_paying_case(
+        work, case, clerk
+    ):
         await queue_for_confirmation(work, request)
     else:
         change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
@@ -47,21 +52,21 @@ async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, 
         await close_duplicate_confirmation_requests(work, request)
 
 
-async def _is_correction_handled(work: UnitOfWork, case: Case, correction: UUID) -> bool:
+async def _is_correction_applied_or_queued(work: UnitOfWork, case: Case, correction: UUID) -> bool:
     bodies = (event.body for event in case.events.values())
     if any(isinstance(body, PaymentDetailsChanged) and body.correction == correction for body in bodies):
         return True
     return await work.find_aggregate(ConfirmationRequest, ConfirmationRequest.create_id(correction)) is not None
 
 
-def _build_correction_request(
+def _build_request_to_confirm_correction(
     work: UnitOfWork, case: Case, payment: PaymentDetails, request: UUID, clerk: UUID
 ) -> ConfirmationRequest:
     command = ChooseCashPayment() if payment.cash else SetBankAccount(iban=get_personal_text_or_empty(payment.iban))
     proposal = Proposal(
         provider=case.registered.provider,
-        kind=KIND_BY_COMMAND_TYPE[type(command)],
-        target=build_confirmation_target(case.application, command),
+        kind=CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)],
+        target=build_queued_command_deduplication_key(case.application, command),
         application=case.application,
         entitlement=case.application,
         is_correction=True,
@@ -79,7 +84,7 @@ async def apply_corrected_payment_details(work: UnitOfWork, case: Case, change: 
     if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
         entitlement.set_payment_details(change)
         work.save_aggregate(entitlement)
-        _, newest = await load_newest_entitlement(work, case, entitlement)
+        _, newest = await load_last_replacement_of_entitlement(work, case, entitlement)
         if newest is not entitlement:
             newest.set_payment_details(change)
             work.save_aggregate(newest)

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.commission.entitlement.balance import EntitlementBalance, spread_over_months
+from services.commission.entitlement.balance import EntitlementBalance, spread_received_sums_over_months
 from services.commission.entitlement.refusals import (
     BenefitAlreadyStopped,
     BenefitEndsBeforeStopDate,
@@ -24,7 +24,7 @@ from services.commission.entitlement.refusals import (
 )
 from services.commission.entitlement.values import (
     BLANK_BENEFIT,
-    BLANK_STOP,
+    BLANK_PAYMENT_STOP,
     PaymentDetailsChange,
     PaymentStop,
     RecipientListPersonEntry,
@@ -149,7 +149,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         repaid.
         """
 
-        stop: Annotated[PaymentStop, Sensitive(BLANK_STOP)]
+        stop: Annotated[PaymentStop, Sensitive(BLANK_PAYMENT_STOP)]
         by: UUID
         at: datetime
         spared: tuple[int, ...] = ()
@@ -157,7 +157,7 @@ class Entitlement(EntitlementBalance, Aggregate):
     class BenefitResumed(Aggregate.Event, SensitiveModel):
         """The benefit was resumed because it had been stopped by mistake."""
 
-        stop: Annotated[PaymentStop, Sensitive(BLANK_STOP)]
+        stop: Annotated[PaymentStop, Sensitive(BLANK_PAYMENT_STOP)]
         reason: Personal
         by: UUID
         at: datetime
@@ -242,21 +242,23 @@ class Entitlement(EntitlementBalance, Aggregate):
             self._record_recipient_told_of_hold(at)
 
     def take_over(self, reserved: dict[str, Decimal], received: Mapping[date, Decimal], at: datetime) -> None:
-        """Take over the budget reservations of a cancelled decision's benefit, and count its payments towards this
-        benefit.
-        """
+        """Let this benefit replace that of a cancelled decision: move its reserved money here, and count its payments as made."""
         self._record_earlier_benefit_taken_over(reserved)
-        self._record_earlier_payments_counted(spread_over_months(received, self.months, Decimal(self.gives.sum)), at)
+        self._record_earlier_payments_counted(
+            spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum)), at
+        )
 
     def recount_earlier_payments(self, received: Mapping[date, Decimal], at: datetime) -> None:
-        """Update the sums counted from a cancelled decision's benefit, after one of its payments was returned or repaid."""
-        if (sums := spread_over_months(received, self.months, Decimal(self.gives.sum))) != self.earlier_sums:
+        """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid."""
+        if (
+            sums := spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum))
+        ) != self.earlier_sums:
             self._record_earlier_payments_counted(sums, at)
 
     def record_payment_returned_by_bank(
         self, month: date, reason: Personal, by: UUID, at: datetime, ordinal: int | None = None
     ) -> None:
-        """Record that the bank sent back a month's payment: the one with this ordinal, or else the latest.
+        """Record that the bank sent back a month's payment: the one with this sequence number, or else the latest.
 
         Raises NoPaymentMadeForMonth, or RepaymentExceedsDebt if the recipient has already repaid it.
         """

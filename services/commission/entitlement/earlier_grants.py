@@ -15,7 +15,7 @@ from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.entitlement.recipient import BenefitRecipient
 from services.commission.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
-from services.commission.entitlement.updates import load_recipients
+from services.commission.entitlement.updates import load_benefit_recipients
 from shared.calendar.deadline import add_months
 from shared.case.benefit_calculation import calculate_benefit
 from shared.case.benefit_texts import get_benefit_definition
@@ -72,7 +72,7 @@ async def link_application_to_beneficiaries(
     aggregate and cause a version conflict. The second grant is retried and sees the first.
     """
     recipients_by_mark, applicant_mark = (
-        await load_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition)),
+        await load_benefit_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition)),
         case.registered.applicant.mark,
     )
     for mark, recipient in recipients_by_mark.items():
@@ -82,9 +82,9 @@ async def link_application_to_beneficiaries(
 
 
 async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitDefinition) -> list[EarlierGrant]:
-    """Return earlier grants of this benefit to the person or household, excluding this case and its predecessors."""
+    """Return earlier grants of this benefit to the person or household, excluding this case and the cases that it replaces."""
     recipients_by_mark = (
-        await load_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition))
+        await load_benefit_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition))
     ).values()
     application_ids = {
         key
@@ -110,7 +110,7 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitD
 
 
 async def _find_recent_benefit_applications(work: UnitOfWork, case: Case, definition: BenefitDefinition) -> set[UUID]:
-    """Return the ids of recent applications that hold a `YearlyBenefitClaim` on this benefit for the same people.
+    """Return the ids of recent applications through which the same people already got this once-a-year benefit.
 
     Older versions of the software did not link an application to the applicant's relatives. They stored only the claim.
     Without this lookup, those earlier grants to a relative would be missed.
@@ -163,7 +163,7 @@ def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> d
 
 
 async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
-    """Raise MonthsAlreadyCoveredByLaterGrant if a later application was granted months that the resumed entitlement covers."""
+    """Raise MonthsAlreadyCoveredByLaterGrant if resuming this benefit would pay for months that a later grant covers."""
     if resumed.replaced_by or not resumed.months_covered_by_benefit:
         return
     definition = get_benefit_definition(case.procedure, resumed.gives)

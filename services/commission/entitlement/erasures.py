@@ -17,7 +17,7 @@ APPLICANTS_BY_PSEUDONYM_SQL = (
 )
 
 
-async def forget_reasons_of_erased_recipients(work: UnitOfWork, recipients: Sequence[BenefitRecipient]) -> None:
+async def forget_stop_reasons_of_erased_recipients(work: UnitOfWork, recipients: Sequence[BenefitRecipient]) -> None:
     """Drop, in memory, each recipient's reasons to stop benefits that were recorded before the recipient's data was
     erased.
     """
@@ -34,4 +34,4 @@ async def forget_reasons_of_erased_recipients(work: UnitOfWork, recipients: Sequ
     for row in await work.store.read_integration_events_for_subjects(marks_by_person):
         if row.type == ApplicantErased.name() and row.subject:
             erased_at = work.parse_event(ApplicantErased, row).happened_at
-            by_mark[marks_by_person[row.subject]].forget_reasons_recorded_before(erased_at)
+            by_mark[marks_by_person[row.subject]].forget_stop_reasons_recorded_before(erased_at)

@@ -24,7 +24,7 @@ from shared.web.commands import ActorContext, Command
 
 CommandT = TypeVar("CommandT", bound=Command)
 EntitlementHandler = Callable[[UnitOfWork, ActorContext, UUID, CommandT], Awaitable[str]]
-KIND_BY_COMMAND_TYPE: dict[type[Any], ConfirmationKind] = {
+CONFIRMATION_KIND_BY_COMMAND_TYPE: dict[type[Any], ConfirmationKind] = {
     commands.SetBankAccount: "account",
     commands.ChooseCashPayment: "cash",
     commands.RecordPaymentReturnedByBank: "sent-back",
@@ -33,7 +33,7 @@ KIND_BY_COMMAND_TYPE: dict[type[Any], ConfirmationKind] = {
     commands.CancelLastRepayment: "repayment-undone",
     commands.ResumePayments: "resumption",
 }
-STATE_DEPENDENT_KINDS = ("payment", "repayment-undone", "resumption")
+COMMAND_KINDS_TIED_TO_BENEFIT_STATE = ("payment", "repayment-undone", "resumption")
 """The kinds of command whose effect, such as the sum paid, depends on the entitlement's state and not on the request
 body.
 
@@ -61,20 +61,20 @@ async def run_or_queue_for_confirmation(
 def build_entitlement_confirmation_request(
     work: UnitOfWork, author: UUID, case: Case, entitlement: Entitlement, command: Command
 ) -> ConfirmationRequest:
-    kind, payee = KIND_BY_COMMAND_TYPE[type(command)], get_payee(case, entitlement)
+    kind, payee = CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)], get_payee(case, entitlement)
     proposal = Proposal(
         provider=case.registered.provider,
         kind=kind,
-        target=build_confirmation_target(entitlement.key, command),
+        target=build_queued_command_deduplication_key(entitlement.key, command),
         application=case.application,
         entitlement=entitlement.key,
-        pinned_versions={entitlement.key: entitlement.version} if kind in STATE_DEPENDENT_KINDS else {},
+        pinned_versions={entitlement.key: entitlement.version} if kind in COMMAND_KINDS_TIED_TO_BENEFIT_STATE else {},
     )
     body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
     return ConfirmationRequest(uuid4(), proposal, body, name, author, work.now)
 
 
-def build_confirmation_target(key: UUID, command: Command) -> str:
+def build_queued_command_deduplication_key(key: UUID, command: Command) -> str:
     """Return a key for what the command changes on an entitlement, by which duplicate queued commands are found.
 
     Setting a bank account and choosing cash share a key. Returned payments get a separate key for each month.
@@ -82,4 +82,4 @@ def build_confirmation_target(key: UUID, command: Command) -> str:
     if isinstance(command, commands.SetBankAccount | commands.ChooseCashPayment):
         return f"details:{key}"
     month = f":{command.month:%Y-%m}" if isinstance(command, commands.RecordPaymentReturnedByBank) else ""
-    return f"{KIND_BY_COMMAND_TYPE[type(command)]}:{key}{month}"
+    return f"{CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)]}:{key}{month}"

@@ -77,7 +77,7 @@ async def grant_benefit(
     benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
     _require_benefit_not_granted_yet(gives, benefit, earlier_grants, claim_year)
     if gives.once_a_year:
-        await _require_no_yearly_claim(work, case, gives, benefit, claim_year)
+        await _require_benefit_unclaimed_in_year(work, case, gives, benefit, claim_year)
     require_benefit_not_less_than_before(case, benefit)
     entitlement = await _reserve_and_save_entitlement(work, case, gives, benefit, at)
     if applicant := await link_application_to_beneficiaries(work, case, definition):
@@ -85,7 +85,9 @@ async def grant_benefit(
     return entitlement.gives
 
 
-async def require_proposal_not_less(work: UnitOfWork, case: Case, gives: BenefitRules, proposal: Proposed) -> None:
+async def require_benefit_not_below_earlier_grant(
+    work: UnitOfWork, case: Case, gives: BenefitRules, proposal: Proposed
+) -> None:
     """Raise LessThanBefore or ShorterThanBefore if the proposed benefit gives a complainant less than their earlier
     grant.
 
@@ -115,7 +117,7 @@ async def _reserve_and_save_entitlement(
     """
     year = case.calendar.to_local_date(at).year
     if earlier := await find_earlier_entitlement(work, case):
-        await _find_budget(work, case, gives, year)
+        await _find_yearly_budget(work, case, gives, year)
         if received := sum(earlier[1].received_sums.values()):
             benefit = benefit.model_copy(update={"paid_before": f"{received:.2f}"})
         entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year)
@@ -134,13 +136,13 @@ async def _create_or_reuse_entitlement(
 ) -> Entitlement:
     """Create the case's entitlement. If a corrected decision left one behind, reuse it, so that its stops still apply."""
     if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
-        entitlement.grant_benefit_again(benefit, get_budget_stream(case, year))
+        entitlement.grant_benefit_again(benefit, get_yearly_budget_stream_id(case, year))
         return entitlement
-    return Entitlement(case.application, benefit, at, get_budget_stream(case, year))
+    return Entitlement(case.application, benefit, at, get_yearly_budget_stream_id(case, year))
 
 
 async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: datetime) -> None:
-    """Undo everything that `grant_benefit` did for the determination made at `at`."""
+    """Annul the benefit that an official granted at the time `at`, and undo everything else that `grant_benefit` did."""
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
     if earlier := await find_earlier_entitlement(work, case):
         await annul_and_reinstate_earlier_entitlement(work, entitlement, earlier[1])
@@ -154,7 +156,7 @@ async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: 
             work.save_aggregate(claim)
 
 
-def get_budget_stream(case: Case, year: int) -> str | None:
+def get_yearly_budget_stream_id(case: Case, year: int) -> str | None:
     """Return the stream id of the provider's budget for the year, or None if the act sets no budget limit."""
     gives = case.procedure.gives
     return YearlyBudget.create_id(case.registered.provider, year) if gives and gives.budget else None
@@ -167,12 +169,12 @@ async def reserve_money_in_budget(
 
     Raises NoBudgetForYear or InsufficientBudget.
     """
-    if budget := await _find_budget(work, case, gives, year):
+    if budget := await _find_yearly_budget(work, case, gives, year):
         budget.reserve_money(case.application, Decimal(benefit.total))
         await save_budget(work, budget)
 
 
-async def _find_budget(work: UnitOfWork, case: Case, gives: BenefitRules, year: int) -> YearlyBudget | None:
+async def _find_yearly_budget(work: UnitOfWork, case: Case, gives: BenefitRules, year: int) -> YearlyBudget | None:
     """Return the year's budget, or None if the act sets no budget limit. Raises NoBudgetForYear."""
     if gives.budget is None:
         return None
@@ -196,7 +198,7 @@ async def release_money_reserved_in_budget(
 def _require_benefit_not_granted_yet(
     gives: BenefitRules, benefit: Giving, earlier_grants: list[EarlierGrant], year: int
 ) -> None:
-    """Raise BenefitAlreadyGrantedThisYear if an earlier grant rules out this one.
+    """Raise BenefitAlreadyGrantedThisYear if an earlier grant of the same benefit prevents granting it again.
 
     That is so in two situations:
 
@@ -215,7 +217,7 @@ def _require_benefit_not_granted_yet(
         )
 
 
-async def _require_no_yearly_claim(
+async def _require_benefit_unclaimed_in_year(
     work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
 ) -> None:
     """Raise BenefitAlreadyGrantedThisYear if an earlier release recorded a `YearlyBenefitClaim` on the benefit for `year`."""

@@ -72,7 +72,7 @@ def list_payment_details_changes(case: Case, entitlement: Entitlement | None) ->
     return [*(change for change in published if change not in own), *own]
 
 
-def find_entitlement_hold_reason(case: Case, entitlement: Entitlement) -> PaymentHoldReason | None:
+def find_reason_payment_cannot_be_sent(case: Case, entitlement: Entitlement) -> PaymentHoldReason | None:
     """Return why no money can be sent to the recipient, or None if it can or if the benefit is given in kind."""
     if is_granted_in_kind(case):
         return None

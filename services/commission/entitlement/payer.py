@@ -9,7 +9,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.basics import TrilingualName
 from shared.refusal import NotFound
 
-EDITION_DIGESTS_SQL = "select subject from events where type = 'EditionPublished' order by at desc, subject"
+REGULATION_EDITION_DIGESTS_SQL = "select subject from events where type = 'EditionPublished' order by at desc, subject"
 
 
 @dataclass
@@ -42,7 +42,7 @@ async def load_payers(work: UnitOfWork) -> dict[str, PayingProvider]:
 
     Expired editions count too, because benefits granted under them continue.
     """
-    digests = [row["subject"] for row in await work.store.pool.fetch(EDITION_DIGESTS_SQL)]
+    digests = [row["subject"] for row in await work.store.pool.fetch(REGULATION_EDITION_DIGESTS_SQL)]
     editions_by_digest, payers_by_code = (
         await load_regulation_editions(work.store, set(digests)),
         dict[str, PayingProvider](),

@@ -20,8 +20,8 @@ from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.refusals import ApplicantNotNotifiedYet, BenefitReplaced, ReturnAlreadyRecorded
 from services.commission.entitlement.succession import (
     hold_payments_if_same_account,
-    load_newest_entitlement,
-    require_not_sent_in_earlier_case,
+    load_last_replacement_of_entitlement,
+    require_payment_not_sent_in_earlier_case,
 )
 from services.commission.entitlement.updates import (
     reapply_reasons_to_stop_benefit,
@@ -96,7 +96,7 @@ async def record_payment_returned_by_bank(
     """
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     if command.sent_on:
-        await require_not_sent_in_earlier_case(work, case, command.sent_on)
+        await require_payment_not_sent_in_earlier_case(work, case, command.sent_on)
     month, zone = command.month.replace(day=1), case.calendar.zone
     sent = entitlement.find_payment_sent_on(month, command.sent_on, zone) if command.sent_on else None
     if sent and sent not in entitlement.unreturned_payments:
@@ -125,7 +125,7 @@ async def make_months_due_again(
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.record_payment_returned_by_bank(month, personal_reason, by, work.now, ordinal)
     await reapply_reasons_to_stop_benefit(work, case, entitlement)
-    newest_case, newest = await load_newest_entitlement(work, case, entitlement)
+    newest_case, newest = await load_last_replacement_of_entitlement(work, case, entitlement)
     if newest is not entitlement and entitlement.has_returned_payment:
         async with save_entitlement_and_budget_on_exit(work, newest):
             hold_payments_if_same_account(work, newest_case, newest, case, entitlement)

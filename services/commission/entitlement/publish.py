@@ -5,7 +5,7 @@ displays.
 from collections.abc import Iterable
 
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import find_entitlement_hold_reason
+from services.commission.entitlement.payee import find_reason_payment_cannot_be_sent
 from shared.case.case import Case
 from shared.case.loading import get_loaded_case
 from shared.case.payment_status import is_granted_in_kind
@@ -20,7 +20,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import find_complaint_rule
 
 
-def publish_entitlement_event(
+def entitlement_event_to_integration_events(
     event: DomainEvent, entitlement: Entitlement, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
     """Yield the integration event for a change to a granted benefit.
@@ -32,7 +32,9 @@ def publish_entitlement_event(
         return
     if entitlement.share is None:
         if isinstance(integration_event, GrantStopped):
-            integration_event = _add_complaint_note(integration_event, get_loaded_case(work, entitlement.application))
+            integration_event = _mark_if_stop_notice_explains_complaint(
+                integration_event, get_loaded_case(work, entitlement.application)
+            )
         yield str(entitlement.application), integration_event
         return
     case = get_loaded_case(work, entitlement.application)
@@ -52,13 +54,13 @@ def publish_entitlement_event(
         payment=entitlement.payment_details,
         payment_changed_at=entitlement.details_changes[-1].happened_at if entitlement.details_changes else None,
         paid_to=entitlement.sent_payments[-1].to if entitlement.paid_months else None,
-        held=find_entitlement_hold_reason(case, entitlement) is not None,
+        held=find_reason_payment_cannot_be_sent(case, entitlement) is not None,
         reports_return=isinstance(event, Entitlement.PaymentReturnedByBank),
     )
     yield part_of(entitlement.application, entitlement.share.part), changed
 
 
-def _add_complaint_note(stopped: GrantStopped, case: Case) -> GrantStopped:
+def _mark_if_stop_notice_explains_complaint(stopped: GrantStopped, case: Case) -> GrantStopped:
     """Set `explains_complaint` on the event that reports a stopped benefit.
 
     The recipient's notice explains how to complain whenever the complaint rules for that day are known.
@@ -91,10 +93,10 @@ def _to_integration_event(event: DomainEvent, entitlement: Entitlement) -> Publi
             return GrantResumed(happened_at=at)
         case Entitlement.OverpaymentRepaid(sum=amount, at=at):
             return MoneyReturned(happened_at=at, sum=amount, owed=status.owed)
-    return _translate_succession_event(event)
+    return _translate_benefit_replacement_event(event)
 
 
-def _translate_succession_event(event: DomainEvent) -> PublicFact | None:
+def _translate_benefit_replacement_event(event: DomainEvent) -> PublicFact | None:
     match event:
         case Entitlement.BenefitHandedOver(successor=successor, number=number, at=at):
             return GrantReplaced(happened_at=at, successor=successor, number=number)

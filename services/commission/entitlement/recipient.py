@@ -26,7 +26,7 @@ class ReasonToStopBenefits(NamedTuple):
     by: UUID
 
 
-BLANK_REASON = ReasonToStopBenefits("", date.min, UUID(int=0))
+BLANK_REASON_TO_STOP_BENEFITS = ReasonToStopBenefits("", date.min, UUID(int=0))
 
 
 class RecipientListMembership(NamedTuple):
@@ -73,7 +73,7 @@ class BenefitRecipient(Aggregate):
         name, or if an official confirmed that the row means this person.
         """
 
-        circumstance: Annotated[ReasonToStopBenefits, Sensitive(BLANK_REASON)]
+        circumstance: Annotated[ReasonToStopBenefits, Sensitive(BLANK_REASON_TO_STOP_BENEFITS)]
         at: datetime
         name_words: Annotated[tuple[str, ...], Sensitive(())] = ()
 
@@ -82,7 +82,7 @@ class BenefitRecipient(Aggregate):
         applies.
         """
 
-        circumstance: Annotated[ReasonToStopBenefits, Sensitive(BLANK_REASON)]
+        circumstance: Annotated[ReasonToStopBenefits, Sensitive(BLANK_REASON_TO_STOP_BENEFITS)]
         mistaken: bool
         by: UUID
         at: datetime
@@ -103,12 +103,12 @@ class BenefitRecipient(Aggregate):
     @property
     def circumstances(self) -> list[ReasonToStopBenefits]:
         """The recorded reasons to stop the person's benefits, oldest record first."""
-        return [reason for reason in self._recorded_at if reason != BLANK_REASON]
+        return [reason for reason in self._recorded_at if reason != BLANK_REASON_TO_STOP_BENEFITS]
 
     def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner:
         return DataOwner(self.key_id)
 
-    def forget_reasons_recorded_before(self, erased_at: datetime) -> None:
+    def forget_stop_reasons_recorded_before(self, erased_at: datetime) -> None:
         """Ignore the reasons that were recorded before the person's data was erased. No event is written."""
         self._recorded_at = {reason: at for reason, at in self._recorded_at.items() if at >= erased_at}
 
@@ -130,7 +130,7 @@ class BenefitRecipient(Aggregate):
     def list_reasons_to_stop_benefits(self, ground: str) -> list[ReasonToStopBenefits]:
         return [recorded for recorded in self.circumstances if recorded.ground == ground]
 
-    def list_reasons_under_other_names(self, name_words: tuple[str, ...]) -> list[ReasonToStopBenefits]:
+    def list_stop_reasons_under_other_names(self, name_words: tuple[str, ...]) -> list[ReasonToStopBenefits]:
         """Return the reasons to stop benefits that were reported under a different name than the person's.
 
         `name_words` holds the hashed words of the person's name. A reported name is different if it shares none of

@@ -4,14 +4,14 @@ from shared.refusal import Refused
 
 
 class UnknownBenefit(Refused, code="unknown-help"):
-    """The procedure does not offer this benefit."""
+    """The benefit cannot be proposed or granted, because the procedure does not offer it."""
 
     status = 422
     field = "/what"
 
 
 class BenefitAmountMissing(Refused, code="amount-missing"):
-    """The act sets only a maximum for this benefit, so the official must state the amount."""
+    """The benefit cannot be proposed or granted without an amount, because the legal act sets only its maximum."""
 
     status = 422
     field = "/count"
@@ -19,7 +19,7 @@ class BenefitAmountMissing(Refused, code="amount-missing"):
 
 
 class BenefitAmountAboveMaximum(Refused, code="more-than-allowed"):
-    """The amount exceeds the maximum that the act allows."""
+    """The benefit cannot be proposed or granted in this amount, because it exceeds the maximum that the legal act allows."""
 
     status = 422
     field = "/count"
@@ -35,7 +35,7 @@ class BenefitAmountFixedByLaw(Refused, code="amount-printed"):
 
 
 class NoBenefitProposed(Refused, code="nothing-proposed"):
-    """The benefit and its amount must be proposed before the vote."""
+    """The commission cannot vote on the application until a benefit and its amount have been proposed."""
 
 
 class BenefitProposalAlreadyVotedOn(Refused, code="proposed-before"):
@@ -47,7 +47,7 @@ class CommissionFoundNoNeedForAssistance(Refused, code="found-unneeded"):
 
 
 class BenefitAlreadyGrantedThisYear(Refused, code="given-already"):
-    """A beneficiary has already been granted the same benefit this year, in application `number`."""
+    """The benefit cannot be granted, because a beneficiary already got it this year, in the application `number`."""
 
     param_names = ("number", "what")
 
@@ -68,14 +68,14 @@ class GoodsInsteadOfMoneyNotAllowed(Refused, code="not-in-kind"):
 
 
 class NoBudgetForYear(Refused, code="no-budget"):
-    """The provider has no budget for the year yet."""
+    """Money cannot be granted, because the service provider has not set its budget for the year yet."""
 
     param_names = ("year",)
     is_temporary = True
 
 
 class InsufficientBudget(Refused, code="budget-spent"):
-    """The remaining budget for the year is too small. `left` is in tenge."""
+    """The sum cannot be reserved, because too little remains in the provider's yearly budget. `left` is in tenge."""
 
     param_names = ("year", "left", "needed")
     is_temporary = True
@@ -90,11 +90,11 @@ class BudgetBelowReservedAmount(Refused, code="less-than-reserved"):
 
 
 class NoPaymentDue(Refused, code="nothing-due"):
-    """No payment is due: everything has been paid, or the benefit was stopped."""
+    """No payment can be recorded, because everything due has been paid or the benefit was stopped."""
 
 
 class ApplicantNotNotifiedYet(Refused, code="not-told-yet"):
-    """The applicant has not been notified of the decision, or that event has not reached this service yet."""
+    """The benefit cannot be paid until this service has learnt that the applicant was notified of the decision."""
 
     default_retry_after = 1
 
@@ -114,14 +114,14 @@ class PaymentSentInEarlierCase(Refused):
 
 
 class NoPaymentMadeForMonth(Refused, code="never-paid"):
-    """Nothing was paid for this month, so the bank cannot have sent it back."""
+    """A payment cannot be recorded as returned by the bank, because nothing was paid for this month."""
 
     status = 422
     field = "/month"
 
 
 class BenefitAlreadyStopped(Refused, code="stopped-already"):
-    """The benefit is already stopped for this reason, from this day or earlier."""
+    """The benefit cannot be stopped again: it is already stopped for this reason, from this day or earlier."""
 
     param_names = ("since",)
 
@@ -134,7 +134,7 @@ class BenefitEndsBeforeStopDate(Refused, code="nothing-to-stop"):
 
 
 class RepaymentExceedsDebt(Refused, code="returned-too-much"):
-    """The repayment is more than the recipient owes."""
+    """The repayment cannot be recorded, because it is more than the recipient was overpaid and still owes."""
 
     status = 422
     field = "/sum"
@@ -160,7 +160,7 @@ class OverpaymentAlreadyRepaid(Refused, code="given-back-already"):
 
 
 class PaymentCameBackFromAccount(Refused):
-    """The bank returned a payment from this account, and no official has entered or confirmed the account since."""
+    """The benefit cannot be paid until an official confirms the account, because the bank returned a payment from it."""
 
     is_temporary = True
 
@@ -184,6 +184,6 @@ class NoRepaymentToCancel(Refused, code="nothing-returned"):
 
 
 class BenefitReplaced(Refused):
-    """This benefit was replaced by the benefit of the later case with this `number`."""
+    """The payment details cannot be changed, because this benefit was replaced by that of the later case with this `number`."""
 
     param_names = ("number",)

@@ -7,7 +7,7 @@ from datetime import date
 from typing import NamedTuple
 
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
-from services.commission.entitlement.updates import load_recipients
+from services.commission.entitlement.updates import load_benefit_recipients
 from shared.case.case import Case
 from shared.case.successors import get_ids_of_case_and_predecessors
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -33,7 +33,7 @@ async def find_renewable_non_cash_benefits(work: UnitOfWork, case: Case) -> list
     gives, mark = case.procedure.gives, case.registered.applicant.mark
     if not (gives and mark and any(definition.renew for definition in gives.what)):
         return []
-    holder = (await load_recipients(work, case.registered.provider, [mark]))[mark]
+    holder = (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark]
     entitlements = [
         await load_entitlement_with_case(work, application)
         for application in holder.applications - get_ids_of_case_and_predecessors(case)

@@ -17,15 +17,15 @@ PAYEE_PSEUDONYM_SQL = (
 )
 """The SQL equivalent of `get_payee_pseudonym`.
 
-The query must select the entitlement's first event as `granted`, and include `JOIN_REGISTRATION_SQL`.
+The query must select the entitlement's first event as `granted`, and include `JOIN_REGISTRATION_EVENT_SQL`.
 """
-JOIN_REGISTRATION_SQL = (
+JOIN_REGISTRATION_EVENT_SQL = (
     "join events registered"
     " on registered.subject = granted.data::jsonb ->> 'application' and registered.type = 'ApplicationRegistered'"
 )
 ENTITLEMENTS_WITH_RETURNED_PAYMENT_SQL = f"""select {PAYEE_PSEUDONYM_SQL} as mark,
     array_agg(split_part(granted.stream, ':', 2)::uuid) as keys
-  from events granted {JOIN_REGISTRATION_SQL}
+  from events granted {JOIN_REGISTRATION_EVENT_SQL}
   where granted.version = 1 and registered.data::jsonb ->> 'provider' = $1
     and granted.stream in (select stream from events where type in ('entitlement.sent-back', 'entitlement.account-held'))
   group by 1"""
@@ -37,7 +37,7 @@ async def query_entitlements_with_returned_payment(work: UnitOfWork, provider: s
     return {row["mark"]: row["keys"] for row in rows if row["mark"]}
 
 
-async def has_account_returned_payment(work: UnitOfWork, account: str, keys: Iterable[UUID]) -> bool:
+async def was_payment_returned_from_account(work: UnitOfWork, account: str, keys: Iterable[UUID]) -> bool:
     """Return whether the bank returned a payment from this account under any of one person's entitlements (`keys`).
 
     A return is ignored if an official has entered the same account again since then.
@@ -46,10 +46,14 @@ async def has_account_returned_payment(work: UnitOfWork, account: str, keys: Ite
     for key in keys:
         case, entitlement = await load_entitlement_with_case(work, key)
         current = get_payee(case, entitlement).details
-        returned_at += [at for to, at in entitlement.returned_accounts if _is_account(to or current, account)]
-        entered_at += [c.happened_at for c in entitlement.details_changes if _is_account(c.payment, account)]
+        returned_at += [
+            at for to, at in entitlement.returned_accounts if _do_payment_details_have_iban(to or current, account)
+        ]
+        entered_at += [
+            c.happened_at for c in entitlement.details_changes if _do_payment_details_have_iban(c.payment, account)
+        ]
     return bool(returned_at) and all(at <= max(returned_at) for at in entered_at)
 
 
-def _is_account(details: PaymentDetails | None, account: str) -> bool:
+def _do_payment_details_have_iban(details: PaymentDetails | None, account: str) -> bool:
     return bool(account and details and get_personal_text_or_empty(details.iban) == account)

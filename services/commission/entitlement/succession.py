@@ -16,7 +16,7 @@ from services.commission.entitlement.refusals import (
     BenefitEndsBeforeStopDate,
     PaymentSentInEarlierCase,
 )
-from services.commission.entitlement.updates import adjust_reservations
+from services.commission.entitlement.updates import adjust_money_reserved_in_budgets
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined
@@ -37,7 +37,7 @@ async def find_earlier_entitlement(work: UnitOfWork, case: Case) -> tuple[Case, 
     return earlier[0] if earlier else None
 
 
-async def require_not_sent_in_earlier_case(work: UnitOfWork, case: Case, sent_on: date) -> None:
+async def require_payment_not_sent_in_earlier_case(work: UnitOfWork, case: Case, sent_on: date) -> None:
     """Raise PaymentSentInEarlierCase if a payment sent on `sent_on` must belong to an earlier case on the application.
 
     That is so if an earlier case made payments, and this case was decided only after that day.
@@ -49,19 +49,21 @@ async def require_not_sent_in_earlier_case(work: UnitOfWork, case: Case, sent_on
         raise PaymentSentInEarlierCase(number=paying[0].registered.number)
 
 
-async def load_newest_entitlement(work: UnitOfWork, case: Case, entitlement: Entitlement) -> tuple[Case, Entitlement]:
-    """Return the entitlement that finally replaced this one, with its case. If none did, return the arguments unchanged."""
+async def load_last_replacement_of_entitlement(
+    work: UnitOfWork, case: Case, entitlement: Entitlement
+) -> tuple[Case, Entitlement]:
+    """Return the newest benefit that replaced this one after a cancelled decision, with its case, or else this one."""
     while successor := entitlement.replaced_by:
         case = await load_case(work, successor)
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(successor))
     return case, entitlement
 
 
-async def list_other_entitlements_of_chain(
+async def list_replaced_and_replacing_entitlements(
     work: UnitOfWork, case: Case, entitlement: Entitlement
 ) -> list[tuple[Case, Entitlement]]:
     """Return the entitlements that this one replaced or was replaced by, with their cases. A stop must apply to them all."""
-    newest = await load_newest_entitlement(work, case, entitlement)
+    newest = await load_last_replacement_of_entitlement(work, case, entitlement)
     chain = [newest, *[found async for found in iter_earlier_entitlements(work, newest[0])]]
     return [found for found in chain if found[1] is not entitlement]
 
@@ -81,16 +83,19 @@ async def replace_earlier_entitlement(
     for stop in earlier.stops:
         with suppress(BenefitAlreadyStopped, BenefitEndsBeforeStopDate):
             entitlement.stop_benefit(stop.ground, stop.arose, work.actor.account, work.now, case.calendar.zone)
-    _carry_payment_details(work, case, entitlement, earlier_case, earlier)
-    await adjust_reservations(work, case.application, reserved, entitlement.reservations)
+    _copy_payment_details_to_new_entitlement(work, case, entitlement, earlier_case, earlier)
+    await adjust_money_reserved_in_budgets(work, case.application, reserved, entitlement.reservations)
     work.save_aggregate(earlier)
     work.save_aggregate(entitlement)
 
 
-def _carry_payment_details(
+def _copy_payment_details_to_new_entitlement(
     work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement
 ) -> None:
-    """Give the new entitlement the newest payment details of either case, and hold it if that account returned a payment."""
+    """Give a replacing benefit the newest payment details of both cases.
+
+    Hold its payments if the bank returned one from that account.
+    """
     changes = [
         *list_payment_details_changes(earlier_case, earlier)[-1:],
         *list_payment_details_changes(case, entitlement)[-1:],
@@ -114,10 +119,10 @@ def hold_payments_if_same_account(
 async def annul_and_reinstate_earlier_entitlement(
     work: UnitOfWork, entitlement: Entitlement, earlier: Entitlement
 ) -> None:
-    """Annul an entitlement, put the `earlier` one that it replaced back in force with its reservation, and save both."""
+    """Annul a granted benefit, restore the `earlier` benefit that it replaced along with its reserved money, and save both."""
     reserved = entitlement.reservations
     entitlement.annul_grant()
     earlier.reinstate(work.now)
-    await adjust_reservations(work, entitlement.application, reserved, earlier.reservations)
+    await adjust_money_reserved_in_budgets(work, entitlement.application, reserved, earlier.reservations)
     work.save_aggregate(entitlement)
     work.save_aggregate(earlier)

@@ -7,8 +7,8 @@ from uuid import UUID
 
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.erasures import forget_reasons_of_erased_recipients
-from services.commission.entitlement.payee import find_entitlement_hold_reason
+from services.commission.entitlement.erasures import forget_stop_reasons_of_erased_recipients
+from services.commission.entitlement.payee import find_reason_payment_cannot_be_sent
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -26,7 +26,7 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
     """
     reserved = entitlement.reservations
     yield
-    await adjust_reservations(work, entitlement.application, reserved, entitlement.reservations)
+    await adjust_money_reserved_in_budgets(work, entitlement.application, reserved, entitlement.reservations)
     if entitlement.share:
         await work.prepare_to_record_events(part_of(entitlement.application, entitlement.share.part))
     work.save_aggregate(entitlement)
@@ -40,10 +40,10 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
             await reapply_reasons_to_stop_benefit(work, case, successor)
 
 
-async def adjust_reservations(
+async def adjust_money_reserved_in_budgets(
     work: UnitOfWork, application: UUID, before: Mapping[str, Decimal], after: Mapping[str, Decimal]
 ) -> None:
-    """Change an application's budget reservations from `before` to `after`. Raises InsufficientBudget.
+    """Change the sums reserved for an application in yearly budgets from `before` to `after`. Raises InsufficientBudget.
 
     Both arguments map the stream id of a yearly budget to the sum reserved in it.
     """
@@ -56,7 +56,7 @@ async def adjust_reservations(
 
 async def tell_recipient_if_payment_is_held(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
     """Tell the recipient if money that is still to be paid cannot be sent to them."""
-    if find_entitlement_hold_reason(case, entitlement):
+    if find_reason_payment_cannot_be_sent(case, entitlement):
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.tell_recipient_of_hold(work.now)
 
@@ -78,7 +78,7 @@ async def save_reasons_to_stop_benefits(work: UnitOfWork, recipient: BenefitReci
     work.save_aggregate(recipient)
 
 
-async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, BenefitRecipient]:
+async def load_benefit_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, BenefitRecipient]:
     """Return the service provider's benefit recipients, keyed by pseudonymous person id.
 
     Unknown people get a new, unsaved recipient.
@@ -89,7 +89,7 @@ async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str])
         mark: await work.find_aggregate(BenefitRecipient, stream) or BenefitRecipient(provider, mark)
         for mark, stream in streams.items()
     }
-    await forget_reasons_of_erased_recipients(work, list(recipients.values()))
+    await forget_stop_reasons_of_erased_recipients(work, list(recipients.values()))
     return recipients
 
 
@@ -109,7 +109,7 @@ async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlem
     A reason that was ignored because the sum had been paid may now stop the benefit.
     """
     if (mark := get_payee_pseudonym(case, entitlement)) and not entitlement.gives.every:
-        recipient = (await load_recipients(work, case.registered.provider, [mark]))[mark]
+        recipient = (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark]
         recipient.record_missed_payment(entitlement.key)
         work.save_aggregate(recipient)
         await apply_reasons_to_stop_benefit(work, case, entitlement, recipient.circumstances)

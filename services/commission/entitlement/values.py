@@ -81,7 +81,7 @@ class PaymentStop(NamedTuple):
     arose: date
 
 
-BLANK_STOP = PaymentStop(date.min, "", date.min)
+BLANK_PAYMENT_STOP = PaymentStop(date.min, "", date.min)
 BLANK_BENEFIT = Giving(what="", count="", sum="0.00", payments=0, first=date.min, total="0.00")
 """What remains of a benefit after its recipient's data was erased."""
 

@@ -15,11 +15,17 @@ from services.commission.entitlement.api import EntitlementId, OfficialOrAuditor
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.order import handlers, schemas
 from services.commission.order.commands import ReportOutcomes
-from services.commission.order.contracts import load_contract_order
+from services.commission.order.contracts import load_payment_order_for_contract
 from services.commission.order.domain import PaymentOutcomes
-from services.commission.order.lines import OrderLine, OrderLoader, PaymentOrder, find_lines_sent_back, load_outcomes
-from services.commission.order.pay_lists import load_pay_list_order
-from services.commission.order.recipient_lists import load_recipient_list_order
+from services.commission.order.lines import (
+    OrderLine,
+    OrderLoader,
+    PaymentOrder,
+    find_lines_with_returned_payment,
+    load_reported_payment_outcomes,
+)
+from services.commission.order.pay_lists import load_payment_order_for_pay_list
+from services.commission.order.recipient_lists import load_payment_order_for_recipient_list
 from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
 from shared.contracts.disclosures import DisclosedPerson
 from shared.contracts.payment_orders import ORDERS_PATH
@@ -36,7 +42,7 @@ from shared.web.command_request import (
     log_data_access,
 )
 
-COUNT_OUTCOMES_SQL = """select outcome, count(*) from (
+COUNT_ORDER_LINES_BY_OUTCOME_SQL = """select outcome, count(*) from (
     select distinct on (stream) data::json ->> 'outcome' as outcome from events
     where type = 'payment-outcomes.reported' and data::json ->> 'order' = $1 order by stream, version desc
   ) latest group by 1"""
@@ -45,19 +51,21 @@ PayerCaller = Annotated[Caller, Depends(allow_roles(Role.PAYER))]
 PayerCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.PAYER)]
 
 
-async def select_contract(application: UUID) -> OrderLoader:
-    return partial(load_contract_order, application)
+async def get_order_loader_for_contract(application: UUID) -> OrderLoader:
+    return partial(load_payment_order_for_contract, application)
 
 
-async def select_pay_list(provider: Annotated[str, Path(pattern=r"^[\w-]+$")], number: int) -> OrderLoader:
-    return partial(load_pay_list_order, provider, number)
+async def get_order_loader_for_pay_list(
+    provider: Annotated[str, Path(pattern=r"^[\w-]+$")], number: int
+) -> OrderLoader:
+    return partial(load_payment_order_for_pay_list, provider, number)
 
 
-async def select_recipient_list(application: UUID) -> OrderLoader:
-    return partial(load_recipient_list_order, application)
+async def get_order_loader_for_recipient_list(application: UUID) -> OrderLoader:
+    return partial(load_payment_order_for_recipient_list, application)
 
 
-def build_order_router(path: str, kind: str, select_order: Callable[..., Awaitable[OrderLoader]]) -> APIRouter:
+def build_payment_order_router(path: str, kind: str, select_order: Callable[..., Awaitable[OrderLoader]]) -> APIRouter:
     """Build the routes that read a payment order, report its outcomes and list its outcomes, for one kind of order.
 
     `select_order` is a FastAPI dependency that turns the parameters in `path` into a function that loads the order.
@@ -72,7 +80,7 @@ def build_order_router(path: str, kind: str, select_order: Callable[..., Awaitab
         cursor: Cursor = None,
         limit: PageSize = 100,
     ) -> Page[schemas.OrderLineResponse]:
-        return await _build_order_page(request, caller, load, cursor, limit)
+        return await _build_payment_order_page(request, caller, load, cursor, limit)
 
     @router.post("/outcomes", status_code=201, summary=f"Report which payments of {kind} were paid or returned")
     async def report_outcomes(
@@ -88,19 +96,22 @@ def build_order_router(path: str, kind: str, select_order: Callable[..., Awaitab
         cursor: Cursor = None,
         limit: PageSize = 50,
     ) -> schemas.OrderOutcomesResponse:
-        return await _build_outcomes_page(request, caller, load, cursor, limit)
+        return await _build_page_of_payment_outcomes(request, caller, load, cursor, limit)
 
     return router
 
 
-async def _build_order_page(
+async def _build_payment_order_page(
     request: Request, caller: Caller, load_order: OrderLoader, cursor: str | None, limit: int
 ) -> Page[schemas.OrderLineResponse]:
     """Return a page of the payment order's lines that the calling agency may see, and record whose data it was given."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    order = await load_order(work, handlers.get_agency(caller).procedures)
-    lines, next_cursor = await _load_page(order, cursor, limit)
-    outcomes, sent_back = await load_outcomes(work, lines), await find_lines_sent_back(order, lines)
+    order = await load_order(work, handlers.get_calling_payer_agency(caller).procedures)
+    lines, next_cursor = await _load_page_of_order_lines(order, cursor, limit)
+    outcomes, sent_back = (
+        await load_reported_payment_outcomes(work, lines),
+        await find_lines_with_returned_payment(order, lines),
+    )
     payees = [
         DisclosedPerson(application=line.case.application, person=line.payee.person)
         for line in lines
@@ -115,15 +126,21 @@ async def _build_order_page(
     return Page(items=items, next=next_cursor)
 
 
-async def _build_outcomes_page(
+async def _build_page_of_payment_outcomes(
     request: Request, caller: Caller, load_order: OrderLoader, cursor: str | None, limit: int
 ) -> schemas.OrderOutcomesResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, None)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(order.provider))
-    lines, next_cursor = await _load_page(order, cursor, limit)
-    outcomes, sent_back = await load_outcomes(work, lines), await find_lines_sent_back(order, lines)
-    counts = {row["outcome"]: row["count"] for row in await work.store.pool.fetch(COUNT_OUTCOMES_SQL, order.path)}
+    lines, next_cursor = await _load_page_of_order_lines(order, cursor, limit)
+    outcomes, sent_back = (
+        await load_reported_payment_outcomes(work, lines),
+        await find_lines_with_returned_payment(order, lines),
+    )
+    counts = {
+        row["outcome"]: row["count"]
+        for row in await work.store.pool.fetch(COUNT_ORDER_LINES_BY_OUTCOME_SQL, order.path)
+    }
     await log_data_access(request, caller, {line.case.application for line in lines})
     return schemas.OrderOutcomesResponse(
         items=[
@@ -138,7 +155,9 @@ async def _build_outcomes_page(
     )
 
 
-async def _load_page(order: PaymentOrder, cursor: str | None, limit: int) -> tuple[list[OrderLine], str | None]:
+async def _load_page_of_order_lines(
+    order: PaymentOrder, cursor: str | None, limit: int
+) -> tuple[list[OrderLine], str | None]:
     """Return one page of a payment order's lines, and the next page's cursor. A cursor holds the last line number read."""
     start = bisect_right(order.line_numbers, decode_cursor(cursor, tuple[int])[0]) if cursor else 0
     numbers = order.line_numbers[start : start + limit]
@@ -159,12 +178,12 @@ async def list_entitlement_outcomes(
     if (reported := await work.find_aggregate(PaymentOutcomes, PaymentOutcomes.create_id(entitlement))) is None:
         return []
     await log_data_access(request, caller, [case.application])
-    return schemas.build_outcome_responses(reported.outcomes)
+    return schemas.build_payment_outcome_responses(reported.outcomes)
 
 
 ROUTERS = (
     entitlement_router,
-    build_order_router("/contracts/{application}", "a contract in force", select_contract),
-    build_order_router("/pay-lists/{provider}/{number}", "a pay list", select_pay_list),
-    build_order_router("/lists/{application}", "a paid list of people", select_recipient_list),
+    build_payment_order_router("/contracts/{application}", "a contract in force", get_order_loader_for_contract),
+    build_payment_order_router("/pay-lists/{provider}/{number}", "a pay list", get_order_loader_for_pay_list),
+    build_payment_order_router("/lists/{application}", "a paid list of people", get_order_loader_for_recipient_list),
 )

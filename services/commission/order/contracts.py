@@ -18,7 +18,7 @@ from shared.refusal import NotFound
 
 
 @dataclass(frozen=True, slots=True)
-class ContractLines:
+class ContractOrderLineSource:
     line: OrderLine
 
     async def load_lines(self, numbers: Sequence[int]) -> list[OrderLine]:
@@ -28,7 +28,9 @@ class ContractLines:
         return {}
 
 
-async def load_contract_order(application: UUID, work: UnitOfWork, procedures: Collection[str] | None) -> PaymentOrder:
+async def load_payment_order_for_contract(
+    application: UUID, work: UnitOfWork, procedures: Collection[str] | None
+) -> PaymentOrder:
     """Return the payment order for the sum in an application's signed contract. Raises NotFound."""
     contract = await work.load_aggregate(GrantContract, contract_stream_id(application))
     case = await load_case(work, application)
@@ -42,5 +44,5 @@ async def load_contract_order(application: UUID, work: UnitOfWork, procedures: C
     line = OrderLine(1, case, application, payee, contract.terms.amount)
     signed_at = max(contract.signed_at.values())
     return PaymentOrder(
-        build_contract_order_path(application), case.registered.provider, signed_at, [1], ContractLines(line)
+        build_contract_order_path(application), case.registered.provider, signed_at, [1], ContractOrderLineSource(line)
     )

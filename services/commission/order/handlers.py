@@ -16,7 +16,13 @@ from services.commission.entitlement.updates import get_payee_pseudonym
 from services.commission.order import refusals
 from services.commission.order.commands import LineOutcome, ReportOutcomes
 from services.commission.order.domain import PaymentOutcomes
-from services.commission.order.lines import BenefitPaymentReference, OrderLine, OrderLoader, PaymentOrder, load_outcomes
+from services.commission.order.lines import (
+    BenefitPaymentReference,
+    OrderLine,
+    OrderLoader,
+    PaymentOrder,
+    load_reported_payment_outcomes,
+)
 from shared.contracts.disclosures import DisclosedPerson, PaymentOrderRead
 from shared.contracts.payment_orders import ContractPaymentReturned, PaymentConfirmed, ShareConfirmed
 from shared.contracts.people import part_of
@@ -28,10 +34,10 @@ from shared.refusal import Refused, raise_combined_request_errors
 from shared.web.agency_readings import record_names_disclosed_event
 from shared.web.commands import ActorContext
 
-MAX_LISTED_REFUSALS = 20
+MAX_LINE_ERRORS_IN_RESPONSE = 20
 
 
-class ReportedLine(NamedTuple):
+class ReportedOrderLine(NamedTuple):
     """A treasury's report on one line of a payment order, with that line, its earlier reports and the benefit that it
     paid.
 
@@ -44,8 +50,8 @@ class ReportedLine(NamedTuple):
     benefit: BenefitPaymentReference | None
 
 
-def get_agency(caller: Caller) -> AgencyIdentity:
-    """Return the agency of a caller with the role `payer`, which no account can have."""
+def get_calling_payer_agency(caller: Caller) -> AgencyIdentity:
+    """Return the outside agency, such as a treasury, that makes this request. Only agencies can have the role `payer`."""
     assert caller.agency
     return caller.agency
 
@@ -57,7 +63,7 @@ async def record_payment_order_read(
 
     The people can then see who received their data, and the agency is told if their data is later erased.
     """
-    agency = get_agency(caller)
+    agency = get_calling_payer_agency(caller)
     read = PaymentOrderRead(
         happened_at=work.now,
         account=caller.account,
@@ -78,29 +84,29 @@ async def report_outcomes(
 
     Raises NotFound, or the combined errors of the refused lines.
     """
-    order = await load_order(work, get_agency(acting.caller).procedures)
+    order = await load_order(work, get_calling_payer_agency(acting.caller).procedures)
     acting.set_actor_role(work, Role.PAYER, provider=order.provider)
     places = _map_line_numbers_to_request_indexes(order, command.lines)
     lines = await order.source.load_lines(list(places))
-    outcomes, benefits = await load_outcomes(work, lines), await order.source.load_benefits(lines)
+    outcomes, benefits = await load_reported_payment_outcomes(work, lines), await order.source.load_benefits(lines)
     returned = [line for line in lines if command.lines[places[line.line]].outcome == "returned"]
-    await _prefetch_recipients(work, order, returned, benefits)
+    await _prefetch_stop_reasons_of_payees(work, order, returned, benefits)
     refused: list[Refused] = []
     for line in lines:
         await asyncio.sleep(0)  # yield to other tasks
         place = places[line.line]
-        reported = ReportedLine(command.lines[place], line, outcomes[line.line], benefits.get(line.line))
+        reported = ReportedOrderLine(command.lines[place], line, outcomes[line.line], benefits.get(line.line))
         try:
-            await _record_line(work, acting, order, reported)
+            await _record_order_line_outcome(work, acting, order, reported)
         except (refusals.OutcomeDateInFuture, refusals.OutcomeDateTooEarly) as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/on"))
         except (refusals.PaymentAlreadyReturned, refusals.ReturnedPaymentWasRepaid) as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/outcome"))
-    raise_combined_request_errors(refused[:MAX_LISTED_REFUSALS])
+    raise_combined_request_errors(refused[:MAX_LINE_ERRORS_IN_RESPONSE])
     return order.path
 
 
-async def _prefetch_recipients(
+async def _prefetch_stop_reasons_of_payees(
     work: UnitOfWork, order: PaymentOrder, lines: Sequence[OrderLine], benefits: Mapping[int, BenefitPaymentReference]
 ) -> None:
     """Load these payees' reasons to stop benefits in one query, because each returned payment is checked against them."""
@@ -117,11 +123,13 @@ def _map_line_numbers_to_request_indexes(order: PaymentOrder, reports: Sequence[
             refused.append(refusals.UnknownOrderLine(line=report.line).attach_to_field(f"/lines/{place}/line"))
         elif reports[places.setdefault(report.line, place)].outcome != report.outcome:
             refused.append(refusals.OrderLineReportedTwice(line=report.line).attach_to_field(f"/lines/{place}/line"))
-    raise_combined_request_errors(refused[:MAX_LISTED_REFUSALS])
+    raise_combined_request_errors(refused[:MAX_LINE_ERRORS_IN_RESPONSE])
     return places
 
 
-async def _record_line(work: UnitOfWork, acting: ActorContext, order: PaymentOrder, reported: ReportedLine) -> None:
+async def _record_order_line_outcome(
+    work: UnitOfWork, acting: ActorContext, order: PaymentOrder, reported: ReportedOrderLine
+) -> None:
     """Record that one line of a payment order was paid or returned, unless that is already recorded.
 
     If the payee's data was erased, the outcome is stored without its reference and reason. It is not refused, because
@@ -136,12 +144,12 @@ async def _record_line(work: UnitOfWork, acting: ActorContext, order: PaymentOrd
         return
     if benefit and report.outcome == "paid" and benefit.was_returned_by_bank(line):
         raise refusals.PaymentAlreadyReturned(line=line.line)
-    outcomes.record_outcome(order.path, report, get_agency(acting.caller).title, work.now)
+    outcomes.record_outcome(order.path, report, get_calling_payer_agency(acting.caller).title, work.now)
     work.save_aggregate(outcomes)
     if is_erased:
         return
     if report.outcome == "paid":
-        _publish_payment_confirmation(work, order, reported)
+        _emit_payment_confirmed_event(work, order, reported)
     elif benefit:
         await _record_returned_benefit_payment(work, acting, line, benefit, report.reason or "")
     else:
@@ -165,7 +173,7 @@ def _require_plausible_outcome_date(
         raise refusals.OutcomeDateTooEarly(line=line.line, earliest=earliest)
 
 
-def _publish_payment_confirmation(work: UnitOfWork, order: PaymentOrder, reported: ReportedLine) -> None:
+def _emit_payment_confirmed_event(work: UnitOfWork, order: PaymentOrder, reported: ReportedOrderLine) -> None:
     report, line, _, benefit = reported
     fields = {"happened_at": work.now, "order": order.path, "line": line.line, "on": report.on, "sum": line.sum}
     if benefit and (share := benefit.entitlement.share):

@@ -50,7 +50,7 @@ class BenefitPaymentReference(NamedTuple):
         )
 
 
-class LineSource(Protocol):
+class PaymentOrderLineSource(Protocol):
     """Loads the lines of one payment order from the contract or list that the order is built from."""
 
     async def load_lines(self, numbers: Sequence[int]) -> list[OrderLine]:
@@ -68,7 +68,7 @@ class PaymentOrder:
     provider: str
     issued_at: datetime
     line_numbers: Sequence[int]
-    source: LineSource
+    source: PaymentOrderLineSource
 
 
 OrderLoader = Callable[[UnitOfWork, Collection[str] | None], Awaitable[PaymentOrder]]
@@ -78,7 +78,7 @@ It raises NotFound if the order has no such line.
 """
 
 
-async def load_outcomes(work: UnitOfWork, lines: Sequence[OrderLine]) -> dict[int, PaymentOutcomes]:
+async def load_reported_payment_outcomes(work: UnitOfWork, lines: Sequence[OrderLine]) -> dict[int, PaymentOutcomes]:
     """Return the treasury's reports on the grant or benefit that each line pays, by line number."""
     await work.prefetch_events((), [PaymentOutcomes.create_id(line.key) for line in lines])
     return {
@@ -88,7 +88,7 @@ async def load_outcomes(work: UnitOfWork, lines: Sequence[OrderLine]) -> dict[in
     }
 
 
-async def find_lines_sent_back(order: PaymentOrder, lines: Sequence[OrderLine]) -> set[int]:
+async def find_lines_with_returned_payment(order: PaymentOrder, lines: Sequence[OrderLine]) -> set[int]:
     """Return the numbers of the lines whose payment was returned wholly or in part, as recorded by a treasury or an
     executor.
     """

@@ -21,7 +21,7 @@ APPLICATIONS_OF_PROCEDURES_SQL = (
     "select subject from events where subject = any($1::text[]) and type = 'ApplicationRegistered'"
     " and data::json ->> 'procedure' = any($2::text[])"
 )
-PAYMENTS_ON_LIST_SQL = """select stream, count(*) filter (where type = 'entitlement.paid') as ordinal,
+PAYMENTS_ON_PAY_LIST_SQL = """select stream, count(*) filter (where type = 'entitlement.paid') as ordinal,
     min((data::json #>> '{share,part}')::int) filter (where version = 1) as part
   from events where stream = any($1::text[])
     and (tx, position) < (select tx, position from events where stream = $2 and version = 1) group by 1"""
@@ -29,18 +29,18 @@ PAYMENTS_ON_LIST_SQL = """select stream, count(*) filter (where type = 'entitlem
 
 
 @dataclass(frozen=True, slots=True)
-class PayListLines:
+class PayListOrderLineSource:
     work: UnitOfWork
     pay_list: IssuedPayList
 
     async def load_lines(self, numbers: Sequence[int]) -> list[OrderLine]:
         stored = {number: self.pay_list.lines[number - 1] for number in numbers}
         await self.work.prefetch_events({str(line.application) for line in stored.values()})
-        return [await self._build_line(number, line) for number, line in stored.items()]
+        return [await self._build_payment_order_line(number, line) for number, line in stored.items()]
 
     async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, BenefitPaymentReference]:
         streams = [Entitlement.create_id(line.key) for line in lines]
-        found = await self.work.store.pool.fetch(PAYMENTS_ON_LIST_SQL, streams, self.pay_list.id)
+        found = await self.work.store.pool.fetch(PAYMENTS_ON_PAY_LIST_SQL, streams, self.pay_list.id)
         ordinals, parts = ({row["stream"]: row[name] for row in found} for name in ("ordinal", "part"))
         # A listed person's batch is read before their entitlement, so that any change in between is a conflict.
         for line, stream in zip(lines, streams, strict=True):
@@ -52,7 +52,7 @@ class PayListLines:
             for line, (_, entitlement) in zip(lines, loaded, strict=True)
         }
 
-    async def _build_line(self, number: int, line: PayListLine) -> OrderLine:
+    async def _build_payment_order_line(self, number: int, line: PayListLine) -> OrderLine:
         await asyncio.sleep(0)  # yield to other tasks: loading a thousand cases takes seconds
         case, person = await load_case(self.work, line.application), line.number.person
         iin, name, address = map(get_personal_text_or_empty, (line.number, line.name, line.address))
@@ -61,7 +61,7 @@ class PayListLines:
         return OrderLine(number, case, key, payee, line.sum)
 
 
-async def load_pay_list_order(
+async def load_payment_order_for_pay_list(
     provider: str, number: int, work: UnitOfWork, procedures: Collection[str] | None
 ) -> PaymentOrder:
     """Return the payment order for a pay list, with only the lines of these `procedures` (None means all)."""
@@ -75,4 +75,4 @@ async def load_pay_list_order(
         raise NotFound
     drawn_at = (await load_pay_list_register(work, provider)).lists[number - 1].at
     path = build_pay_list_order_path(provider, number)
-    return PaymentOrder(path, provider, drawn_at, numbers, PayListLines(work, pay_list))
+    return PaymentOrder(path, provider, drawn_at, numbers, PayListOrderLineSource(work, pay_list))

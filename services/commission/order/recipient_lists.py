@@ -25,12 +25,12 @@ from shared.refusal import NotFound
 
 COUNT_PAYABLE_PEOPLE_SQL = """select jsonb_array_length((data::jsonb -> 'granted') - $2::text[]) as people from events
   where subject = any($1::text[]) and type = 'PeopleGranted' order by (data::json ->> 'part')::int"""
-MAX_CACHED_LISTS = 16
+MAX_CACHED_RECIPIENT_LISTS = 16
 _last_lines_by_list: dict[UUID, list[int]] = {}  # a paid list never changes
 
 
 @dataclass(frozen=True, slots=True)
-class RecipientListLines:
+class RecipientListOrderLineSource:
     """Loads payment order lines from a list of recipients, reading only the batches of people that hold the wanted
     lines.
 
@@ -49,8 +49,8 @@ class RecipientListLines:
             await asyncio.sleep(0)  # yield to other tasks
             people = [p for p in await load_payable_people(self.work, self.case, part) if not self.payment.is_held(p)]
             for number, person in enumerate(people, self.last_lines[part - 1] - len(people) + 1):
-                self.entries[number] = self._build_entry(part, person)
-        return [self._build_line(number, self.entries[number]) for number in numbers]
+                self.entries[number] = self._build_recipient_list_entry(part, person)
+        return [self._build_payment_order_line(number, self.entries[number]) for number in numbers]
 
     async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, BenefitPaymentReference]:
         await self.work.prefetch_events((), [Entitlement.create_id(line.key) for line in lines])
@@ -61,17 +61,17 @@ class RecipientListLines:
             benefits[line.line] = BenefitPaymentReference(share, 0)
         return benefits
 
-    def _build_entry(self, part: int, person: ListedPerson) -> RecipientListPersonEntry:
+    def _build_recipient_list_entry(self, part: int, person: ListedPerson) -> RecipientListPersonEntry:
         is_cash = self.payment.unbanked == "cash"
         return RecipientListPersonEntry(part=part, of=person, paid_at=self.payment.paid_at, cash=is_cash)
 
-    def _build_line(self, number: int, entry: RecipientListPersonEntry) -> OrderLine:
+    def _build_payment_order_line(self, number: int, entry: RecipientListPersonEntry) -> OrderLine:
         iin, name, address = map(get_personal_text_or_empty, (entry.of.number, entry.of.name, entry.of.address))
         payee = Payee(entry.of.person, iin, name, entry.payment_details, address)
         return OrderLine(number, self.case, make_entitlement_key(self.case.application, entry), payee, self.each)
 
 
-async def load_recipient_list_order(
+async def load_payment_order_for_recipient_list(
     application: UUID, work: UnitOfWork, procedures: Collection[str] | None
 ) -> PaymentOrder:
     """Return the payment order for a paid list of recipients. Raises NotFound.
@@ -87,7 +87,7 @@ async def load_recipient_list_order(
     if procedures is not None and case.registered.procedure not in procedures:
         raise NotFound
     last_lines = await _find_last_line_number_of_each_batch(work, case, payment)
-    source = RecipientListLines(work, case, payment, determined.gives.sum, last_lines)
+    source = RecipientListOrderLineSource(work, case, payment, determined.gives.sum, last_lines)
     return PaymentOrder(order.path, case.registered.provider, payment.paid_at, range(1, last_lines[-1] + 1), source)
 
 
@@ -106,7 +106,7 @@ async def _find_last_line_number_of_each_batch(
     rows = await work.store.pool.fetch(COUNT_PAYABLE_PEOPLE_SQL, subjects, [*map(str, payment.withheld)])
     held = Counter((await find_unbanked_people(work, case)).values() if payment.held_parts else ())
     last_lines = list(accumulate(row["people"] - held[part] for part, row in enumerate(rows, 1)))
-    if len(_last_lines_by_list) >= MAX_CACHED_LISTS:
+    if len(_last_lines_by_list) >= MAX_CACHED_RECIPIENT_LISTS:
         _last_lines_by_list.clear()
     _last_lines_by_list[case.application] = last_lines
     return last_lines

@@ -4,7 +4,7 @@ from shared.refusal import Refused
 
 
 class UnknownOrderLine(Refused):
-    """The payment order has no such line, or the line belongs to a procedure that the agency may not access."""
+    """A payment's outcome cannot be reported, because the payment order has no such line that this agency may access."""
 
     status = 422
     field = "/lines"
@@ -12,7 +12,7 @@ class UnknownOrderLine(Refused):
 
 
 class OrderLineReportedTwice(Refused):
-    """One report gives two different outcomes for the same line."""
+    """A treasury's report is refused, because it gives two different outcomes for one line of the payment order."""
 
     status = 422
     field = "/lines"
@@ -20,7 +20,7 @@ class OrderLineReportedTwice(Refused):
 
 
 class OutcomeDateInFuture(Refused):
-    """The date that a treasury reported for a payment or its return is in the future."""
+    """A treasury's report is refused, because it dates a payment or its return in the future."""
 
     status = 422
     field = "/lines"
@@ -28,7 +28,7 @@ class OutcomeDateInFuture(Refused):
 
 
 class OutcomeDateTooEarly(Refused):
-    """The date that a treasury reported is before the payment order was issued, or before the line's previous report."""
+    """A treasury's report is refused, because its date precedes the payment order or the previous report on the same line."""
 
     status = 422
     field = "/lines"

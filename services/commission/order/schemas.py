@@ -93,10 +93,10 @@ def build_line_outcomes_response(
         number=line.case.registered.number,
         name=None if is_erased else line.payee.name,
         sum=None if is_erased else line.sum,
-        outcomes=build_outcome_responses(outcomes.list_outcomes(order)),
+        outcomes=build_payment_outcome_responses(outcomes.list_outcomes(order)),
         sent_back=line.line in sent_back,
     )
 
 
-def build_outcome_responses(outcomes: Sequence[RecordedOutcome]) -> list[ReportedOutcomeResponse]:
+def build_payment_outcome_responses(outcomes: Sequence[RecordedOutcome]) -> list[ReportedOutcomeResponse]:
     return [ReportedOutcomeResponse(**recorded._asdict()) for recorded in outcomes]

@@ -6,7 +6,7 @@ from fastapi import APIRouter, Depends, Query, Request
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.entitlement.payer import load_payer
-from services.commission.oversight.schemas import PaymentReviewResponse, build_payment_review
+from services.commission.oversight.schemas import PaymentReviewResponse, build_review_of_suspicious_payments
 from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -14,7 +14,7 @@ from shared.web.command_request import begin_unit_of_work_for_reading, log_data_
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 
-REVIEW_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
+PAYMENT_REVIEW_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["payments"])
 HeadOrAuditorCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.PAYMENT_REVIEW]))]
@@ -23,7 +23,7 @@ HeadOrAuditorCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CAS
 @router.get(
     "/payments/{provider}/review",
     summary="Changed accounts, months that were paid repeatedly, and accounts shared by several recipients",
-    dependencies=[Depends(REVIEW_CONCURRENCY_LIMIT)],
+    dependencies=[Depends(PAYMENT_REVIEW_CONCURRENCY_LIMIT)],
 )
 async def review_payments(
     provider: str,
@@ -35,6 +35,6 @@ async def review_payments(
     require_may_read_case_part(caller, CasePart.PAYMENT_REVIEW, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
-    review = await build_payment_review(work, request.app.state.secret, payer.code, page, language)
+    review = await build_review_of_suspicious_payments(work, request.app.state.secret, payer.code, page, language)
     await log_data_access(request, caller, review.list_applications())
     return review

@@ -15,9 +15,9 @@ from asyncpg import Record
 from shared.identity.digests import compute_keyed_digest
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-LIST_SEARCH_PERIOD = timedelta(days=730)
+MAX_AGE_OF_REVIEWED_RECIPIENT_LISTS = timedelta(days=730)
 """Older lists of people are not searched for shared accounts, because each can have 200,000 lines."""
-BATCHES_PER_QUERY = 20
+RECIPIENT_BATCHES_PER_QUERY = 20
 BELONGS_TO_PROVIDER_SQL = """(select data::jsonb ->> 'provider' from events
     where subject = application and type = 'ApplicationRegistered' limit 1) = $1"""
 """The SQL condition that `application` belongs to the provider `$1`.
@@ -42,9 +42,9 @@ REPEATED_PAYMENTS_SQL = f"""select application::uuid, key::uuid
   join events paid on paid.stream = found.stream and paid.version > returned and paid.type = 'entitlement.paid'
   {JOIN_ENTITLEMENT_SQL} where {BELONGS_TO_PROVIDER_SQL}
   group by application, key order by max(paid.at) desc, key limit $2 offset $3"""
-ACCOUNT_COLUMNS_SQL = """application::uuid, (account ->> 'person')::uuid as person,
+BANK_ACCOUNT_COLUMNS_SQL = """application::uuid, (account ->> 'person')::uuid as person,
   account ->> 'sealed' as account, name ->> 'sealed' as name"""
-ENTERED_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
+ENTERED_BANK_ACCOUNTS_SQL = f"""select {BANK_ACCOUNT_COLUMNS_SQL} from (
     select subject as application, data::jsonb #> '{{payment,iban}}' as account, null::jsonb as name from events
     where type in ('PaymentDetailsChanged', 'ApplicantDetailsGiven')
       and (type = 'PaymentDetailsChanged' or data::jsonb ->> 'corrected_by' is null)
@@ -55,14 +55,14 @@ ENTERED_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
 RECENT_RECIPIENT_BATCHES_SQL = f"""select application || ':' || generate_series(1, (data::jsonb ->> 'parts')::int) as subject
   from (select subject as application, data from events where type = 'PeopleProposed') lists
   where (data::jsonb ->> 'happened_at')::timestamptz > $2 and {BELONGS_TO_PROVIDER_SQL}"""
-RECIPIENT_LIST_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
+BANK_ACCOUNTS_ON_RECIPIENT_LISTS_SQL = f"""select {BANK_ACCOUNT_COLUMNS_SQL} from (
     select split_part(subject, ':', 1) as application, person -> 'account' as account, person -> 'name' as name
     from events, jsonb_array_elements(data::jsonb -> 'people') person
     where subject = any($1::text[]) and type = 'PeopleListed'
   ) accounts where account ? 'sealed'"""
 
 
-class AccountHolder(NamedTuple):
+class BankAccountHolder(NamedTuple):
     """A person for whom a bank account was entered.
 
     `account` and `name` are encrypted. `name` is None if the person is the applicant of `application`.
@@ -74,24 +74,28 @@ class AccountHolder(NamedTuple):
     name: str | None
 
 
-async def query_recipients(work: UnitOfWork, sql: str, provider: str, limit: int, skip: int) -> list[tuple[UUID, UUID]]:
-    """Run `CHANGED_PAYMENT_DETAILS_SQL` or `REPEATED_PAYMENTS_SQL`, and return one page of its findings.
+async def query_recipients_with_suspicious_payments(
+    work: UnitOfWork, sql: str, provider: str, limit: int, skip: int
+) -> list[tuple[UUID, UUID]]:
+    """Return one page of the recipients whose payment details changed, or who were paid twice, depending on the given SQL.
 
     Each finding is an application id with an entitlement key. The newest comes first.
     """
     return [(row["application"], row["key"]) for row in await work.store.pool.fetch(sql, provider, limit, skip)]
 
 
-async def find_shared_accounts(work: UnitOfWork, secret: bytes, provider: str) -> list[list[AccountHolder]]:
+async def find_bank_accounts_shared_by_people(
+    work: UnitOfWork, secret: bytes, provider: str
+) -> list[list[BankAccountHolder]]:
     """Return a group of people for each bank account that was entered for more than one person, largest group first.
 
     Accounts that were later replaced count too, because a thief may restore the true account after a payment. Accounts
     are compared by keyed digest, so that only a few are held decrypted at any time.
     """
-    holders: dict[str, dict[UUID, AccountHolder]] = {}
-    async for rows in _iter_encrypted_accounts(work, provider):
+    holders: dict[str, dict[UUID, BankAccountHolder]] = {}
+    async for rows in _iter_encrypted_bank_accounts(work, provider):
         keys = await work.vault.load_keys(row["person"] for row in rows)
-        for holder in (AccountHolder(*row) for row in rows):
+        for holder in (BankAccountHolder(*row) for row in rows):
             if iban := keys.open(holder.person, holder.account):
                 holders.setdefault(compute_keyed_digest(secret, "account", iban), {})[holder.person] = holder
         await asyncio.sleep(0)
@@ -99,12 +103,16 @@ async def find_shared_accounts(work: UnitOfWork, secret: bytes, provider: str) -
     return [list(holders[digest].values()) for _, digest in groups]
 
 
-async def _iter_encrypted_accounts(work: UnitOfWork, provider: str) -> AsyncIterator[Sequence[Record]]:
+async def _iter_encrypted_bank_accounts(work: UnitOfWork, provider: str) -> AsyncIterator[Sequence[Record]]:
     pool = work.store.pool
-    yield await pool.fetch(ENTERED_ACCOUNTS_SQL, provider)
+    yield await pool.fetch(ENTERED_BANK_ACCOUNTS_SQL, provider)
     batches = [
         row["subject"]
-        for row in await pool.fetch(RECENT_RECIPIENT_BATCHES_SQL, provider, work.now - LIST_SEARCH_PERIOD)
+        for row in await pool.fetch(
+            RECENT_RECIPIENT_BATCHES_SQL, provider, work.now - MAX_AGE_OF_REVIEWED_RECIPIENT_LISTS
+        )
     ]
-    for start in range(0, len(batches), BATCHES_PER_QUERY):
-        yield await pool.fetch(RECIPIENT_LIST_ACCOUNTS_SQL, batches[start : start + BATCHES_PER_QUERY])
+    for start in range(0, len(batches), RECIPIENT_BATCHES_PER_QUERY):
+        yield await pool.fetch(
+            BANK_ACCOUNTS_ON_RECIPIENT_LISTS_SQL, batches[start : start + RECIPIENT_BATCHES_PER_QUERY]
+        )

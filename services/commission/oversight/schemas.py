@@ -17,8 +17,8 @@ from shared.case.payment_details import get_registered_payment_details
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
-FINDINGS_PER_PAGE = 25
-MAX_NAMED_ACCOUNT_HOLDERS = 20
+SUSPICIOUS_PAYMENTS_PER_PAGE = 25
+MAX_PEOPLE_NAMED_PER_SHARED_ACCOUNT = 20
 
 
 class ReviewedRecipient(BaseModel):
@@ -79,18 +79,22 @@ class PaymentReviewResponse(BaseModel):
         return {recipient.application for recipient in (*self.changed_accounts, *self.repeated_payments, *sharing)}
 
 
-async def build_payment_review(
+async def build_review_of_suspicious_payments(
     work: UnitOfWork, secret: bytes, provider: str, page: int, language: Language
 ) -> PaymentReviewResponse:
-    skip, size = (page - 1) * FINDINGS_PER_PAGE, FINDINGS_PER_PAGE
-    changed = await queries.query_recipients(work, queries.CHANGED_PAYMENT_DETAILS_SQL, provider, size + 1, skip)
-    repeated = await queries.query_recipients(work, queries.REPEATED_PAYMENTS_SQL, provider, size + 1, skip)
-    shared = (await queries.find_shared_accounts(work, secret, provider))[skip:]
-    repeats = [await _build_repeated_payment(work, *found, language) for found in repeated[:size]]
+    skip, size = (page - 1) * SUSPICIOUS_PAYMENTS_PER_PAGE, SUSPICIOUS_PAYMENTS_PER_PAGE
+    changed = await queries.query_recipients_with_suspicious_payments(
+        work, queries.CHANGED_PAYMENT_DETAILS_SQL, provider, size + 1, skip
+    )
+    repeated = await queries.query_recipients_with_suspicious_payments(
+        work, queries.REPEATED_PAYMENTS_SQL, provider, size + 1, skip
+    )
+    shared = (await queries.find_bank_accounts_shared_by_people(work, secret, provider))[skip:]
+    repeats = [await _build_repeated_payment_finding(work, *found, language) for found in repeated[:size]]
     return PaymentReviewResponse(
-        changed_accounts=[await _build_changed_account(work, *found, language) for found in changed[:size]],
+        changed_accounts=[await _build_changed_account_finding(work, *found, language) for found in changed[:size]],
         repeated_payments=[finding for finding in repeats if finding.payments],
-        shared_accounts=[await _build_shared_account(work, holders) for holders in shared[:size]],
+        shared_accounts=[await _build_shared_account_finding(work, holders) for holders in shared[:size]],
         page=page,
         more=any(len(findings) > size for findings in (changed, repeated, shared)),
     )
@@ -105,7 +109,7 @@ def _describe_recipient(case: Case, entitlement: Entitlement | None) -> Reviewed
     )
 
 
-async def _build_changed_account(
+async def _build_changed_account_finding(
     work: UnitOfWork, application: UUID, key: UUID, language: Language
 ) -> ChangedAccountFinding:
     case = await load_case(work, application)
@@ -128,7 +132,7 @@ async def _build_changed_account(
     return ChangedAccountFinding(**dict(_describe_recipient(case, entitlement)), changes=changes)
 
 
-async def _build_repeated_payment(
+async def _build_repeated_payment_finding(
     work: UnitOfWork, application: UUID, key: UUID, language: Language
 ) -> RepeatedPaymentFinding:
     case = await load_case(work, application)
@@ -147,8 +151,10 @@ async def _build_repeated_payment(
     return RepeatedPaymentFinding(**dict(_describe_recipient(case, entitlement)), payments=payments)
 
 
-async def _build_shared_account(work: UnitOfWork, holders: list[queries.AccountHolder]) -> SharedAccountFinding:
-    named, recipients = holders[:MAX_NAMED_ACCOUNT_HOLDERS], []
+async def _build_shared_account_finding(
+    work: UnitOfWork, holders: list[queries.BankAccountHolder]
+) -> SharedAccountFinding:
+    named, recipients = holders[:MAX_PEOPLE_NAMED_PER_SHARED_ACCOUNT], []
     keys = await work.vault.load_keys(holder.person for holder in named)
     for holder in named:
         recipient = _describe_recipient(await load_case(work, holder.application), None)

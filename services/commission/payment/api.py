@@ -101,7 +101,7 @@ async def list_entitlements(
         decode_cursor(cursor, tuple[CursorOffset])[0] if cursor else 0,
     )
     today = (await load_payer(work, provider)).today
-    keys = await projections.query_entitlement_keys(work.store, provider, today, part, limit + 1, skip)
+    keys = await projections.query_entitlement_keys_in_category(work.store, provider, today, part, limit + 1, skip)
     items = [
         build_entitlement_response(*entry, today, language, caller)
         for entry in await handlers.load_entitlements_with_cases(work, keys[:limit])
@@ -152,10 +152,10 @@ async def download_pay_list(
         IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number)
     )
     await log_data_access(request, caller, {line.application for line in pay_list.lines})
-    return build_bank_table_response(_yield_bank_table_lines(pay_list), language, f"pay-list-{number}.xlsx")
+    return build_bank_table_response(_iter_rows_for_bank_spreadsheet(pay_list), language, f"pay-list-{number}.xlsx")
 
 
-async def _yield_bank_table_lines(pay_list: IssuedPayList) -> AsyncIterator[list[BankTableLine]]:
+async def _iter_rows_for_bank_spreadsheet(pay_list: IssuedPayList) -> AsyncIterator[list[BankTableLine]]:
     """Yield the pay list's rows for the bank's spreadsheet. One batch is enough, because a pay list's length is limited."""
     yield [
         BankTableLine(

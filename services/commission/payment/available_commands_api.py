@@ -19,7 +19,7 @@ from services.commission.payment.confirmation_commands import (
     offer_confirm_and_reject_commands,
 )
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
-from services.commission.payment.handlers import find_cases_payable_to_returned_accounts
+from services.commission.payment.handlers import find_cases_whose_account_bounced_payment
 from services.commission.payment.schemas import build_payer_response
 from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
 from shared.web.available_commands import filter_available_commands
@@ -39,7 +39,7 @@ async def list_payment_commands(
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
-    returned_cases = await find_cases_payable_to_returned_accounts(work, provider, payer.today)
+    returned_cases = await find_cases_whose_account_bounced_payment(work, provider, payer.today)
     offers = offer_payer_commands(payer, await build_payer_response(work, payer, language), returned_cases, language)
     commands = await add_confirmation_commands(
         work, caller, provider, offers, lambda queued: queued.kind in ("pay-list", "lifting"), language

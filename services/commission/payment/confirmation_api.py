@@ -14,8 +14,8 @@ from services.commission.payment.commands import ConfirmRequest, RejectRequest
 from services.commission.payment.confirmation_schemas import (
     ConfirmationQueueResponse,
     ConfirmationResponse,
+    build_confirmation_list_item,
     build_confirmation_response,
-    build_list_item,
 )
 from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
 from shared.identity.tokens import Caller
@@ -29,11 +29,13 @@ from shared.web.command_request import (
 )
 from shared.web.language import RequestLanguage
 
-MAX_LISTED_REQUESTS = 200
+MAX_LISTED_CONFIRMATION_REQUESTS = 200
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["confirmations"])
 AccountReaderCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.BANK_ACCOUNTS]))]
-SecondOfficialRequest = Annotated[CommandRequest, command_request_for_roles(*confirming.CONFIRMING_ROLES)]
+SecondOfficialRequest = Annotated[
+    CommandRequest, command_request_for_roles(*confirming.ROLES_THAT_CONFIRM_QUEUED_COMMANDS)
+]
 
 
 @router.get("/payments/{provider}/confirmations", summary="The commands that wait for a second official")
@@ -43,9 +45,12 @@ async def list_confirmation_requests(
     require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     zone, queue = (await load_payer(work, provider)).zone, await load_confirmation_queue(work, provider)
-    ids = [*list(queue.waiting)[:MAX_LISTED_REQUESTS], *queue.rejected]
+    ids = [*list(queue.waiting)[:MAX_LISTED_CONFIRMATION_REQUESTS], *queue.rejected]
     await work.prefetch_events((), map(ConfirmationRequest.create_id, ids))
-    items = [await build_list_item(work, await load_confirmation_request(work, id), zone, language) for id in ids]
+    items = [
+        await build_confirmation_list_item(work, await load_confirmation_request(work, id), zone, language)
+        for id in ids
+    ]
     await log_data_access(request, caller, {item.application for item in items if item.application})
     return ConfirmationQueueResponse(
         count=len(queue.waiting),

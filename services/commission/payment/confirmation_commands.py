@@ -10,8 +10,8 @@ from services.commission.confirmation.handlers import (
     load_confirmation_request,
 )
 from services.commission.payment import confirmation_api
-from services.commission.payment.confirmation_values import describe_request
-from services.commission.payment.confirming import CONFIRMING_ROLES
+from services.commission.payment.confirmation_values import describe_queued_command
+from services.commission.payment.confirming import ROLES_THAT_CONFIRM_QUEUED_COMMANDS
 from services.commission.people.handlers import PAYMENT_STEP_KIND
 from shared.case.loading import load_case
 from shared.identity.tokens import Caller
@@ -21,13 +21,13 @@ from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.step import describe_open_step
 
-QUEUED_COMMAND_NAMES = frozenset(
+COMMANDS_THAT_MAY_NEED_CONFIRMATION = frozenset(
     {
         *("name-account", "choose-cash", "record-sent-back", "record-share-sent-back", "record-payment", "hand-over"),
         *("record-return", "take-return-back", "take-stop-back", "lift-circumstance", "draw-pay-list", "pay-list"),
     }
 )
-MAX_OFFERED_REQUESTS = 10
+MAX_REQUESTS_OFFERED_FOR_CONFIRMATION = 10
 
 
 async def add_confirmation_commands(
@@ -38,22 +38,26 @@ async def add_confirmation_commands(
     concerns_resource: Callable[[QueuedRequest], bool],
     language: Language,
 ) -> list[CandidateCommand]:
-    """Return `offers`, followed by commands to confirm or reject each queued command that concerns the same resource.
+    """Return the available commands (`offers`), plus commands to confirm or reject each queued command on the same resource.
 
     Offers that will need a second official's confirmation get a note that says so. Queued commands are offered even
     after the policy `four-eyes` is switched off, so that none is lost unnoticed.
     """
     commands = list(offers)
-    if not any(caller.has_role(role, provider=provider) for role in CONFIRMING_ROLES):
+    if not any(caller.has_role(role, provider=provider) for role in ROLES_THAT_CONFIRM_QUEUED_COMMANDS):
         return commands
-    if any(c.name in QUEUED_COMMAND_NAMES for c in commands) and await is_confirmation_required(work, provider):
+    if any(c.name in COMMANDS_THAT_MAY_NEED_CONFIRMATION for c in commands) and await is_confirmation_required(
+        work, provider
+    ):
         mark = {"takes_effect": get_choice_titles(["once-confirmed"], language)["once-confirmed"]}
         commands = [
-            replace(c, summary_values={**c.summary_values, **mark}) if c.name in QUEUED_COMMAND_NAMES else c
+            replace(c, summary_values={**c.summary_values, **mark})
+            if c.name in COMMANDS_THAT_MAY_NEED_CONFIRMATION
+            else c
             for c in commands
         ]
     waiting = list(filter(concerns_resource, (await load_confirmation_queue(work, provider)).waiting.values()))
-    for entry in waiting[:MAX_OFFERED_REQUESTS]:
+    for entry in waiting[:MAX_REQUESTS_OFFERED_FOR_CONFIRMATION]:
         commands += await offer_confirm_and_reject_commands(
             work, await load_confirmation_request(work, entry.request), language
         )
@@ -68,7 +72,7 @@ async def offer_confirm_and_reject_commands(
     proposal, step = request.proposal, None
     if proposal.kind == "list-payment" and proposal.application:
         step = describe_open_step(PAYMENT_STEP_KIND, None, [await load_case(work, proposal.application)], language)
-    path_params, values = {"confirmation": request.request}, await describe_request(work, request, language)
+    path_params, values = {"confirmation": request.request}, await describe_queued_command(work, request, language)
     needs_reference = proposal.kind == "sent-back"
     confirm = CandidateCommand(
         "confirm-request",

@@ -8,7 +8,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.commission.confirmation.domain import ConfirmationKind, ConfirmationRequest, ConfirmationState
 from services.commission.entitlement.payee import get_payee, get_personal_text_or_empty, list_payment_details_changes
 from services.commission.entitlement.payer import load_payer
-from services.commission.payment.confirmation_values import describe_request, format_payment_details
+from services.commission.payment.confirmation_values import describe_queued_command, format_payment_details
 from services.commission.payment.handlers import DuePayment, load_queued_pay_list_payments
 from services.commission.people.unbanked import load_payable_people
 from shared.case.loading import load_case
@@ -21,7 +21,7 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.schemas import CommandConfirmationValue, format_confirmation_values
 
-LINES_PER_PAGE = 100
+PAYEES_PER_PAGE = 100
 
 
 class ConfirmationListItem(BaseModel):
@@ -82,7 +82,7 @@ class ConfirmationResponse(ConfirmationListItem):
     pages: int
 
 
-async def build_list_item(
+async def build_confirmation_list_item(
     work: UnitOfWork, request: ConfirmationRequest, zone: ZoneInfo, language: Language
 ) -> ConfirmationListItem:
     proposal = request.proposal
@@ -109,13 +109,15 @@ async def build_confirmation_response(
     if request.state == "waiting" and proposal.kind == "pay-list":
         keys = list(proposal.pinned_versions)
         drawn = await load_queued_pay_list_payments(
-            work, request, keys[(page - 1) * LINES_PER_PAGE : page * LINES_PER_PAGE]
+            work, request, keys[(page - 1) * PAYEES_PER_PAGE : page * PAYEES_PER_PAGE]
         )
-        lines, pages = [_build_pay_list_line(payment, language) for payment in drawn], -(-len(keys) // LINES_PER_PAGE)
+        lines, pages = [_build_pay_list_line(payment, language) for payment in drawn], -(-len(keys) // PAYEES_PER_PAGE)
     elif request.state == "waiting" and proposal.kind == "list-payment" and proposal.application:
-        lines, pages = await _build_listed_people_lines(work, proposal.application, page, language)
-    item = await build_list_item(work, request, (await load_payer(work, proposal.provider)).zone, language)
-    says = format_confirmation_values("confirm-request", await describe_request(work, request, language), language)
+        lines, pages = await _build_payee_lines_for_recipient_list(work, proposal.application, page, language)
+    item = await build_confirmation_list_item(work, request, (await load_payer(work, proposal.provider)).zone, language)
+    says = format_confirmation_values(
+        "confirm-request", await describe_queued_command(work, request, language), language
+    )
     return ConfirmationResponse(**dict(item), says=says, lines=lines, page=page, pages=pages)
 
 
@@ -128,14 +130,14 @@ def _build_pay_list_line(payment: DuePayment, language: Language) -> Confirmatio
         name=payee.name,
         iin=payee.number,
         account=format_payment_details(payee.details, language),
-        sum=f"{entitlement.calculate_sum_for_months(months):.2f}",
+        sum=f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}",
         left_off=not months,
         account_changed=sent[-1].to != payee.details if sent else bool(list_payment_details_changes(case, entitlement)),
         repeated=any(earlier.month in months for earlier in sent),
     )
 
 
-async def _build_listed_people_lines(
+async def _build_payee_lines_for_recipient_list(
     work: UnitOfWork, application: UUID, part: int, language: Language
 ) -> tuple[list[ConfirmationLineResponse], int]:
     """Return the payees of one batch of a list of people, and the number of batches."""

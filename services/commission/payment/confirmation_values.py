@@ -7,7 +7,7 @@ from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee, get_personal_text_or_empty
 from services.commission.entitlement.payer import load_payer
 from services.commission.payment.confirming import parse_queued_command
-from services.commission.payment.handlers import find_cases_payable_to_returned_accounts, load_queued_pay_list_payments
+from services.commission.payment.handlers import find_cases_whose_account_bounced_payment, load_queued_pay_list_payments
 from services.commission.people.bank_table import get_cash_label
 from services.commission.people.handlers import calculate_recipient_list_payment
 from shared.case.case import Case
@@ -32,7 +32,7 @@ def format_payment_details(details: PaymentDetails | None, language: Language) -
     return get_personal_text_or_empty(details.iban if details else None) or UNKNOWN_NAME_PLACEHOLDER
 
 
-async def describe_request(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> SummaryValues:
+async def describe_queued_command(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> SummaryValues:
     """Return the details of a queued command for the second official to check, keyed by the labels of `confirm-request`."""
     proposal = request.proposal
     values: SummaryValues = {
@@ -40,7 +40,7 @@ async def describe_request(work: UnitOfWork, request: ConfirmationRequest, langu
         "author": await load_official_name(work, request.requested_by),
     }
     if proposal.application is None:
-        return values | (await _describe_pay_list(work, request) if request.state == "waiting" else {})
+        return values | (await _describe_queued_pay_list(work, request) if request.state == "waiting" else {})
     case = await load_case(work, proposal.application)
     values["case"] = case.registered.number
     if request.recipient:
@@ -48,28 +48,30 @@ async def describe_request(work: UnitOfWork, request: ConfirmationRequest, langu
     if parse_queued_command(request) is None:
         return values
     if proposal.kind == "list-payment":
-        return values | await _describe_list_payment(work, request, case, language)
-    values |= await _describe_command_body(work, request, language)
-    return values | (await _describe_current_state(work, request, case, language) if request.state == "waiting" else {})
+        return values | await _describe_payment_of_recipient_list(work, request, case, language)
+    values |= await _describe_fields_of_queued_command(work, request, language)
+    return values | (
+        await _describe_affected_sum_and_account(work, request, case, language) if request.state == "waiting" else {}
+    )
 
 
-async def _describe_pay_list(work: UnitOfWork, request: ConfirmationRequest) -> SummaryValues:
+async def _describe_queued_pay_list(work: UnitOfWork, request: ConfirmationRequest) -> SummaryValues:
     drawn = await load_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions))
-    sums = [payment.entitlement.calculate_sum_for_months(payment.months) for payment in drawn if payment.months]
+    sums = [payment.entitlement.calculate_unpaid_sum_for_months(payment.months) for payment in drawn if payment.months]
     left_off = {"changed_since": len(drawn) - len(sums)} if len(sums) < len(drawn) else {}
     payer, numbers = await load_payer(work, request.proposal.provider), {p.case.registered.number for p in drawn}
-    returned = numbers.intersection(await find_cases_payable_to_returned_accounts(work, payer.code, payer.today))
+    returned = numbers.intersection(await find_cases_whose_account_bounced_payment(work, payer.code, payer.today))
     warning = {"returned_cases": tuple(sorted(returned))} if returned else {}
     return {"recipients": len(sums), **left_off, "total": f"{sum(sums, Decimal(0)):.2f}", **warning}
 
 
-async def _describe_list_payment(
+async def _describe_payment_of_recipient_list(
     work: UnitOfWork, request: ConfirmationRequest, case: Case, language: Language
 ) -> SummaryValues:
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         return {}
     command = parse_queued_command(request)
-    rule = due.resolve_rule_for_unbanked_people(command.unbanked)
+    rule = due.resolve_rule_for_people_without_account(command.unbanked)
     people = due.people - len(due.returned) - (len(due.unbanked) if rule == "stay-due" else 0)
     values: SummaryValues = {"recipients": people, "total": due.calculate_total(people)}
     if due.unbanked:
@@ -79,7 +81,9 @@ async def _describe_list_payment(
     return values | ({"dated": case.calendar.to_local_date(command.at)} if command.at else {})
 
 
-async def _describe_command_body(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> SummaryValues:
+async def _describe_fields_of_queued_command(
+    work: UnitOfWork, request: ConfirmationRequest, language: Language
+) -> SummaryValues:
     fields, values = dict(parse_queued_command(request)), SummaryValues()
     if request.proposal.kind in ("account", "cash"):
         values["new_account"] = parse_iban(fields["iban"]) if fields else get_cash_label(language)
@@ -97,17 +101,17 @@ async def _describe_command_body(work: UnitOfWork, request: ConfirmationRequest,
     return values | {name: fields[name] for name in ("number", "reason") if name in fields}
 
 
-async def _describe_current_state(
+async def _describe_affected_sum_and_account(
     work: UnitOfWork, request: ConfirmationRequest, case: Case, language: Language
 ) -> SummaryValues:
-    """Return the sum and the bank account that a queued command affects, where its request body does not state them."""
+    """Return the sum and the bank account that a queued command affects, if its request body does not state them."""
     kind, key = request.proposal.kind, request.proposal.entitlement
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(key)) if key else None
     details = get_payee(case, entitlement).details if entitlement else get_payment_details(case)
     account: SummaryValues = {"account": format_payment_details(details, language)}
     if entitlement and kind == "payment":
         months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
-        total: SummaryValues = {"total": f"{entitlement.calculate_sum_for_months(months):.2f}"}
+        total: SummaryValues = {"total": f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"}
         return total if is_granted_in_kind(case) else total | account
     if entitlement and kind == "sent-back":
         command = parse_queued_command(request)

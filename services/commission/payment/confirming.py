@@ -10,14 +10,18 @@ from services.commission.circumstance.commands import CancelReasonToStopBenefits
 from services.commission.circumstance.handlers import cancel_reason_to_stop_benefits
 from services.commission.circumstance.manual_stops import resume_payments
 from services.commission.confirmation.domain import ConfirmationKind, ConfirmationRequest
-from services.commission.confirmation.handlers import ConfirmingContext, close_request, load_confirmation_request
+from services.commission.confirmation.handlers import (
+    ConfirmingContext,
+    close_confirmation_request,
+    load_confirmation_request,
+)
 from services.commission.confirmation.refusals import BankReferenceMissing, ConfirmationOutdated
 from services.commission.entitlement import payment_handlers
 from services.commission.entitlement.corrections import apply_corrected_payment_details
-from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, EntitlementHandler
+from services.commission.entitlement.four_eyes import CONFIRMATION_KIND_BY_COMMAND_TYPE, EntitlementHandler
 from services.commission.entitlement.values import PaymentDetailsChange
 from services.commission.payment.commands import ConfirmRequest, RejectRequest
-from services.commission.payment.handlers import load_queued_pay_list_payments, send_payments
+from services.commission.payment.handlers import load_queued_pay_list_payments, record_payments_on_new_pay_list
 from services.commission.people.commands import PayListedRecipients
 from services.commission.people.handlers import pay_approved_recipient_list
 from shared.case.loading import load_case
@@ -29,13 +33,13 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
 from shared.web.commands import STORED_INPUT_VALIDATION_CONTEXT, ActorContext
 
-CONFIRMING_ROLES = (Role.EXECUTOR, Role.HEAD)
-COMMAND_TYPE_BY_KIND: dict[ConfirmationKind, type[Any]] = {
-    **{kind: command_type for command_type, kind in KIND_BY_COMMAND_TYPE.items()},
+ROLES_THAT_CONFIRM_QUEUED_COMMANDS = (Role.EXECUTOR, Role.HEAD)
+COMMAND_TYPE_BY_CONFIRMATION_KIND: dict[ConfirmationKind, type[Any]] = {
+    **{kind: command_type for command_type, kind in CONFIRMATION_KIND_BY_COMMAND_TYPE.items()},
     "lifting": CancelReasonToStopBenefits,
     "list-payment": PayListedRecipients,
 }
-ENTITLEMENT_HANDLER_BY_KIND: dict[ConfirmationKind, EntitlementHandler[Any]] = {
+HANDLER_BY_CONFIRMATION_KIND: dict[ConfirmationKind, EntitlementHandler[Any]] = {
     "account": payment_handlers.set_payment_details,
     "cash": payment_handlers.set_payment_details,
     "sent-back": payment_handlers.record_payment_returned_by_bank,
@@ -51,45 +55,55 @@ def parse_queued_command(request: ConfirmationRequest) -> Any:
     text = request.command.text if request.command else None
     if not text:
         return None
-    return COMMAND_TYPE_BY_KIND[request.proposal.kind].model_validate_json(
+    return COMMAND_TYPE_BY_CONFIRMATION_KIND[request.proposal.kind].model_validate_json(
         text, context=STORED_INPUT_VALIDATION_CONTEXT
     )
 
 
 async def confirm_request(work: UnitOfWork, acting: ActorContext, request_id: UUID, command: ConfirmRequest) -> str:
-    """Run the queued command and return its result.
+    """Confirm, as the second official, a command that waits for confirmation. Run it and return its result.
 
     Raises SecondOfficialNeeded, ConfirmationAlreadyClosed, ConfirmationOutdated, BankReferenceMissing or any refusal of
     the command itself.
     """
-    request = await _load_request_for_official(work, acting, request_id)
+    request = await _load_queued_command_for_official(work, acting, request_id)
     request.require_may_confirm(acting.account)
     confirming = ConfirmingContext(acting.caller, None, acting.secret, author=request.requested_by)
     result = await _run_queued_command(work, confirming, request)
     if request.proposal.kind == "sent-back" and not command.reference:
         raise BankReferenceMissing
-    await close_request(work, request, "confirmed", await _build_note(work, request, command.reference), acting.account)
+    await close_confirmation_request(
+        work, request, "confirmed", await _wrap_note_as_personal_data(work, request, command.reference), acting.account
+    )
     return result
 
 
 async def reject_request(work: UnitOfWork, acting: ActorContext, request_id: UUID, command: RejectRequest) -> str:
     """Remove a queued command from the queue without running it. Raises ConfirmationAlreadyClosed."""
-    request = await _load_request_for_official(work, acting, request_id)
+    request = await _load_queued_command_for_official(work, acting, request_id)
     request.require_waiting()
-    await close_request(work, request, "rejected", await _build_note(work, request, command.reason), acting.account)
+    await close_confirmation_request(
+        work, request, "rejected", await _wrap_note_as_personal_data(work, request, command.reason), acting.account
+    )
     return str(request_id)
 
 
-async def _load_request_for_official(work: UnitOfWork, acting: ActorContext, request_id: UUID) -> ConfirmationRequest:
+async def _load_queued_command_for_official(
+    work: UnitOfWork, acting: ActorContext, request_id: UUID
+) -> ConfirmationRequest:
     """Load a queued command. The caller must be an executor or the head at its provider, and not a party to its case."""
     request = await load_confirmation_request(work, request_id)
-    work.actor = build_event_actor(acting.caller, *CONFIRMING_ROLES, provider=request.proposal.provider)
+    work.actor = build_event_actor(
+        acting.caller, *ROLES_THAT_CONFIRM_QUEUED_COMMANDS, provider=request.proposal.provider
+    )
     if application := request.proposal.application:
         await require_caller_not_party_to_case(work, acting.identity, await load_case(work, application))
     return request
 
 
-async def _build_note(work: UnitOfWork, request: ConfirmationRequest, text: str | None) -> Personal | None:
+async def _wrap_note_as_personal_data(
+    work: UnitOfWork, request: ConfirmationRequest, text: str | None
+) -> Personal | None:
     """Encrypt an official's note with the recipient's key, or with the provider's if the request has no recipient."""
     if text is None:
         return None
@@ -106,7 +120,7 @@ async def _run_queued_command(work: UnitOfWork, acting: ConfirmingContext, reque
         drawn = await load_queued_pay_list_payments(work, request, list(proposal.pinned_versions))
         if not (payments := [payment for payment in drawn if payment.months]):
             raise ConfirmationOutdated
-        return await send_payments(work, acting, proposal.provider, payments)
+        return await record_payments_on_new_pay_list(work, acting, proposal.provider, payments)
     if command is None or proposal.application is None:
         raise ConfirmationOutdated
     if proposal.kind == "lifting":
@@ -114,9 +128,11 @@ async def _run_queued_command(work: UnitOfWork, acting: ConfirmingContext, reque
     if proposal.entitlement is None:
         return await pay_approved_recipient_list(work, acting, proposal.application, command)
     if proposal.is_correction:
-        return await _apply_correction(work, acting, request, proposal.application, getattr(command, "iban", None))
+        return await _apply_payment_details_correction(
+            work, acting, request, proposal.application, getattr(command, "iban", None)
+        )
     await _require_entitlement_unchanged(work, request)
-    return await ENTITLEMENT_HANDLER_BY_KIND[proposal.kind](work, acting, proposal.entitlement, command)
+    return await HANDLER_BY_CONFIRMATION_KIND[proposal.kind](work, acting, proposal.entitlement, command)
 
 
 async def _require_entitlement_unchanged(work: UnitOfWork, request: ConfirmationRequest) -> None:
@@ -131,7 +147,7 @@ async def _require_entitlement_unchanged(work: UnitOfWork, request: Confirmation
             raise ConfirmationOutdated
 
 
-async def _apply_correction(
+async def _apply_payment_details_correction(
     work: UnitOfWork, acting: ConfirmingContext, request: ConfirmationRequest, application: UUID, iban: str | None
 ) -> str:
     case = await load_case(work, application)

@@ -20,7 +20,7 @@ def offer_entitlement_commands(
     if get_payee(case, entitlement).is_personal_data_erased:
         return
     path_params, grounds = {"entitlement": entitlement.key}, get_titles_of_reasons_to_stop_benefit(case, language)
-    due = {"total": f"{entitlement.calculate_sum_for_months(entitlement.get_months_due_for_payment(today)):.2f}"}
+    due = {"total": f"{entitlement.calculate_unpaid_sum_for_months(entitlement.get_months_due_for_payment(today)):.2f}"}
     if is_granted_in_kind(case):
         yield CandidateCommand("hand-over", api.record_benefit_payment, path_params, summary_values=due)
     elif entitlement.get_months_due_for_payment(date.max):
@@ -29,7 +29,7 @@ def offer_entitlement_commands(
         yield CandidateCommand("record-payment", api.record_benefit_payment, path_params, summary_values=due)
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
     if entitlement.paid_months and not is_granted_in_kind(case):
-        yield _offer_return_command(case, entitlement, today)
+        yield _offer_to_record_returned_payment(case, entitlement, today)
     example = {"since": min(entitlement.gives.first, today).isoformat()}
     choices = {"ground": grounds}
     if grounds and entitlement.months:
@@ -52,7 +52,7 @@ def offer_entitlement_commands(
     yield from _offer_repayment_commands(entitlement)
 
 
-def _offer_return_command(case: Case, entitlement: Entitlement, today: date) -> CandidateCommand:
+def _offer_to_record_returned_payment(case: Case, entitlement: Entitlement, today: date) -> CandidateCommand:
     """Return the command that records a payment as returned by the bank.
 
     The form asks for the date of sending if the month alone may not identify the payment. That happens if a month was

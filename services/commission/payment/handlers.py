@@ -16,13 +16,13 @@ from services.commission.confirmation.domain import ConfirmationRequest, Proposa
 from services.commission.confirmation.handlers import is_confirmation_required, queue_for_confirmation
 from services.commission.duties import require_may_pay
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import find_entitlement_hold_reason, get_payee
+from services.commission.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
 from services.commission.entitlement.payer import load_payer
 from services.commission.entitlement.payment_handlers import authorize_caller_as_executor, load_entitlement_with_case
 from services.commission.entitlement.refusals import NobodyCanBePaid, NoPaymentDue
 from services.commission.entitlement.returned_accounts import (
-    has_account_returned_payment,
     query_entitlements_with_returned_payment,
+    was_payment_returned_from_account,
 )
 from services.commission.entitlement.updates import (
     save_entitlement_and_budget_on_exit,
@@ -56,9 +56,9 @@ async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, 
     """
     authorize_caller_as_executor(work, acting, provider)
     today = (await load_payer(work, provider)).today
-    payments = await select_payments(work, acting, provider, today, command.most)
+    payments = await select_payments_for_next_pay_list(work, acting, provider, today, command.most)
     if not await is_confirmation_required(work, provider):
-        return await send_payments(work, acting, provider, payments)
+        return await record_payments_on_new_pay_list(work, acting, provider, payments)
     versions = {payment.entitlement.key: payment.entitlement.version for payment in payments}
     proposal = Proposal(provider=provider, kind="pay-list", target="pay-list", pinned_versions=versions)
     await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now))
@@ -82,7 +82,7 @@ async def load_queued_pay_list_payments(
     return payments
 
 
-async def select_payments(
+async def select_payments_for_next_pay_list(
     work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
 ) -> list[DuePayment]:
     """Return the payments for the next pay list. Raises NoPaymentDue or NobodyCanBePaid."""
@@ -91,7 +91,8 @@ async def select_payments(
         for case, entitlement in await _load_entitlements_to_pay(work, acting, provider, today, limit)
         if (months := entitlement.get_months_due_for_payment(today))
         and not (
-            get_payee(case, entitlement).is_personal_data_erased or find_entitlement_hold_reason(case, entitlement)
+            get_payee(case, entitlement).is_personal_data_erased
+            or find_reason_payment_cannot_be_sent(case, entitlement)
         )
     ]
     if not payments:
@@ -101,13 +102,15 @@ async def select_payments(
     return payments
 
 
-async def send_payments(work: UnitOfWork, acting: ActorContext, provider: str, payments: Sequence[DuePayment]) -> str:
+async def record_payments_on_new_pay_list(
+    work: UnitOfWork, acting: ActorContext, provider: str, payments: Sequence[DuePayment]
+) -> str:
     """Record the payments as sent, put them on a new pay list and return its number."""
     register, lines = await load_pay_list_register(work, provider), []
     await work.load_person_keys([register.key_id])
-    await _announce_pay_list(work, provider, len(register.lists) + 1, payments)
+    await _emit_pay_list_drawn_event(work, provider, len(register.lists) + 1, payments)
     for case, entitlement, months in payments:
-        payee, total = get_payee(case, entitlement), f"{entitlement.calculate_sum_for_months(months):.2f}"
+        payee, total = get_payee(case, entitlement), f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.pay_due_months(max(months), acting.account, work.now, payee.details)
         payee_fields = {
@@ -123,15 +126,17 @@ async def send_payments(work: UnitOfWork, acting: ActorContext, provider: str, p
     return str(len(register.lists))
 
 
-async def _announce_pay_list(work: UnitOfWork, provider: str, number: int, payments: Sequence[DuePayment]) -> None:
-    """Publish the event `PayListDrawn`.
+async def _emit_pay_list_drawn_event(
+    work: UnitOfWork, provider: str, number: int, payments: Sequence[DuePayment]
+) -> None:
+    """Emit the integration event `PayListDrawn`, which says that a new list of payments for the bank was created.
 
     Call this before recording the payments, so that the command's consistency token refers to a case and not to the pay
     list.
     """
     sums = defaultdict[str, list[Decimal]](list)
     for case, entitlement, months in payments:
-        sums[case.registered.procedure].append(entitlement.calculate_sum_for_months(months))
+        sums[case.registered.procedure].append(entitlement.calculate_unpaid_sum_for_months(months))
     drawn = PayListDrawn(
         happened_at=work.now,
         provider=provider,
@@ -147,7 +152,7 @@ async def _announce_pay_list(work: UnitOfWork, provider: str, number: int, payme
 async def _load_entitlements_to_pay(
     work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
 ) -> list[tuple[Case, Entitlement]]:
-    """Return up to `limit` due entitlements that the caller may pay. The others stay due for another executor.
+    """Return up to `limit` benefits that are due and that the calling official may pay. The rest wait for another official.
 
     Raises OfficialIsPartyToCase or DeciderMayNotPay if the caller is barred from paying every due entitlement.
     """
@@ -155,7 +160,9 @@ async def _load_entitlements_to_pay(
     bars: list[OfficialBarredFromCase] = []
     while len(payable) < limit:
         wanted, seen = limit - len(payable), len(payable) + len(bars)
-        keys = await projections.query_entitlement_keys(work.store, provider, today, "payable", wanted, seen)
+        keys = await projections.query_entitlement_keys_in_category(
+            work.store, provider, today, "payable", wanted, seen
+        )
         for case, entitlement in await load_entitlements_with_cases(work, keys):
             try:
                 await require_caller_not_party_to_case(work, acting.identity, case)
@@ -185,7 +192,7 @@ async def notify_recipients_who_cannot_be_paid(work: UnitOfWork, acting: ActorCo
     return provider
 
 
-async def find_cases_payable_to_returned_accounts(work: UnitOfWork, provider: str, today: date) -> tuple[str, ...]:
+async def find_cases_whose_account_bounced_payment(work: UnitOfWork, provider: str, today: date) -> tuple[str, ...]:
     """Return the numbers of the cases that are due to be paid into an account from which another payment was returned."""
     returned, numbers = await query_entitlements_with_returned_payment(work, provider), set()
     for key, mark in (
@@ -193,7 +200,9 @@ async def find_cases_payable_to_returned_accounts(work: UnitOfWork, provider: st
     ).items():
         if returned[mark] != [key]:
             case, entitlement = await load_entitlement_with_case(work, key)
-            if await has_account_returned_payment(work, get_payee(case, entitlement).account, {key, *returned[mark]}):
+            if await was_payment_returned_from_account(
+                work, get_payee(case, entitlement).account, {key, *returned[mark]}
+            ):
                 numbers.add(case.registered.number)
     return tuple(sorted(numbers))
 

@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Any, Literal
 from uuid import UUID
 
-from services.commission.entitlement.returned_accounts import JOIN_REGISTRATION_SQL, PAYEE_PSEUDONYM_SQL
+from services.commission.entitlement.returned_accounts import JOIN_REGISTRATION_EVENT_SQL, PAYEE_PSEUDONYM_SQL
 from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.payment_details import get_payment_details
 from shared.case.payment_status import (
@@ -54,7 +54,7 @@ Like `HAS_PAYMENT_DETAILS_SQL`, it reads the event store, because earlier releas
 bank account was entered.
 """
 EntitlementCategory = Literal["due", "payable", "unbanked", "returned", "goods", "running", "stopped", "owing"]
-CATEGORY_FILTERS_SQL: Mapping[EntitlementCategory, str] = {
+SQL_FILTER_BY_ENTITLEMENT_CATEGORY: Mapping[EntitlementCategory, str] = {
     "due": "months > 0 and not goods",
     "payable": f"months > 0 and not goods and {HAS_PAYMENT_DETAILS_SQL} and not {HAS_RETURNED_PAYMENT_SQL}",
     "unbanked": f"months > 0 and not goods and not {HAS_PAYMENT_DETAILS_SQL}",
@@ -78,16 +78,16 @@ UNNOTIFIED_HELD_ENTITLEMENTS_SQL = (
 )
 PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL = (
     f"select entitlement, {PAYEE_PSEUDONYM_SQL} as mark"
-    f" from (select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {CATEGORY_FILTERS_SQL['payable']}) payable"
+    f" from (select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['payable']}) payable"
     " join events granted on granted.stream = 'entitlement:' || entitlement and granted.version = 1"
-    f" {JOIN_REGISTRATION_SQL} where {PAYEE_PSEUDONYM_SQL} = any($3::text[])"
+    f" {JOIN_REGISTRATION_EVENT_SQL} where {PAYEE_PSEUDONYM_SQL} = any($3::text[])"
 )
-CATEGORY_COUNTS_SQL = ", ".join(
-    f"count(*) filter (where {where}) as {part}" for part, where in CATEGORY_FILTERS_SQL.items()
+COUNT_ENTITLEMENTS_BY_CATEGORY_SQL = ", ".join(
+    f"count(*) filter (where {where}) as {part}" for part, where in SQL_FILTER_BY_ENTITLEMENT_CATEGORY.items()
 )
 PAYMENT_TOTALS_SQL = (
-    f"select {CATEGORY_COUNTS_SQL}, coalesce(sum(sum) filter (where not goods), 0) as sum,"
-    f" coalesce(sum(sum) filter (where {CATEGORY_FILTERS_SQL['payable']}), 0) as payable_sum,"
+    f"select {COUNT_ENTITLEMENTS_BY_CATEGORY_SQL}, coalesce(sum(sum) filter (where not goods), 0) as sum,"
+    f" coalesce(sum(sum) filter (where {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['payable']}), 0) as payable_sum,"
     f" coalesce(sum(owed), 0) as owed, coalesce(sum(owed) filter (where is_disputed), 0) as disputed"
     f" {FROM_PROVIDER_ENTITLEMENTS_SQL}"
 )
@@ -101,7 +101,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
     entries = [
         {"entitlement": s.entitlement, "provider": s.provider, "number": s.number, "goods": s.goods}
         | {"person": s.person, "is_disputed": False, "sums": [Decimal(s.sum)] * len(s.standing.due)}
-        | _build_status_columns(s.standing, s.happened_at, s.payment)
+        | _build_payment_status_columns(s.standing, s.happened_at, s.payment)
         for s in get_latest_payment_change_per_recipient(rows, context.keys).values()
         if context.keys.has_key(s.person)
     ]
@@ -116,7 +116,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
                 "is_disputed": is_overpayment_debt_disputed(case),
             }
             status, unpaid = calculate_payment_status(case, gives), calculate_unpaid_sums(case, gives)
-            status_columns = _build_status_columns(
+            status_columns = _build_payment_status_columns(
                 status,
                 max(event.at for event in case.events.values()),
                 get_payment_details(case),
@@ -126,7 +126,9 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
     return [{"subject": subject, **entry} for entry in entries if entry["due"] or entry["stopped"]]
 
 
-def _build_status_columns(status: Standing, changed: datetime, details: PaymentDetails | None) -> dict[str, Any]:
+def _build_payment_status_columns(
+    status: Standing, changed: datetime, details: PaymentDetails | None
+) -> dict[str, Any]:
     return {
         "has_details": details is not None,
         "due": status.due,
@@ -154,13 +156,13 @@ async def query_payment_totals(store: EventStore, provider: str, today: date) ->
     return dict(row)
 
 
-async def query_entitlement_keys(
+async def query_entitlement_keys_in_category(
     store: EventStore, provider: str, today: date, category: EntitlementCategory, limit: int, skip: int = 0
 ) -> list[UUID]:
-    """Return the keys of one category's entitlements, ordered by case number. Stopped ones are ordered newest first."""
+    """Return the keys of the benefits in one category, such as due or stopped, by case number. Stopped ones come newest first."""
     order = "changed desc, number" if category == "stopped" else "number"
     query = (
-        f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {CATEGORY_FILTERS_SQL[category]}"
+        f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY[category]}"
         f" order by {order}, entitlement limit $3 offset $4"
     )
     return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]

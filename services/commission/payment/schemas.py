@@ -8,7 +8,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.commission.confirmation.handlers import load_confirmation_queue
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import find_entitlement_hold_reason, get_payee
+from services.commission.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
 from services.commission.entitlement.payer import PayingProvider
 from services.commission.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from services.commission.payment import projections
@@ -125,7 +125,7 @@ async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language
         owed=f"{totals['owed']:.2f}",
         disputed=f"{totals['disputed']:.2f}",
         unconfirmed=len((await load_confirmation_queue(work, payer.code)).waiting),
-        counts={part: totals[part] for part in projections.CATEGORY_FILTERS_SQL},
+        counts={part: totals[part] for part in projections.SQL_FILTER_BY_ENTITLEMENT_CATEGORY},
     )
 
 
@@ -169,10 +169,10 @@ def build_entitlement_response(
         account=payee.account if shows_account else "",
         account_withheld=bool(payee.account) and not shows_account,
         cash=payee.cash,
-        held=find_entitlement_hold_reason(case, entitlement) if status.due else None,
+        held=find_reason_payment_cannot_be_sent(case, entitlement) if status.due else None,
         gives={name: texts[language] for name, texts in benefit_texts.items()},
         goods=is_granted_in_kind(case),
-        due=f"{entitlement.calculate_sum_for_months(months):.2f}",
+        due=f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}",
         months=list(months),
         pay_by=PaymentDueResponse.model_validate(pay_by) if pay_by else None,
         paid=sorted(entitlement.paid_months),

@@ -10,8 +10,8 @@ from services.commission.entitlement.api import ExecutorCommandRequest, Official
 from services.commission.people import handlers
 from services.commission.people.bank_table import build_bank_table_response
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
-from services.commission.people.pay_list import load_paid_list_batches
-from services.commission.people.progress import GrantingProgressResponse, load_granting_progress
+from services.commission.people.pay_list import load_payments_of_recipient_list
+from services.commission.people.progress import GrantingProgressResponse, load_progress_of_granting_to_list
 from services.commission.people.schemas import UnbankedPeopleResponse, build_unbanked_people_response
 from shared.case.loading import load_case
 from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
@@ -64,7 +64,9 @@ async def download_pay_list(
     case = await load_case(work, application)
     require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
     await log_data_access(request, caller, [application])
-    return build_bank_table_response(await load_paid_list_batches(work, case), language, f"pay-list-{application}.xlsx")
+    return build_bank_table_response(
+        await load_payments_of_recipient_list(work, case), language, f"pay-list-{application}.xlsx"
+    )
 
 
 @router.get("/granting", summary="How far the granting of the benefit to the approved list has got")
@@ -74,7 +76,7 @@ async def get_granting_progress(
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
-    return await load_granting_progress(work, case)
+    return await load_progress_of_granting_to_list(work, case)
 
 
 @router.get("/unbanked", summary="The people for whom the list gives no bank account")

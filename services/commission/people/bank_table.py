@@ -33,8 +33,8 @@ COLUMN_WIDTHS = {
     "bic": 22,
     "kbe": 7,
 }
-SUMMARY_COLUMN_WIDTHS = (70, 16, 22)
-SUMMARY_GROUPS_WITHOUT_BANK = ("unknown-bank", "cash", "no-account", "erased")
+TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
+PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased")
 
 
 class BankTableLine(NamedTuple):
@@ -70,7 +70,7 @@ async def stream_bank_table(
         async for lines in batches:
             yield stream.append_rows(map(table.add_payment, lines))
             await asyncio.sleep(0)
-        table.write_summary()
+        table.write_totals_per_bank_sheet()
         yield stream.finish()
 
 
@@ -83,19 +83,19 @@ class _BankWorkbookBuilder:
         self._sums = defaultdict[str, Decimal](Decimal)
         self._banks_by_bic: dict[str, Bank] = {}
         self.book = new_workbook()
-        payments = self.book.create_sheet(self._translate("title"))
+        payments = self.book.create_sheet(self._translate_label("title"))
         set_column_widths(payments, *COLUMN_WIDTHS.values())
-        write_row(payments, 1, [self._translate(column) for column in COLUMN_WIDTHS], bold=True)
+        write_row(payments, 1, [self._translate_label(column) for column in COLUMN_WIDTHS], bold=True)
         payments.freeze_panes = "A2"
-        where_totals_are = self._translate("totals-note")
+        where_totals_are = self._translate_label("totals-note")
         payments.cell(1, list(COLUMN_WIDTHS).index("sum") + 1).comment = Comment(where_totals_are, "", width=260)
         footer = HeaderFooterItem()
         footer.left.text = where_totals_are
         payments.HeaderFooter = HeaderFooter(oddFooter=footer)
         payments.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
         payments.page_setup.orientation, payments.page_setup.fitToHeight = "landscape", 0
-        self._summary = self.book.create_sheet(self._translate("summary"))
-        set_column_widths(self._summary, *SUMMARY_COLUMN_WIDTHS)
+        self._summary = self.book.create_sheet(self._translate_label("summary"))
+        set_column_widths(self._summary, *TOTALS_SHEET_COLUMN_WIDTHS)
 
     def add_payment(self, line: BankTableLine) -> tuple[StreamedCell, ...]:
         """Add a payment to the totals per bank, and return the cells of its row in the spreadsheet."""
@@ -110,7 +110,7 @@ class _BankWorkbookBuilder:
             group = bic = bank.bic
             self._banks_by_bic[bic] = bank
         else:
-            group, bic = "unknown-bank", self._translate("unknown-bank")
+            group, bic = "unknown-bank", self._translate_label("unknown-bank")
         if bic and not is_bin(line.number):  # An organisation's code depends on its sector.
             kbe = self._directory.kbe.code
         amount = Decimal(line.sum or 0)
@@ -119,31 +119,31 @@ class _BankWorkbookBuilder:
         self._sums[group] += amount
         return self._last_position, line.number, line.name, account, amount or "", line.address, bic, kbe
 
-    def write_summary(self) -> None:
-        sheet, totals = self._summary, list(self._list_totals())
-        write_row(sheet, 1, [self._translate(code) for code in ("recipient-bank", "count", "sum")], bold=True)
+    def write_totals_per_bank_sheet(self) -> None:
+        sheet, totals = self._summary, list(self._iter_totals_per_bank())
+        write_row(sheet, 1, [self._translate_label(code) for code in ("recipient-bank", "count", "sum")], bold=True)
         for row, (title, count, total) in enumerate(totals, 2):
             write_row(sheet, row, [title, count, 0], bold=row == len(totals) + 1)
             sheet.cell(row, 3, total).number_format = AMOUNT_FORMAT
         notes = [
-            self._describe_code("knp-title", self._directory.knp),
-            self._describe_code("kbe-title", self._directory.kbe),
-            *([[self._translate("unknown-bank-note")]] if self._counts["unknown-bank"] else []),
-            [self._translate("carry-over-note")],
+            self._build_payment_code_row("knp-title", self._directory.knp),
+            self._build_payment_code_row("kbe-title", self._directory.kbe),
+            *([[self._translate_label("unknown-bank-note")]] if self._counts["unknown-bank"] else []),
+            [self._translate_label("carry-over-note")],
         ]
         for row, note in enumerate(notes, len(totals) + 3):
             write_row(sheet, row, note)
 
-    def _list_totals(self) -> Iterator[tuple[str, int, Decimal]]:
+    def _iter_totals_per_bank(self) -> Iterator[tuple[str, int, Decimal]]:
         for bic, bank in sorted(self._banks_by_bic.items()):
             yield f"{bic}, {bank.name}", self._counts[bic], self._sums[bic]
-        for group in SUMMARY_GROUPS_WITHOUT_BANK:
+        for group in PAYEE_GROUPS_WITHOUT_KNOWN_BANK:
             if self._counts[group]:
-                yield self._translate(group), self._counts[group], self._sums[group]
-        yield self._translate("total"), self._last_position, sum(self._sums.values(), Decimal(0))
+                yield self._translate_label(group), self._counts[group], self._sums[group]
+        yield self._translate_label("total"), self._last_position, sum(self._sums.values(), Decimal(0))
 
-    def _describe_code(self, title: str, code: BeneficiaryCode | PaymentPurposeCode) -> list[str]:
-        return [self._translate(title), code.code, *([self._translate("assumed")] if code.assumed else [])]
+    def _build_payment_code_row(self, title: str, code: BeneficiaryCode | PaymentPurposeCode) -> list[str]:
+        return [self._translate_label(title), code.code, *([self._translate_label("assumed")] if code.assumed else [])]
 
-    def _translate(self, code: str) -> str:
+    def _translate_label(self, code: str) -> str:
         return get_display_name_for_code("pay-list", code, self._language)

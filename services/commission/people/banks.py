@@ -14,12 +14,12 @@ from shared.procedure.validation_messages import describe_regulation_error
 BANK_CODE_IN_IBAN = slice(4, 7)
 
 
-def _restore_three_digits(value: object) -> object:
+def _pad_code_to_three_digits(value: object) -> object:
     """Convert a number back to a three-digit code with leading zeros, because YAML reads an unquoted code as a number."""
     return f"{value:03d}" if isinstance(value, int) and not isinstance(value, bool) else value
 
 
-ThreeDigitCode = Annotated[str, Field(pattern="^[0-9]{3}$"), BeforeValidator(_restore_three_digits)]
+ThreeDigitCode = Annotated[str, Field(pattern="^[0-9]{3}$"), BeforeValidator(_pad_code_to_three_digits)]
 
 
 class Bank(RegulationModel):

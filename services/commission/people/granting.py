@@ -10,7 +10,7 @@ from uuid import UUID
 
 from services.commission.entitlement.handlers import release_money_reserved_in_budget, reserve_money_in_budget
 from services.commission.entitlement.recipient import BenefitRecipient, RecipientListMembership
-from services.commission.entitlement.updates import load_recipients
+from services.commission.entitlement.updates import load_benefit_recipients
 from services.commission.people.domain import GrantedRecipientBatch
 from services.commission.people.refusals import NobodyLeftOnRecipientList
 from services.commission.people.shares import load_listed_person_entitlement, stop_benefit_for_recorded_reasons
@@ -56,7 +56,7 @@ async def _count_people_on_cancelled_lists(work: UnitOfWork, case: Case, benefit
     count = 0
     for part in range(1, _count_recipient_batches(case, benefit) + 1) if case.registered.predecessors else ():
         people = await _load_people_in_batch(work, case, part)
-        recipients = await load_recipients(work, case.registered.provider, [listed.mark for listed in people])
+        recipients = await load_benefit_recipients(work, case.registered.provider, [listed.mark for listed in people])
         count += len(_find_people_on_cancelled_lists(people, recipients, case))
     return count
 
@@ -64,15 +64,19 @@ async def _count_people_on_cancelled_lists(work: UnitOfWork, case: Case, benefit
 async def when_recipient_list_is_approved_then_grant_first_batch(work: UnitOfWork, row: EventRow) -> None:
     determination = work.parse_event(ApplicationDetermined, row)
     if determination.gives and determination.gives.people:
-        await _grant_recipient_batch(work, UUID(row.subject), 1, 0)
+        await _grant_benefit_to_batch_of_recipients(work, UUID(row.subject), 1, 0)
 
 
 async def when_recipient_batch_is_granted_then_grant_next(work: UnitOfWork, row: EventRow) -> None:
     granted_part = work.parse_event(PeopleGranted, row)
-    await _grant_recipient_batch(work, granted_part.application, granted_part.part + 1, granted_part.so_far)
+    await _grant_benefit_to_batch_of_recipients(
+        work, granted_part.application, granted_part.part + 1, granted_part.so_far
+    )
 
 
-async def _grant_recipient_batch(work: UnitOfWork, application: UUID, part: int, granted_so_far: int) -> None:
+async def _grant_benefit_to_batch_of_recipients(
+    work: UnitOfWork, application: UUID, part: int, granted_so_far: int
+) -> None:
     """Grant the benefit to one batch of a list of recipients.
 
     Raises EventDependencyMissing until that batch and all other events about the list have arrived.
@@ -100,10 +104,12 @@ async def _grant_to_people_in_batch(
     part: int,
     granted_so_far: int,
 ) -> None:
-    """Grant the benefit to each person in the batch who is not a duplicate, and release the budget of the duplicates."""
+    """Grant the benefit to each person in a batch of recipients who does not have it yet, and free the money reserved for the
+    rest.
+    """
     people = await _load_people_in_batch(work, case, part)
     day, registered = get_benefit_occasion_date(case), case.registered
-    recipients_by_mark = await load_recipients(work, registered.provider, [listed.mark for listed in people])
+    recipients_by_mark = await load_benefit_recipients(work, registered.provider, [listed.mark for listed in people])
     duplicates = unreserved = _find_people_on_cancelled_lists(people, recipients_by_mark, case)
     if gives.once_a_year:
         on_other_lists = _find_people_already_on_recipient_list(people, recipients_by_mark, case.procedure.code, day)

@@ -24,7 +24,7 @@ from services.commission.entitlement.payment_handlers import (
     record_payment_returned_by_bank,
 )
 from services.commission.entitlement.updates import (
-    load_recipients,
+    load_benefit_recipients,
     tell_recipient_if_payment_is_held,
 )
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
@@ -35,7 +35,7 @@ from services.commission.people.shares import (
     load_listed_person_entitlement,
     load_recipient_list_payment,
 )
-from services.commission.people.unbanked import find_people_with_returned_accounts, find_unbanked_people
+from services.commission.people.unbanked import find_people_whose_account_bounced_payment, find_unbanked_people
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.payment_status import is_granted_in_kind
@@ -64,7 +64,7 @@ class RecipientListAmountsDue(NamedTuple):
     def calculate_total(self, people: int) -> str:
         return f"{self.each * people:.2f}"
 
-    def resolve_rule_for_unbanked_people(self, chosen: UnbankedPeopleRule | None) -> UnbankedPeopleRule | None:
+    def resolve_rule_for_people_without_account(self, chosen: UnbankedPeopleRule | None) -> UnbankedPeopleRule | None:
         """Return the rule for people without a bank account: the `chosen` one, or by default that their money stays
         due.
 
@@ -107,7 +107,7 @@ async def pay_approved_recipient_list(
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         raise RecipientListStillBeingProcessed
     rule, payment = (
-        due.resolve_rule_for_unbanked_people(command.unbanked),
+        due.resolve_rule_for_people_without_account(command.unbanked),
         await load_recipient_list_payment(work, case),
     )
     held = due.unbanked if rule == "stay-due" else {}
@@ -142,7 +142,10 @@ async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> Reci
     people = last_part.so_far - len((await load_recipient_list_payment(work, case)).withheld)
     if is_granted_in_kind(case):
         return RecipientListAmountsDue(people, Decimal(determined.gives.sum), {}, [])
-    unbanked, returned = await find_unbanked_people(work, case), await find_people_with_returned_accounts(work, case)
+    unbanked, returned = (
+        await find_unbanked_people(work, case),
+        await find_people_whose_account_bounced_payment(work, case),
+    )
     return RecipientListAmountsDue(people, Decimal(determined.gives.sum), unbanked, returned)
 
 
@@ -158,7 +161,7 @@ async def record_list_payment_returned_by_bank(
         compute_person_pseudonym(secret, command.number),
     )
     authorize_caller_as_executor(work, acting, provider)
-    recipient = (await load_recipients(work, provider, [mark]))[mark]
+    recipient = (await load_benefit_recipients(work, provider, [mark]))[mark]
     membership = next((membership for membership in recipient.lists if membership.application == application), None)
     if membership is None:
         raise PersonNotPaidThroughRecipientList

@@ -14,16 +14,16 @@ from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import PeopleGranted, PeopleListed, PeopleProposed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-BATCH_EVENTS_SQL = (
+RECIPIENT_BATCH_EVENTS_SQL = (
     "select subject, type, data from events where subject = any($1::text[])"
     " and type in ('PeopleListed', 'PeopleGranted')"
 )
-BATCHES_PER_QUERY = 5
+RECIPIENT_BATCHES_PER_QUERY = 5
 """How many batches of listed people are loaded at once. A larger number would block other requests for longer."""
-ENCRYPTED_FIELDS = ("number", "name", "account", "address")
+ENCRYPTED_RECIPIENT_FIELDS = ("number", "name", "account", "address")
 
 
-async def load_paid_list_batches(work: UnitOfWork, case: Case) -> AsyncIterator[list[BankTableLine]]:
+async def load_payments_of_recipient_list(work: UnitOfWork, case: Case) -> AsyncIterator[list[BankTableLine]]:
     """Return an iterator over the payments of a paid list of recipients, in chunks and in list order.
 
     Raises RecipientListNotPaidYet at once, not during the iteration.
@@ -34,21 +34,22 @@ async def load_paid_list_batches(work: UnitOfWork, case: Case) -> AsyncIterator[
         raise RecipientListNotPaidYet
     each, subjects = determined.gives.sum, [part_of(case.application, part) for part in range(1, listed.parts + 1)]
     return (
-        await _load_paid_batches(work, subjects[start : start + BATCHES_PER_QUERY], payment, each)
-        for start in range(0, len(subjects), BATCHES_PER_QUERY)
+        await _load_bank_rows_of_recipient_batches(
+            work, subjects[start : start + RECIPIENT_BATCHES_PER_QUERY], payment, each
+        )
+        for start in range(0, len(subjects), RECIPIENT_BATCHES_PER_QUERY)
     )
 
 
-async def _load_paid_batches(
+async def _load_bank_rows_of_recipient_batches(
     work: UnitOfWork, subjects: list[str], payment: RecipientListPayment, each: str
 ) -> list[BankTableLine]:
-    """Return the rows for the bank's spreadsheet from these batches of listed people, decrypting the events' JSON
-    directly.
+    """Return the rows of the bank's payment spreadsheet for these batches of recipients, read directly from the events' JSON.
 
     Loading the events through the unit of work would validate every field and cache every key and event, which is too
     slow for 200,000 people.
     """
-    rows = await work.store.pool.fetch(BATCH_EVENTS_SQL, subjects)
+    rows = await work.store.pool.fetch(RECIPIENT_BATCH_EVENTS_SQL, subjects)
     data = {(row["subject"], row["type"]): from_json(row["data"]) for row in rows}
     paid = {person for subject in subjects for person in data[subject, PeopleGranted.name()]["granted"]}
     # asyncpg's kind of UUID is parsed, hashed and compared in C.
@@ -62,7 +63,7 @@ async def _load_paid_batches(
     for person, listed in people:
         has_account = listed.get("account") is not None
         if has_account or payment.unbanked != "stay-due":
-            sealed = [value["sealed"] if (value := listed.get(field)) else None for field in ENCRYPTED_FIELDS]
+            sealed = [value["sealed"] if (value := listed.get(field)) else None for field in ENCRYPTED_RECIPIENT_FIELDS]
             number, name, account, address = [text or "" for text in keys.decrypt_texts(person, sealed)]
             lines.append(
                 BankTableLine(number, name, account, not has_account and payment.unbanked == "cash", each, address)

@@ -13,7 +13,7 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish_recipient_list_event(
+def recipient_list_event_to_integration_events(
     event: DomainEvent, aggregate: GrantedRecipientBatch | RecipientListPayment, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
     match event:

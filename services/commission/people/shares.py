@@ -7,7 +7,7 @@ is stored only if a person's payment is stopped, is returned by the bank or wait
 from collections.abc import Sequence
 
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.handlers import get_budget_stream
+from services.commission.entitlement.handlers import get_yearly_budget_stream_id
 from services.commission.entitlement.recipient import ReasonToStopBenefits, RecipientListMembership
 from services.commission.entitlement.updates import apply_reasons_to_stop_benefit, is_benefit_stopped_by_reason
 from services.commission.entitlement.values import RecipientListPersonEntry
@@ -50,7 +50,7 @@ async def find_or_build_listed_person_entitlement(
     gives = determined.gives.model_copy(update={"people": None, "total": determined.gives.sum, "payments": 1})
     stored = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application, share))
     year = case.calendar.to_local_date(case.registered.moments["day"]).year
-    return stored or Entitlement(case.application, gives, work.now, get_budget_stream(case, year), share)
+    return stored or Entitlement(case.application, gives, work.now, get_yearly_budget_stream_id(case, year), share)
 
 
 async def stop_benefit_for_recorded_reasons(

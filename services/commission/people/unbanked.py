@@ -8,10 +8,10 @@ from uuid import UUID
 
 from services.commission.entitlement.payee import get_personal_text_or_empty
 from services.commission.entitlement.returned_accounts import (
-    has_account_returned_payment,
     query_entitlements_with_returned_payment,
+    was_payment_returned_from_account,
 )
-from services.commission.entitlement.updates import load_recipients, tell_recipient_if_payment_is_held
+from services.commission.entitlement.updates import load_benefit_recipients, tell_recipient_if_payment_is_held
 from services.commission.people.granting import get_people_removed_from_list
 from services.commission.people.shares import find_or_build_listed_person_entitlement, load_recipient_list_payment
 from shared.case.case import Case
@@ -39,7 +39,7 @@ UNBANKED_PEOPLE_SQL = """select (listed.data::json ->> 'part')::int as part, arr
 
 
 async def find_unbanked_people(work: UnitOfWork, case: Case) -> dict[UUID, int]:
-    """Return the batch number of each person who is to receive the benefit but has no account, in list order.
+    """Return each person on a list of recipients who has no bank account, with the number of their batch, in list order.
 
     The query decrypts nothing, because a list may have 200,000 people.
     """
@@ -50,16 +50,16 @@ async def find_unbanked_people(work: UnitOfWork, case: Case) -> dict[UUID, int]:
     return {person: row["part"] for row in rows for person in row["people"] if person not in excluded}
 
 
-async def find_people_with_returned_accounts(work: UnitOfWork, case: Case) -> list[tuple[int, ListedPerson]]:
+async def find_people_whose_account_bounced_payment(work: UnitOfWork, case: Case) -> list[tuple[int, ListedPerson]]:
     """Return the listed people from whose account the bank has returned another payment, each with their batch number."""
     returned = await query_entitlements_with_returned_payment(work, case.registered.provider)
-    recipients = await load_recipients(work, case.registered.provider, list(returned))
+    recipients = await load_benefit_recipients(work, case.registered.provider, list(returned))
     memberships = (membership for recipient in recipients.values() for membership in recipient.lists)
     return [
         (part, person)
         for part in sorted({entry.part for entry in memberships if entry.application == case.application})
         for person in await load_payable_people(work, case, part)
-        if await has_account_returned_payment(
+        if await was_payment_returned_from_account(
             work, get_personal_text_or_empty(person.account), returned.get(person.mark, ())
         )
     ]

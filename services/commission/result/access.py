@@ -28,13 +28,13 @@ from shared.web.command_request import CommandRequest, command_request_for_roles
 
 CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 
-RESULT_DOCUMENT_ROLES = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
+ROLES_THAT_HANDLE_RESULT_DOCUMENTS = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
 """The roles that prepare, sign, register or issue result documents in at least one procedure.
 
 For a particular case, the step in its procedure names the one role that does so.
 """
 
-ResultDocumentCommandRequest = Annotated[CommandRequest, command_request_for_roles(*RESULT_DOCUMENT_ROLES)]
+ResultDocumentCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_HANDLE_RESULT_DOCUMENTS)]
 ResultDocumentReaderCaller = Annotated[
     Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.RESULT_DOCUMENTS], Role.APPLICANT))
 ]
@@ -56,7 +56,7 @@ def get_latest_case_event_or_raise(case: Case, event_type: type[CaseEventBodyT])
     return latest
 
 
-async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None:
+async def require_secretary_of_deciding_body(work: UnitOfWork, account: UUID, case: Case) -> None:
     """Raise CallerLacksRoleInCommissionOrCouncil unless the account is the current secretary of the commission or
     council that decided the case.
     """
@@ -77,4 +77,4 @@ async def require_result_document_access(work: UnitOfWork, caller: Caller, case:
     scope = CaseScope(case.registered.provider)
     require_may_read_case_part(caller, CasePart.RESULT_DOCUMENTS, scope)
     if not can_read_case_part(caller, CasePart.SITTINGS, scope):  # Only the role of secretary opened the documents.
-        await require_secretary(work, caller.account, case)
+        await require_secretary_of_deciding_body(work, caller.account, case)

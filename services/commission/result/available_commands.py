@@ -20,7 +20,7 @@ async def offer_result_document_commands(
     result = await work.find_aggregate(ResultDocuments, result_stream_id(case.application))
     path_params, open_kinds = {"application": case.application}, {o.step.kind for o in case.progress.open_steps}
     if "prepare-result" in open_kinds:
-        yield await _build_prepare_command(work, case, language, is_specimen=is_specimen)
+        yield await _build_prepare_documents_command(work, case, language, is_specimen=is_specimen)
     if result and "sign-result" in open_kinds:
         documents = [
             (kind, f"{COMMISSION_API_PREFIX}/results/{case.application}/papers/{kind}") for kind in result.digests
@@ -44,7 +44,7 @@ async def offer_result_document_commands(
         )
 
 
-async def _build_prepare_command(
+async def _build_prepare_documents_command(
     work: UnitOfWork, case: Case, language: Language, *, is_specimen: bool
 ) -> CandidateCommand:
     """Return the command that prepares a case's result documents.
@@ -52,14 +52,16 @@ async def _build_prepare_command(
     If the documents include a contract, the form asks for the parties' missing details, such as a bank account.
     """
     requisites = await load_contract_party_details(work, case, {}, is_specimen=is_specimen)
-    incomplete = requisites.list_incomplete_parties()
+    incomplete = requisites.list_parties_with_missing_details()
     signed_later = {"signature": None} if case.get_steps_of_kind("sign-result") else {}
     return CandidateCommand(
         "prepare-result",
         api.prepare_result_documents,
         {"application": case.application},
         preset_fields={**signed_later, **({} if incomplete else {"requisites": {}})},
-        schema={"requisites": requisites.build_form_schema(incomplete, (), language)} if incomplete else {},
+        schema={"requisites": requisites.build_missing_details_form_schema(incomplete, (), language)}
+        if incomplete
+        else {},
         example={"requisites": {party: {"account": "–"} for party in incomplete}},
         step_kind="prepare-result",
     )

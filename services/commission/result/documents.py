@@ -11,8 +11,8 @@ from services.commission.result.domain import ResultDocuments
 from services.commission.result.signed_texts import (
     COVER_LETTER_DOCUMENT_CODE,
     ResultDocumentData,
-    build_signed_texts,
-    select_result_documents,
+    build_result_texts_to_sign,
+    select_result_document_codes_to_prepare,
 )
 from shared.case.case import Case
 from shared.case.complaint_period import DOCUMENT_KINDS_THAT_STATE_DECISION
@@ -43,7 +43,9 @@ CONTRACT_PARTIES = (SERVICE_PROVIDER_PARTY_CODE, APPLICANT_PARTY_CODE)
 
 def list_result_document_codes(case: Case, outcome: str) -> tuple[str, ...]:
     procedure = case.procedure
-    return select_result_documents(procedure.given.papers if procedure.given else (procedure.result,), outcome)
+    return select_result_document_codes_to_prepare(
+        procedure.given.papers if procedure.given else (procedure.result,), outcome
+    )
 
 
 async def load_contract_party_details(
@@ -70,7 +72,7 @@ async def store_result_documents(
     """Render and store the result documents that are to be signed, and return them by kind."""
     case, additions, stored = requisites.case, requisites.build_extra_party_details(), {}
     for kind in terms.papers:
-        document = _build_document(
+        document = _build_result_document_of_kind(
             case, requisites.settings, kind, terms, reasons, at, issuer.specimens, additions=additions
         )
         location = build_document_location("result", case.application, kind, version=version_number)
@@ -78,7 +80,7 @@ async def store_result_documents(
     return stored
 
 
-async def is_complaint_explained(
+async def does_result_explain_how_to_complain(
     work: UnitOfWork,
     issuer: DocumentIssuer,
     requisites: ContractPartyDetails,
@@ -89,7 +91,10 @@ async def is_complaint_explained(
     """Return whether the result document that states the decision also tells the applicant how to complain."""
     kind = next((kind for kind in terms.papers if kind in DOCUMENT_KINDS_THAT_STATE_DECISION), None)
     return kind is not None and await issuer.explains_complaint(
-        work, _build_document(requisites.case, requisites.settings, kind, terms, reasons, at, issuer.specimens)
+        work,
+        _build_result_document_of_kind(
+            requisites.case, requisites.settings, kind, terms, reasons, at, issuer.specimens
+        ),
     )
 
 
@@ -108,16 +113,16 @@ def build_result_document(
     if kind not in result.digests:
         raise NotFound
     terms, number = result.terms, result.numbers.get(kind)
-    role = _describe_signer(case, document_settings, signed_by)["role"]
+    role = _describe_official_who_signs_result(case, document_settings, signed_by)["role"]
     signed = [build_signature_line_values(case, signed_by, role, result.signed_at)] if result.signed_at else []
     reasons = result.reasons.text
-    document = _build_document(
+    document = _build_result_document_of_kind(
         case, document_settings, kind, terms, reasons, result.prepared_at[-1], specimen, number, signed_by, signed
     )
-    return replace(document, signed_text=build_signed_texts(terms, reasons)[kind])
+    return replace(document, signed_text=build_result_texts_to_sign(terms, reasons)[kind])
 
 
-def _build_document(
+def _build_result_document_of_kind(
     case: Case,
     document_settings: LegalActDocumentSettings,
     kind: str,
@@ -146,20 +151,20 @@ def _build_document(
         "protocol": terms.protocol_number,
         "project": terms.title,
         "sum": format_amount_in_words(terms.amount) if terms.amount else None,
-        "standing": _describe_points_and_place(case),
+        "standing": _describe_competition_points_and_place(case),
         "requested": None if terms.amount == case.requested_amount else format_amount_in_words(case.requested_amount),
         "decision": terms.outcome,
         "reasons": reasons,
-        **_describe_ground_and_remedies(case, at),
+        **_describe_refusal_ground_and_remedies(case, at),
         "encloses": [code for code in terms.papers if code != COVER_LETTER_DOCUMENT_CODE],
-        "signers": [_describe_signer(case, document_settings, signed_by)],
+        "signers": [_describe_official_who_signs_result(case, document_settings, signed_by)],
         "signed": signed,
     }
     document = PdfDocument(kind, case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
     return add_stored_objection_answers(document, case) if kind in DOCUMENT_KINDS_THAT_STATE_DECISION else document
 
 
-def _describe_ground_and_remedies(case: Case, at: datetime) -> dict[str, Any]:
+def _describe_refusal_ground_and_remedies(case: Case, at: datetime) -> dict[str, Any]:
     refusal, vote = find_refusal(case), case.standing_vote
     ground = refusal and find_refusal_ground(case.procedure, refusal.ground, case.calendar.to_local_date(refusal.at))
     remedies = describe_remedies_against_refusal(case, refusal) if refusal else {}
@@ -169,7 +174,9 @@ def _describe_ground_and_remedies(case: Case, at: datetime) -> dict[str, Any]:
     }
 
 
-def _describe_signer(case: Case, document_settings: LegalActDocumentSettings, signed_by: str | None) -> dict[str, Any]:
+def _describe_official_who_signs_result(
+    case: Case, document_settings: LegalActDocumentSettings, signed_by: str | None
+) -> dict[str, Any]:
     """Return the name and role of the official who signs the result or, if there is no signing step, who prepares
     it.
     """
@@ -185,6 +192,6 @@ def _describe_signer(case: Case, document_settings: LegalActDocumentSettings, si
     }
 
 
-def _describe_points_and_place(case: Case) -> dict[str, Any] | None:
+def _describe_competition_points_and_place(case: Case) -> dict[str, Any] | None:
     vote = case.standing_vote
     return {"points": vote.points.replace(".", ","), "place": vote.place} if vote and vote.points else None

@@ -9,7 +9,11 @@ from services.commission.contract.requisites import (
     require_may_enter_applicant_bank_account,
 )
 from services.commission.result import documents
-from services.commission.result.access import get_latest_case_event_or_raise, load_result_documents, require_secretary
+from services.commission.result.access import (
+    get_latest_case_event_or_raise,
+    load_result_documents,
+    require_secretary_of_deciding_body,
+)
 from services.commission.result.commands import (
     IssueResultDocuments,
     PrepareResultDocuments,
@@ -20,8 +24,8 @@ from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.result.numbers import allocate_document_number
 from services.commission.result.signed_texts import (
     ResultDocumentData,
-    build_signed_texts,
-    hash_texts,
+    build_result_texts_to_sign,
+    hash_document_texts,
 )
 from shared.case.case import Case
 from shared.case.hearing_guard import require_no_open_hearing_on_decision
@@ -46,13 +50,15 @@ async def prepare_result_documents(
     await require_may_enter_applicant_bank_account(work, case, acting.account, command.requisites)
     entered = merge_party_details({}, command.requisites, documents.CONTRACT_PARTIES)
     requisites = await documents.load_contract_party_details(work, case, entered, is_specimen=issuer.specimens)
-    await require_complete_party_details(work, case, requisites.list_incomplete_parties())
+    await require_complete_party_details(work, case, requisites.list_parties_with_missing_details())
     stored = await documents.store_result_documents(work, issuer, requisites, decided, reasons.text, at, version_number)
     codes = {kind: document.code for kind, document in stored.items()}
     files = {kind: document.digest for kind, document in stored.items()}
-    is_explained = await documents.is_complaint_explained(work, issuer, requisites, decided, reasons.text, at)
+    is_explained = await documents.does_result_explain_how_to_complain(
+        work, issuer, requisites, decided, reasons.text, at
+    )
     terms = decided.model_copy(update={"files": files, "explains_complaint": is_explained})
-    text_digests = hash_texts(build_signed_texts(terms, None))
+    text_digests = hash_document_texts(build_result_texts_to_sign(terms, None))
     if result is None:
         result = ResultDocuments(terms, reasons, text_digests, at, codes)
     else:
@@ -60,7 +66,7 @@ async def prepare_result_documents(
         result.prepare_documents_again(terms, reasons, text_digests, at, codes)
     if not case.get_steps_of_kind("sign-result"):
         await issuer.verify_and_record_signature(
-            work, case, command.signature, *build_signed_texts(terms, None).values()
+            work, case, command.signature, *build_result_texts_to_sign(terms, None).values()
         )
     return _save_result_documents(work, result)
 
@@ -73,7 +79,7 @@ async def sign_result_documents(
     acting.require_current_version(result)
     result.sign_documents(acting.account, command.papers, at)
     await issuer.verify_and_record_signature(
-        work, case, command.signature, *build_signed_texts(result.terms, result.reasons.text).values()
+        work, case, command.signature, *build_result_texts_to_sign(result.terms, result.reasons.text).values()
     )
     return _save_result_documents(work, result)
 
@@ -105,7 +111,7 @@ async def issue_result_documents(
 async def _begin_result_document_step(
     work: UnitOfWork, acting: ActorContext, application: UUID, kind: str, command: BackdatableCommand
 ) -> tuple[datetime, Case]:
-    """Check that the case's step of this kind is open for the caller.
+    """Check that the caller may now do this step on the case's result documents, such as signing or issuing them.
 
     Return the step's time of legal effect and the case.
 
@@ -117,7 +123,7 @@ async def _begin_result_document_step(
     case.require_open_step(step.code, acting.caller, at, work.now)
     await require_no_open_hearing_on_decision(work, case, step.code)
     if step.role == Role.SECRETARY:
-        await require_secretary(work, acting.account, case)
+        await require_secretary_of_deciding_body(work, acting.account, case)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
     return at, case
 

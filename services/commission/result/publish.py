@@ -12,7 +12,7 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish_result_document_event(
+def result_event_to_integration_events(
     event: DomainEvent, result: ResultDocuments, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
     if integration_event := _to_integration_event(event, result, work):
@@ -22,25 +22,25 @@ def publish_result_document_event(
 def _to_integration_event(event: DomainEvent, result: ResultDocuments, work: UnitOfWork) -> PublicFact | None:
     match event:
         case ResultDocuments.DocumentsPrepared(at=at) | ResultDocuments.DocumentsPreparedAgain(at=at):
-            step = _build_step_data(result, "prepare-result", at, work, [result.terms.protocol_digest])
+            step = _build_step_completion_data(result, "prepare-result", at, work, [result.terms.protocol_digest])
             return ResultPrepared(
                 happened_at=at, step=step, papers=result.digests, explains_complaint=result.terms.explains_complaint
             )
         case ResultDocuments.DocumentsSigned(at=at):
-            step = _build_step_data(result, "sign-result", at, work, list(result.digests.values()))
+            step = _build_step_completion_data(result, "sign-result", at, work, list(result.digests.values()))
             return ResultSigned(happened_at=at, step=step, papers=result.digests)
         case ResultDocuments.DocumentsRegistered(at=at, numbers=numbers):
-            step = _build_step_data(result, "register-result", at, work)
+            step = _build_step_completion_data(result, "register-result", at, work)
             return ResultRegistered(happened_at=at, step=step, numbers=numbers)
         case ResultDocuments.DocumentsIssued(at=at, channel=channel):
-            step = _build_step_data(result, "issue", at, work)
+            step = _build_step_completion_data(result, "issue", at, work)
             papers, numbers = result.digests, result.numbers
             codes = known_codes(result.codes)
             return ResultIssued(happened_at=at, step=step, channel=channel, papers=papers, numbers=numbers, codes=codes)
     return None
 
 
-def _build_step_data(
+def _build_step_completion_data(
     result: ResultDocuments, kind: str, at: datetime, work: UnitOfWork, pins: Sequence[str] = ()
 ) -> StepDone:
     case = get_loaded_case(work, result.terms.application)

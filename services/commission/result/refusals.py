@@ -8,4 +8,4 @@ class ResultDocumentsNotReady(NotFound, code="no-result-yet"):
 
 
 class ResultDocumentsChanged(Refused, code="papers-changed"):
-    """The signed digests do not match the current result documents."""
+    """The result documents cannot be signed, because the digests in the request do not match the current documents."""

@@ -6,7 +6,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from services.commission.result.domain import ResultDocuments
-from services.commission.result.signed_texts import build_signed_texts, hash_texts
+from services.commission.result.signed_texts import build_result_texts_to_sign, hash_document_texts
 from shared.contracts.schema_names import published_as
 
 
@@ -38,8 +38,8 @@ class ResultDocumentsResponse(BaseModel):
 
 
 def build_result_response(result: ResultDocuments) -> ResultDocumentsResponse:
-    signed_texts = build_signed_texts(result.terms, result.reasons.text)
-    current_digests = hash_texts(signed_texts)
+    signed_texts = build_result_texts_to_sign(result.terms, result.reasons.text)
+    current_digests = hash_document_texts(signed_texts)
     papers = [
         PaperShown(
             paper=paper,

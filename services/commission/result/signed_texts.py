@@ -45,7 +45,7 @@ class ResultDocumentData(SensitiveModel):
     explains_complaint: bool = False
 
 
-def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tuple[str, ...]:
+def select_result_document_codes_to_prepare(document_codes: tuple[str, ...], outcome: str) -> tuple[str, ...]:
     """Return the codes of the result documents to prepare.
 
     If the application was refused, a refusal letter with reasons replaces all documents except the cover letter.
@@ -57,7 +57,7 @@ def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tu
     )
 
 
-def build_signed_texts(terms: ResultDocumentData, reasons: str | None) -> dict[str, str]:
+def build_result_texts_to_sign(terms: ResultDocumentData, reasons: str | None) -> dict[str, str]:
     """Return the text to be signed (canonical JSON) for each result document, by document code.
 
     The cover letter's text contains the digests of the other texts. In format version 2 and later, each text refers to
@@ -72,13 +72,13 @@ def build_signed_texts(terms: ResultDocumentData, reasons: str | None) -> dict[s
         texts_by_document[COVER_LETTER_DOCUMENT_CODE] = canonical(
             {
                 **_build_signed_document_header(terms, COVER_LETTER_DOCUMENT_CODE),
-                "encloses": hash_texts(texts_by_document),
+                "encloses": hash_document_texts(texts_by_document),
             }
         )
     return texts_by_document
 
 
-def hash_texts(texts_by_document: Mapping[str, str]) -> dict[str, str]:
+def hash_document_texts(texts_by_document: Mapping[str, str]) -> dict[str, str]:
     """Return the SHA-256 digest of each document's text."""
     return {code: digest_of(text) for code, text in texts_by_document.items()}
 

@@ -121,7 +121,9 @@ async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, applicati
         raise NoBenefitProposed
 
 
-async def require_proposal_for_grants(work: UnitOfWork, sitting: Sitting, applications: Iterable[UUID]) -> None:
+async def require_benefit_proposed_for_granted_items(
+    work: UnitOfWork, sitting: Sitting, applications: Iterable[UUID]
+) -> None:
     """Raise NoBenefitProposed if the commission granted one of these applications without a proposed benefit to vote on."""
     for application in applications:
         count = sitting.get_agenda_item(application).vote_count

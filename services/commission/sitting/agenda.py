@@ -27,7 +27,7 @@ from shared.kernel.commands.aggregate import Aggregate
 
 
 class SittingAgenda(Aggregate):
-    """The base class of `Sitting` for what is planned and announced in advance.
+    """The base class of `Sitting` that handles what is planned in advance: the date, the agenda and the invitations.
 
     `SittingMeeting` and `ProtocolSigning` extend it.
     """
@@ -109,7 +109,7 @@ class SittingAgenda(Aggregate):
         """
         if entry.application in self.items and not self.items[entry.application].removal_reason:
             return
-        if not self.takes_items_after_start:
+        if not self.accepts_new_agenda_items_after_start:
             self._require_sitting_not_started()
         get_common_sitting_rules([self.terms, terms])
         self._record_agenda_item_added(entry, at)
@@ -195,7 +195,7 @@ class SittingAgenda(Aggregate):
         return [item for item in self.items.values() if not item.removal_reason]
 
     @property
-    def takes_items_after_start(self) -> bool:
+    def accepts_new_agenda_items_after_start(self) -> bool:
         return self.terms.competition is not None and not (self.end_reason or self.protocol)
 
     def _require_sitting_not_started(self) -> None:

@@ -12,7 +12,7 @@ from services.commission.body.rules import get_sitting_rules
 from services.commission.projections import (
     CONVENE_SITTING_STEP_KIND,
     build_case_summary,
-    make_agenda_key,
+    make_key_for_cases_sharing_agenda,
     query_cases_awaiting_sitting,
 )
 from services.commission.sitting import api
@@ -33,8 +33,8 @@ from shared.web.available_commands.form import get_request_body_schema
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse
 
-DRY_RUN_START_TIME = "2098-01-01T10:00:00+05:00"
-MAX_SITTINGS_OFFERED_FOR_MOVE = 20
+EXAMPLE_SITTING_START_FOR_DRY_RUN = "2098-01-01T10:00:00+05:00"
+MAX_SITTINGS_OFFERED_TO_MOVE_ITEM_TO = 20
 """The maximum number of other sittings that are considered when an application is moved to another agenda."""
 ChoiceLabelsByValue = dict[str, str]
 
@@ -50,12 +50,14 @@ async def offer_convene_command(
     streams = await find_deciding_body_stream_ids(work, kind=body.kind, provider=provider)
     bodies = {stream.removeprefix("body:"): getattr(body.title, language) for stream in streams}
     rules, summary = get_sitting_rules(case), build_case_summary(case)
-    agenda = {case.subject: describe_agenda_entry(summary, language)}
-    agenda |= await _list_waiting_cases(work, caller, provider, make_agenda_key(body.kind, rules), language)
+    agenda = {case.subject: format_case_label_for_agenda_choice(summary, language)}
+    agenda |= await _list_cases_awaiting_sitting(
+        work, caller, provider, make_key_for_cases_sharing_agenda(body.kind, rules), language
+    )
     preset_fields, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
     place = get_request_body_schema(api.convene_sitting)["properties"]["place"]
     schema = {
-        "place": place | await _get_default_place(work, bodies),
+        "place": place | await _get_default_sitting_place(work, bodies),
         "agenda": {"type": "array", "minItems": 1, "default": list(agenda)[:MAX_AGENDA_ITEMS]},
     }
     offer = CandidateCommand(
@@ -65,14 +67,14 @@ async def offer_convene_command(
         preset_fields,
         {**choices, "agenda": agenda},
         CONVENE_SITTING_STEP_KIND,
-        {"starts_at": DRY_RUN_START_TIME, "agenda": [case.subject]},
+        {"starts_at": EXAMPLE_SITTING_START_FOR_DRY_RUN, "agenda": [case.subject]},
         schema=schema,
         summary_values={"sent_back": reason} if (reason := summary["referral_reason"]) else {},
     )
     return [offer] if bodies else []
 
 
-async def _get_default_place(work: UnitOfWork, bodies: Iterable[str]) -> dict[str, str]:
+async def _get_default_sitting_place(work: UnitOfWork, bodies: Iterable[str]) -> dict[str, str]:
     """Return a JSON schema `default` with the place of these commissions' latest sitting, or an empty dict if there is
     none.
     """
@@ -81,7 +83,7 @@ async def _get_default_place(work: UnitOfWork, bodies: Iterable[str]) -> dict[st
     return {"default": sittings[0].place} if sittings else {}
 
 
-def describe_agenda_entry(summary: Mapping[str, Any], language: Language) -> str:
+def format_case_label_for_agenda_choice(summary: Mapping[str, Any], language: Language) -> str:
     """Return a case's label for a choice of agenda items: its title and number, after the applicant if it is about a
     benefit.
     """
@@ -104,7 +106,7 @@ async def offer_agenda_commands(
     items: Iterable[AgendaItem],
     language: Language,
 ) -> list[CandidateCommand]:
-    """Return the commands that change a sitting's date or agenda. Item commands are offered only for `items`."""
+    """Return the commands that change a sitting's date or agenda. Commands on single agenda items cover only those in `items`."""
     if not caller.has_role(sitting.terms.convener, provider=body.provider):
         return []
     path_params, offers = {"sitting": sitting.sitting}, []
@@ -116,13 +118,13 @@ async def offer_agenda_commands(
                 api.postpone_sitting,
                 path_params,
                 schema=moment,
-                example={"starts_at": DRY_RUN_START_TIME},
+                example={"starts_at": EXAMPLE_SITTING_START_FOR_DRY_RUN},
             )
         )
         offers.append(CandidateCommand("cancel-sitting", api.cancel_sitting, path_params))
-    if sitting.roll is None or sitting.takes_items_after_start:
-        terms = make_agenda_key(body.kind, sitting.terms)
-        if waiting := await _list_waiting_cases(work, caller, body.provider, terms, language):
+    if sitting.roll is None or sitting.accepts_new_agenda_items_after_start:
+        terms = make_key_for_cases_sharing_agenda(body.kind, sitting.terms)
+        if waiting := await _list_cases_awaiting_sitting(work, caller, body.provider, terms, language):
             offers.append(
                 CandidateCommand("add-item", api.add_agenda_item, path_params, choices={"application": waiting})
             )
@@ -136,7 +138,7 @@ async def _offer_undecided_item_commands(
     offers = []
     for item in [item for item in items if item.vote_count is None]:
         item_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
-        if others := await _list_other_sittings(work, sitting, language):
+        if others := await _list_other_upcoming_sittings(work, sitting, language):
             offers.append(
                 CandidateCommand(
                     "move-item",
@@ -150,7 +152,7 @@ async def _offer_undecided_item_commands(
     return offers
 
 
-async def _list_waiting_cases(
+async def _list_cases_awaiting_sitting(
     work: UnitOfWork, caller: Caller, provider: str, terms: str, language: Language
 ) -> ChoiceLabelsByValue:
     """Return the cases that wait for a sitting with these rules (`terms`) and that the caller may put on an agenda."""
@@ -163,13 +165,17 @@ async def _list_waiting_cases(
                 work, caller.account, case, Role.EXECUTOR, work.now
             )
     return {
-        str(e.application): describe_agenda_entry(e.summary, language) for e in cases if allowed_by_executor[e.executor]
+        str(e.application): format_case_label_for_agenda_choice(e.summary, language)
+        for e in cases
+        if allowed_by_executor[e.executor]
     }
 
 
-async def _list_other_sittings(work: UnitOfWork, sitting: Sitting, language: Language) -> ChoiceLabelsByValue:
+async def _list_other_upcoming_sittings(work: UnitOfWork, sitting: Sitting, language: Language) -> ChoiceLabelsByValue:
     """Return, as form choices, the other sittings of the same commission or council that have not begun."""
-    rows = await query_sittings(work.store.pool, bodies=[sitting.body], after=None, limit=MAX_SITTINGS_OFFERED_FOR_MOVE)
+    rows = await query_sittings(
+        work.store.pool, bodies=[sitting.body], after=None, limit=MAX_SITTINGS_OFFERED_TO_MOVE_ITEM_TO
+    )
     return {
         str(other.sitting): f"{format_day(at.date(), language)}, {at:%H:%M}, {other.place}"
         for other in await load_sittings(work, [UUID(r["subject"]) for r in rows])

@@ -89,24 +89,26 @@ def offer_secretary_commands(
             "draw-protocol", protocol_api.draft_sitting_protocol, path_params, step_kind="draw-protocol"
         )
     else:
-        yield from _offer_signature_records(sitting, names, without_account)
+        yield from _offer_commands_that_record_signatures(sitting, names, without_account)
     yield _offer_roll_call_correction(sitting, members, titles)
 
 
-def _offer_signature_records(
+def _offer_commands_that_record_signatures(
     sitting: Sitting, names: NamesById, without_account: Container[UUID]
 ) -> Iterator[CandidateCommand]:
     protocol, path_params = sitting.drafted_protocol, {"sitting": sitting.sitting}
     if unanswered := {str(m): names[m] for m in protocol.pending_signers}:
-        yield _offer_paper_signatures(sitting, unanswered, names)
+        yield _offer_to_record_paper_signatures(sitting, unanswered, names)
         yield CandidateCommand(
             "record-not-signed", protocol_api.record_missing_signature, path_params, choices={"member": unanswered}
         )
     elif protocol.approver:
-        yield _offer_paper_approval(sitting, names[protocol.approver], protocol.approver in without_account)
+        yield _offer_to_record_paper_approval(sitting, names[protocol.approver], protocol.approver in without_account)
 
 
-def _offer_paper_signatures(sitting: Sitting, unanswered: Mapping[str, str], names: NamesById) -> CandidateCommand:
+def _offer_to_record_paper_signatures(
+    sitting: Sitting, unanswered: Mapping[str, str], names: NamesById
+) -> CandidateCommand:
     """Return the command that records signatures on a printed protocol. The members who attended are preselected."""
     protocol = sitting.drafted_protocol
     present = [str(member) for member in sitting.roll_call.present if str(member) in unanswered]
@@ -122,7 +124,7 @@ def _offer_paper_signatures(sitting: Sitting, unanswered: Mapping[str, str], nam
     )
 
 
-def offer_scan_addition(sitting: Sitting) -> CandidateCommand:
+def offer_to_add_protocol_scan(sitting: Sitting) -> CandidateCommand:
     return CandidateCommand(
         "add-protocol-scan",
         protocol_api.add_protocol_scan,
@@ -132,7 +134,7 @@ def offer_scan_addition(sitting: Sitting) -> CandidateCommand:
     )
 
 
-def _offer_paper_approval(sitting: Sitting, approver_name: str, is_own_step: bool) -> CandidateCommand:
+def _offer_to_record_paper_approval(sitting: Sitting, approver_name: str, is_own_step: bool) -> CandidateCommand:
     """Return the command with which the secretary records that the protocol was approved on paper.
 
     If `is_own_step` is true, the approver has no account, so the command is shown as the secretary's task.
@@ -209,7 +211,7 @@ def _offer_discuss_and_close_vote_commands(
             example={"silent": list(silent)} if ask_for_silent else {},
             item=item_id,
             schema={"silent": {**STRING_LIST_SCHEMA, "minItems": len(silent)}} if ask_for_silent else {},
-            summary_values=_list_voters_by_choice(item, names),
+            summary_values=_list_voters_by_vote_cast(item, names),
         )
 
 
@@ -238,7 +240,7 @@ def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: Nam
             choices={"member": voters},
             example=example,
             item=item_id,
-            summary_values=_list_voters_by_choice(item, names),
+            summary_values=_list_voters_by_vote_cast(item, names),
         )
         yield CandidateCommand("vote-again", protocol_api.reopen_vote, path_params, item=item_id)
     if item.vote_count:
@@ -248,5 +250,5 @@ def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: Nam
         )
 
 
-def _list_voters_by_choice(item: AgendaItem, names: NamesById) -> dict[str, tuple[str, ...]]:
+def _list_voters_by_vote_cast(item: AgendaItem, names: NamesById) -> dict[str, tuple[str, ...]]:
     return {c: voted for c in MemberVoteChoice if (voted := tuple(names[m] for m, v in item.votes.items() if v == c))}

@@ -139,7 +139,7 @@ class RecordSittingResults(BackdatableCommand):
 
 
 class ReopenVote(Command):
-    """Clears the votes on one agenda item, so that the body can vote again."""
+    """Clears the votes on one agenda item, so that the commission or council can vote again."""
 
     reason: NonEmptyInputText
 

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBodyMembership
-from services.commission.body.size import require_minimum_size
+from services.commission.body.size import require_minimum_member_count
 from services.commission.duties import find_accounts_barred_from_deciding
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import NobodyMayPreside, SecretaryIsParty
@@ -25,7 +25,7 @@ from shared.texts.texts import load_display_names
 
 
 @dataclass(frozen=True, slots=True)
-class CaseConflicts:
+class CaseConflictsOfInterest:
     """The participants of a sitting who may not decide one case: its `parties`, and the `checkers` who registered or
     checked it.
     """
@@ -35,9 +35,9 @@ class CaseConflicts:
     checkers: set[UUID]
 
 
-async def find_conflicts(
+async def find_conflicts_of_interest(
     work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], composition: DecidingBodyMembership | None = None
-) -> list[CaseConflicts]:
+) -> list[CaseConflictsOfInterest]:
     """Return the sitting's conflicts of interest, with one entry for each case that has any.
 
     `composition` defaults to the commission's membership at the roll call. A member without an account is recognised by
@@ -48,9 +48,10 @@ async def find_conflicts(
     numbers = {member: number for member, number in all_numbers.items() if member in composition.members}
     participants = {*composition.members, *filter(None, [composition.secretary])}
     conflicts = [
-        CaseConflicts(
+        CaseConflictsOfInterest(
             case,
-            await select_officials_who_are_parties(work, case, participants) | _filter_parties_by_number(case, numbers),
+            await select_officials_who_are_parties(work, case, participants)
+            | _find_members_who_are_parties_by_iin(case, numbers),
             await find_accounts_barred_from_deciding(work, case, composition.members, numbers),
         )
         for case in cases
@@ -58,13 +59,13 @@ async def find_conflicts(
     return [conflict for conflict in conflicts if conflict.parties or conflict.checkers]
 
 
-def _filter_parties_by_number(case: Case, numbers: dict[UUID, str]) -> set[UUID]:
+def _find_members_who_are_parties_by_iin(case: Case, numbers: dict[UUID, str]) -> set[UUID]:
     party_numbers = get_iins_of_case_parties(case) | {case.registered.applicant.number.text}
     party_numbers |= {person.number.text for person in list_representatives(case) if person}
     return {member for member, number in numbers.items() if number in party_numbers}
 
 
-def get_protocol_exclusions(conflicts: list[CaseConflicts]) -> ProtocolExclusions:
+def get_people_barred_from_signing_protocol(conflicts: list[CaseConflictsOfInterest]) -> ProtocolExclusions:
     """Return who may not sign or approve the sitting's protocol. A conflict in one case is enough, as the protocol
     covers all.
     """
@@ -74,20 +75,22 @@ def get_protocol_exclusions(conflicts: list[CaseConflicts]) -> ProtocolExclusion
 
 async def check_commission_may_decide_cases(
     work: UnitOfWork, sitting: Sitting, composition: DecidingBodyMembership, cases: list[Case]
-) -> list[CaseConflicts]:
+) -> list[CaseConflictsOfInterest]:
     """Check that these members can decide the cases at this sitting, and return their conflicts.
 
     Raises BodyTooSmall, SecretaryIsParty or NobodyMayPreside.
     """
     if cases:
-        await require_minimum_size(work, cases[0].registered.provider, composition, (c.procedure for c in cases))
-    conflicts = await find_conflicts(work, sitting, cases, composition)
-    _require_sitting_can_finish(sitting, composition, conflicts)
+        await require_minimum_member_count(
+            work, cases[0].registered.provider, composition, (c.procedure for c in cases)
+        )
+    conflicts = await find_conflicts_of_interest(work, sitting, cases, composition)
+    _require_secretary_signer_and_approver(sitting, composition, conflicts)
     return conflicts
 
 
-def _require_sitting_can_finish(
-    sitting: Sitting, composition: DecidingBodyMembership, conflicts: list[CaseConflicts]
+def _require_secretary_signer_and_approver(
+    sitting: Sitting, composition: DecidingBodyMembership, conflicts: list[CaseConflictsOfInterest]
 ) -> None:
     """Check that conflicts of interest leave the sitting with a secretary, a signer and an approver for its protocol.
 
@@ -98,14 +101,14 @@ def _require_sitting_can_finish(
             raise SecretaryIsParty(number=conflict.case.registered.number)
     if not conflicts:
         return
-    excluded = get_protocol_exclusions(conflicts)
+    excluded = get_people_barred_from_signing_protocol(conflicts)
     chairs = set(filter(None, (composition.chair, composition.deputy)))
     lacks_approver = sitting.terms.approved and chairs and chairs <= excluded.from_approving
     if lacks_approver or excluded.from_signing.issuperset(composition.members):
         raise NobodyMayPreside(numbers=[conflict.case.registered.number for conflict in conflicts])
 
 
-def recuse_barred_members(sitting: Sitting, conflicts: list[CaseConflicts], language: Language) -> None:
+def recuse_barred_members(sitting: Sitting, conflicts: list[CaseConflictsOfInterest], language: Language) -> None:
     """Recuse each member from the agenda items in which they have a conflict of interest."""
     language = choose_official_language(language)  # The reason is printed in the protocol.
     for conflict in conflicts:

@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from services.commission.award.budget import release_money_if_no_longer_granted
-from services.commission.sitting.access import load_sitting_as_secretary, require_proposal_for_grants
+from services.commission.sitting.access import load_sitting_as_secretary, require_benefit_proposed_for_granted_items
 from services.commission.sitting.commands import (
     CorrectDecisionReasons,
     CorrectDiscussionNote,
@@ -12,7 +12,7 @@ from services.commission.sitting.commands import (
     ReopenVote,
 )
 from services.commission.sitting.competition.handlers import rank_again_and_save
-from services.commission.sitting.decisions import follow_up_decisions
+from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from services.commission.steps import require_no_later_step_done
 from shared.case.loading import load_case
@@ -34,9 +34,11 @@ async def correct_roll_call(
     if sitting.terms.competition and not sitting.end_reason:
         await rank_again_and_save(work, issuer, sitting)
         return str(sitting_id)
-    await require_proposal_for_grants(work, sitting, [item.application for item in sitting.active_agenda_items])
+    await require_benefit_proposed_for_granted_items(
+        work, sitting, [item.application for item in sitting.active_agenda_items]
+    )
     work.save_aggregate(sitting)
-    await follow_up_decisions(work, issuer, sitting, voted_on, work.now, takes_grounds=False)
+    await check_decisions_and_apply_their_effects(work, issuer, sitting, voted_on, work.now, takes_grounds=False)
     return str(sitting_id)
 
 
@@ -62,9 +64,9 @@ async def correct_vote(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     reasons = sitting.as_personal_data(application, command.reasons) if command.reasons else None
     sitting.correct_vote(application, command.member, command.choice, command.reason, work.now, reasons, command.ground)
-    await require_proposal_for_grants(work, sitting, [application])
+    await require_benefit_proposed_for_granted_items(work, sitting, [application])
     work.save_aggregate(sitting)
-    await follow_up_decisions(work, issuer, sitting, [application], work.now)
+    await check_decisions_and_apply_their_effects(work, issuer, sitting, [application], work.now)
     return str(sitting_id)
 
 
@@ -80,14 +82,14 @@ async def correct_decision_reasons(
     reasons = sitting.as_personal_data(application, command.reasons)
     sitting.correct_decision_reasons(application, reasons, command.reason, work.now, command.ground)
     work.save_aggregate(sitting)
-    await follow_up_decisions(work, issuer, sitting, [application], work.now)
+    await check_decisions_and_apply_their_effects(work, issuer, sitting, [application], work.now)
     return str(sitting_id)
 
 
 async def reopen_vote(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: ReopenVote
 ) -> str:
-    """Clear the votes on an item, so that the body can vote on it again, for example on another sum."""
+    """Clear the votes on an agenda item, so that the commission or council can vote again, for example on another sum."""
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     sitting.reopen_vote(application, command.reason, work.now)
     case = await load_case(work, application)

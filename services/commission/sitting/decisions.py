@@ -18,7 +18,7 @@ from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def follow_up_decisions(
+async def check_decisions_and_apply_their_effects(
     work: UnitOfWork,
     issuer: DocumentIssuer,
     sitting: Sitting,
@@ -37,11 +37,11 @@ async def follow_up_decisions(
     accepted, but the protocol cannot become final until a required ground is added.
     """
     cases = await load_cases(work, applications)
-    await check_grounds_and_budget(work, sitting, cases, at, takes_grounds=takes_grounds)
+    await check_refusal_grounds_and_update_budgets(work, sitting, cases, at, takes_grounds=takes_grounds)
     await announce_refusals(work, issuer, sitting, cases, at)
 
 
-async def check_grounds_and_budget(
+async def check_refusal_grounds_and_update_budgets(
     work: UnitOfWork, sitting: Sitting, cases: Sequence[Case], at: datetime, *, takes_grounds: bool = True
 ) -> None:
     """Check the legal ground of each refused case, and record the granted sums in the budgets. No document is issued."""

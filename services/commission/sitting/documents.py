@@ -8,7 +8,7 @@ from uuid import UUID
 
 from services.commission.body.domain import DecidingBody, DecidingBodySeat
 from services.commission.sitting.access import load_cases
-from services.commission.sitting.competition.documents import describe_ranking, describe_scoring
+from services.commission.sitting.competition.documents import describe_points_by_member, describe_ranking
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.grounds import does_commission_make_final_decision
 from services.commission.sitting.protocol_text import PROTOCOL_FILE_KEY
@@ -122,7 +122,7 @@ def build_annex_document(
             *({"name": _get_member_name(body, m), "choice": choice.value} for m, choice in item.votes.items()),
             *({"name": _get_member_name(body, m), "choice": "recused"} for m in item.recused),
         ],
-        "scoring": describe_scoring(sitting, case, partial(_get_member_name, body)),
+        "scoring": describe_points_by_member(sitting, case, partial(_get_member_name, body)),
         **({"ground": to_bilingual_text(ground.title)} if ground else {}),
         "reasons": item.reasons and item.reasons.text,
         **_describe_decision(item),
@@ -130,7 +130,9 @@ def build_annex_document(
     return PdfDocument("protocol-annex", case.edition, sitting.to_local_date(sitting.roll_call.at), values, specimen)
 
 
-def build_protocol_part_document(sitting: Sitting, body: DecidingBody, case: Case, specimen: bool) -> PdfDocument:
+def build_protocol_extract_for_application(
+    sitting: Sitting, body: DecidingBody, case: Case, specimen: bool
+) -> PdfDocument:
     """Build the part of a sitting's protocol that concerns one application. This works even before the protocol is
     drafted.
 
@@ -144,7 +146,9 @@ def build_protocol_part_document(sitting: Sitting, body: DecidingBody, case: Cas
         "applicant": build_applicant_template_values(case),
         "protocol": protocol and protocol.number,
         "is_final": bool(protocol and protocol.is_final),
-        "entered_by": [_get_member_name(body, secretary) for secretary in _list_recording_secretaries(protocol)],
+        "entered_by": [
+            _get_member_name(body, secretary) for secretary in _list_secretaries_who_entered_signatures(protocol)
+        ],
         "is_advice": not does_commission_make_final_decision(case),
         "title": to_bilingual_text(case.procedure.deciding_body.title),
         "place": sitting.place,
@@ -158,7 +162,7 @@ def build_protocol_part_document(sitting: Sitting, body: DecidingBody, case: Cas
     return PdfDocument("protocol-part", case.edition, sitting.to_local_date(roll.at), values, specimen)
 
 
-def _list_recording_secretaries(protocol: SittingProtocol | None) -> list[UUID]:
+def _list_secretaries_who_entered_signatures(protocol: SittingProtocol | None) -> list[UUID]:
     answers = protocol.answers_with_approval.values() if protocol else ()
     return list(dict.fromkeys(answer.entered_by for answer in answers if answer.entered_by))
 
@@ -193,7 +197,7 @@ def _build_signature_blocks(
             signer["name"],
             signer["seat"],
             answer.at,
-            _get_signing_method(answer),
+            _get_protocol_signing_method(answer),
             answer.dissent.text if answer.dissent else None,
             account,
         )
@@ -202,7 +206,7 @@ def _build_signature_blocks(
     ]
 
 
-def _get_signing_method(answer: ProtocolSignatureOrRefusal) -> SigningMethod:
+def _get_protocol_signing_method(answer: ProtocolSignatureOrRefusal) -> SigningMethod:
     if not answer.signed:
         return "refused"
     if answer.scans:

@@ -65,7 +65,7 @@ class Sitting(SittingScoring):
         at: datetime
 
     class AgendaItemSentBack(Aggregate.Event):
-        """The official who decides the application asked the body to hear it again at another sitting."""
+        """The official who decides the application asked the commission or council to hear it again at another sitting."""
 
         application: UUID
         reason: Personal
@@ -149,14 +149,14 @@ class Sitting(SittingScoring):
             raise AgendaItemsStillUndecided(undecided=1)
         is_ground_new = item.vote_count.outcome == "refused" and ground not in (None, item.ground)
         if is_ground_new:
-            self._require_decided_by_vote()
+            self._require_sitting_decides_by_vote()
         if item.reasons != reasons or is_ground_new:
             self._reopen_protocol("reasons", reason, at)
             self._record_recounted_decisions({application: item.vote_count}, {application: reasons}, ground=ground)
 
     def reopen_vote(self, application: UUID, reason: str, at: datetime) -> None:
         """Clear an item's votes and decision, so that its proposal can be changed and voted on again."""
-        self._require_decided_by_vote()
+        self._require_sitting_decides_by_vote()
         self._require_sitting_correctable()
         item = self.get_agenda_item(application)
         if item.votes:

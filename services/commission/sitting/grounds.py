@@ -64,18 +64,18 @@ async def add_refusal_ground_fields(
     for offer in offers:
         if offer.name in COMMANDS_WITH_REFUSAL_GROUND and offer.item:
             case = await load_case(work, UUID(offer.item))
-            result.append(_add_ground_field(offer, sitting, case, work.now, language))
+            result.append(_add_refusal_ground_field(offer, sitting, case, work.now, language))
         else:
             result.append(offer)
     return result
 
 
-def _add_ground_field(
+def _add_refusal_ground_field(
     offer: CandidateCommand, sitting: Sitting, case: Case, now: datetime, language: Language
 ) -> CandidateCommand:
     item, choices = sitting.items[case.application], list_refusal_ground_choices(case, language, now)
     is_correction = offer.name == "correct-vote"  # its outcome depends on what the secretary enters
-    if not choices or not (item.vote_count if is_correction else _is_refused(sitting, item)):
+    if not choices or not (item.vote_count if is_correction else _is_item_refused_by_votes_so_far(sitting, item)):
         return replace(offer, omitted_fields=("ground",))
     is_required = is_refusal_ground_required(case, sitting.to_local_date(now)) and not is_correction
     return replace(
@@ -86,6 +86,6 @@ def _add_ground_field(
     )
 
 
-def _is_refused(sitting: Sitting, item: AgendaItem) -> bool:
+def _is_item_refused_by_votes_so_far(sitting: Sitting, item: AgendaItem) -> bool:
     """Return whether the item is refused or, while its vote is open, would be if the vote were closed now."""
     return (item.vote_count or sitting.count_votes_so_far(item)).outcome == "refused"

@@ -8,7 +8,7 @@ from services.commission.access import SITTING_PARTICIPANT_ROLES
 from services.commission.award.budget import record_grants_in_budgets
 from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBody
-from services.commission.body.members_without_account import build_texts_about_members
+from services.commission.body.members_without_account import wrap_member_texts_as_personal_data
 from services.commission.contract.handlers import draft_contracts_if_granted
 from services.commission.duties import require_may_decide
 from services.commission.sitting import documents
@@ -17,7 +17,7 @@ from services.commission.sitting.access import (
     load_sitting_as_participant,
     load_sitting_as_secretary,
     require_benefit_proposal,
-    require_proposal_for_grants,
+    require_benefit_proposed_for_granted_items,
     require_still_voting_member,
 )
 from services.commission.sitting.commands import (
@@ -35,14 +35,14 @@ from services.commission.sitting.commands import (
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.conflicts import (
     check_commission_may_decide_cases,
-    find_conflicts,
-    get_protocol_exclusions,
+    find_conflicts_of_interest,
+    get_people_barred_from_signing_protocol,
     recuse_barred_members,
 )
-from services.commission.sitting.decisions import follow_up_decisions
+from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.hearing import is_final_once_drafted, require_applicants_heard
-from services.commission.sitting.proposal import apply_proposal
+from services.commission.sitting.hearing import is_protocol_final_once_drafted, require_applicants_heard
+from services.commission.sitting.proposal import set_proposed_benefit_or_sum_on_item
 from services.commission.sitting.protocol_text import build_protocol_text
 from shared.case.loading import load_case
 from shared.case.parties import require_caller_not_party_to_case
@@ -94,7 +94,7 @@ async def record_member_recusal(
         )
     else:
         sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
-    reasons = await build_texts_about_members(
+    reasons = await wrap_member_texts_as_personal_data(
         work, await load_deciding_body(work, sitting.body), {member: command.reason}
     )
     sitting.recuse_member(application, member, reasons[member])
@@ -111,7 +111,7 @@ async def record_agenda_item_discussion(
     sitting.discuss_agenda_item(
         application, note, at, get_latest_expert_conclusion_digest(await load_case(work, application))
     )
-    await check_cases_and_save(work, sitting, "sit", at, [application])
+    await check_cases_and_save_sitting(work, sitting, "sit", at, [application])
     return str(sitting_id)
 
 
@@ -120,7 +120,9 @@ async def propose_benefit(
 ) -> str:
     """Record the benefit or the sum on which the commission will vote."""
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
-    await apply_proposal(work, sitting, await load_case(work, application), command.what, command.count, command.sum)
+    await set_proposed_benefit_or_sum_on_item(
+        work, sitting, await load_case(work, application), command.what, command.count, command.sum
+    )
     work.save_aggregate(sitting)
     return str(sitting_id)
 
@@ -151,15 +153,15 @@ async def close_vote(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     reasons = sitting.as_personal_data(application, command.reasons)
     case = await load_case(work, application)
-    conflicts = await find_conflicts(work, sitting, [case])
+    conflicts = await find_conflicts_of_interest(work, sitting, [case])
     recuse_barred_members(sitting, conflicts, acting.caller.language)  # a conflict can arise after the roll call
     latest_conclusion = get_latest_expert_conclusion_digest(case)
     sitting.close_vote(application, reasons, at, command.silent, latest_conclusion, command.conclusion, command.ground)
-    await require_proposal_for_grants(work, sitting, [application])
+    await require_benefit_proposed_for_granted_items(work, sitting, [application])
     case.require_case_not_ended()
     case.validate_step_completion_time(at, work.now, case.get_current_step("decide").code)
     work.save_aggregate(sitting)
-    await follow_up_decisions(work, issuer, sitting, [application], at)
+    await check_decisions_and_apply_their_effects(work, issuer, sitting, [application], at)
     return str(sitting_id)
 
 
@@ -173,13 +175,13 @@ async def draft_protocol(
         cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
         for case in cases:  # before the documents are stored, where a dry run ends
             await require_caller_not_party_to_case(work, acting.identity, case)
-        if any(map(is_final_once_drafted, cases)):
+        if any(map(is_protocol_final_once_drafted, cases)):
             await require_applicants_heard(work, sitting, cases, at)
-        excluded = get_protocol_exclusions(await find_conflicts(work, sitting, cases))
+        excluded = get_people_barred_from_signing_protocol(await find_conflicts_of_interest(work, sitting, cases))
         protocol = sitting.prepare_protocol(protocol.number, excluded)
         files = await documents.store_protocol_documents(work, issuer, sitting, protocol, body)
         sitting.draft_protocol(protocol.number, files, at, excluded)
-    await check_cases_and_save(work, sitting, "draw-protocol", at)
+    await check_cases_and_save_sitting(work, sitting, "draw-protocol", at)
     return str(sitting_id)
 
 
@@ -192,8 +194,8 @@ async def sign_protocol(
     dissent = Personal(person=acting.account, text=command.dissent) if command.dissent else None
     sitting.sign_protocol(acting.account, command.digest, at, dissent)
     await _record_digital_signature(work, issuer, sitting, command.signature, command.dissent)
-    await check_cases_and_save(work, sitting, "sign-protocol", at)
-    await draft_contracts_if_final(work, issuer, sitting, at)
+    await check_cases_and_save_sitting(work, sitting, "sign-protocol", at)
+    await draft_contracts_if_protocol_is_final(work, issuer, sitting, at)
     return str(sitting_id)
 
 
@@ -202,10 +204,10 @@ async def record_member_did_not_sign(
 ) -> str:
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
-    reasons = await build_texts_about_members(work, body, {command.member: command.reason})
+    reasons = await wrap_member_texts_as_personal_data(work, body, {command.member: command.reason})
     sitting.record_member_did_not_sign(command.member, reasons[command.member], at)
-    await check_cases_and_save(work, sitting, "sign-protocol", at)
-    await draft_contracts_if_final(work, issuer, sitting, at)
+    await check_cases_and_save_sitting(work, sitting, "sign-protocol", at)
+    await draft_contracts_if_protocol_is_final(work, issuer, sitting, at)
     return str(sitting_id)
 
 
@@ -224,8 +226,8 @@ async def approve_protocol(
     for case in await load_cases(work, [item.application for item in sitting.active_agenda_items]):
         await require_may_decide(work, case, acting.account)
     await _record_digital_signature(work, issuer, sitting, command.signature)
-    await check_cases_and_save(work, sitting, "approve-protocol", at)
-    await draft_contracts_if_final(work, issuer, sitting, at)
+    await check_cases_and_save_sitting(work, sitting, "approve-protocol", at)
+    await draft_contracts_if_protocol_is_final(work, issuer, sitting, at)
     return str(sitting_id)
 
 
@@ -244,14 +246,16 @@ async def _record_digital_signature(
         )
 
 
-async def draft_contracts_if_final(work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, at: datetime) -> None:
+async def draft_contracts_if_protocol_is_final(
+    work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, at: datetime
+) -> None:
     """Draft the contracts of the granted applications, if the protocol is final."""
     if (protocol := sitting.drafted_protocol).is_final:
         cases = await load_cases(work, [i.application for i in sitting.active_agenda_items if not i.is_sent_back])
         await draft_contracts_if_granted(work, issuer, cases, protocol.number, protocol.digest, at)
 
 
-async def check_cases_and_save(
+async def check_cases_and_save_sitting(
     work: UnitOfWork, sitting: Sitting, kind: str, at: datetime, applications: Collection[UUID] | None = None
 ) -> None:
     """Save the sitting's new events after checking the cases concerned (by default, all on the agenda).

@@ -41,8 +41,8 @@ the end of the period for objections, or an answer to an objection.
 
 
 @dataclass(frozen=True, slots=True)
-class BlockedRefusal:
-    """A refused application that keeps a sitting's protocol from becoming final, and the reason (`obstacle`).
+class RefusalThatBlocksProtocol:
+    """A refused application that prevents a sitting's protocol (minutes) from becoming final. `obstacle` says why.
 
     `number` is the case number. `until` is the end of the period for objections, if that period is the obstacle.
     """
@@ -63,7 +63,11 @@ async def announce_refusals(
     announcements, documents = [], []
     for case in cases:
         item = sitting.items[case.application]
-        if item.ground and await does_item_need_hearing(work, item, case, at) and find_hearing_of_vote(case) is None:
+        if (
+            item.ground
+            and await does_item_need_hearing(work, item, case, at)
+            and find_open_hearing_for_current_vote(case) is None
+        ):
             step, reasons = case.get_current_step("decide").code, (item.reasons and item.reasons.text) or ""
             intent = build_intended_refusal_event(case, step, item.ground, reasons, work.now, sitting=sitting.sitting)
             document = build_preliminary_decision(case, intent, None, issuer.specimens)
@@ -75,19 +79,20 @@ async def announce_refusals(
 
 
 async def does_item_need_hearing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
-    """Return whether the agenda item is a refusal that may become final at `at` only after the applicant's hearing."""
+    """Return whether the agenda item was refused, and the applicant must be able to object before that becomes final at `at`."""
     if not (item.is_refused and does_commission_make_final_decision(case)):
         return False
     return not is_sitting_protocol_final(case) and await check_whether_hearing_required(work, case, at)
 
 
-def is_final_once_drafted(case: Case) -> bool:
+def is_protocol_final_once_drafted(case: Case) -> bool:
     """Return whether the case's protocol is final as soon as it is drafted, because the procedure has no step to sign it."""
     return not case.get_steps_of_kind("sign-protocol")
 
 
-def find_hearing_of_vote(case: Case) -> Hearing | None:
-    """Return the case's open hearing, or None if there is none or the commission's decision has changed since it began.
+def find_open_hearing_for_current_vote(case: Case) -> Hearing | None:
+    """Return the applicant's open hearing on a refusal, or None if there is none or the commission has since changed its
+    decision.
 
     A different refusal ground, vote count, score or place in a ranking counts as a change. We assume that reworded
     reasons do not.
@@ -103,24 +108,26 @@ def find_hearing_of_vote(case: Case) -> Hearing | None:
     return hearing if is_same else None
 
 
-async def find_blocked_refusal(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> BlockedRefusal | None:
+async def find_obstacle_to_final_refusal(
+    work: UnitOfWork, item: AgendaItem, case: Case, at: datetime
+) -> RefusalThatBlocksProtocol | None:
     """Return what keeps the refusal of this agenda item from becoming final at the time `at`, or None if nothing does."""
-    number, hearing = case.registered.number, find_hearing_of_vote(case)
+    number, hearing = case.registered.number, find_open_hearing_for_current_vote(case)
     # An earlier release announced refusals without a ground. Naming one would restart a hearing that has begun.
     if (
         hearing is None
         and await is_refusal_ground_missing(work, item, case, at)
         and not is_sitting_protocol_final(case)
     ):
-        return BlockedRefusal(number, "ground")
+        return RefusalThatBlocksProtocol(number, "ground")
     if not await does_item_need_hearing(work, item, case, at):
         return None
     if hearing is None:
-        return BlockedRefusal(number, "announcement")
+        return RefusalThatBlocksProtocol(number, "announcement")
     if at < hearing.earliest_refusal_time:
-        return BlockedRefusal(number, "period", hearing.earliest_refusal_time)
+        return RefusalThatBlocksProtocol(number, "period", hearing.earliest_refusal_time)
     is_answered = all(objection.id in item.answers for objection in hearing.objections)
-    return None if is_answered else BlockedRefusal(number, "answer")
+    return None if is_answered else RefusalThatBlocksProtocol(number, "answer")
 
 
 async def require_applicants_heard(work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], at: datetime) -> None:
@@ -130,29 +137,33 @@ async def require_applicants_heard(work: UnitOfWork, sitting: Sitting, cases: It
 
     Raises ItemsWithoutGround, ItemsNotAnnounced, ItemsNotHeardYet or ItemsWithUnansweredObjections.
     """
-    found = [await find_blocked_refusal(work, sitting.items[case.application], case, at) for case in cases]
+    found = [await find_obstacle_to_final_refusal(work, sitting.items[case.application], case, at) for case in cases]
     held = [refusal for refusal in found if refusal]
     if groundless := [refusal for refusal in held if refusal.obstacle == "ground"]:
-        raise ItemsWithoutGround(numbers=_join_numbers(groundless))
+        raise ItemsWithoutGround(numbers=_join_case_numbers_for_error(groundless))
     if unannounced := [refusal for refusal in held if refusal.obstacle == "announcement"]:
-        raise ItemsNotAnnounced(numbers=_join_numbers(unannounced))
+        raise ItemsNotAnnounced(numbers=_join_case_numbers_for_error(unannounced))
     if waiting := [refusal for refusal in held if refusal.until]:
         last = max(refusal.until for refusal in held if refusal.until)
-        raise ItemsNotHeardYet(numbers=_join_numbers(waiting), refuse_from=sitting.terms.to_local_time(last))
+        raise ItemsNotHeardYet(
+            numbers=_join_case_numbers_for_error(waiting), refuse_from=sitting.terms.to_local_time(last)
+        )
     if held:
-        raise ItemsWithUnansweredObjections(numbers=_join_numbers(held))
+        raise ItemsWithUnansweredObjections(numbers=_join_case_numbers_for_error(held))
 
 
-def _join_numbers(refusals: Sequence[BlockedRefusal]) -> str:
+def _join_case_numbers_for_error(refusals: Sequence[RefusalThatBlocksProtocol]) -> str:
     numbers = [refusal.number for refusal in refusals[:MAX_CASE_NUMBERS_IN_ERROR]]
     return ", ".join([*numbers, "…"] if len(refusals) > MAX_CASE_NUMBERS_IN_ERROR else numbers)
 
 
-def list_objection_answers(sitting: Sitting, item: AgendaItem, case: Case) -> tuple[ObjectionAnswer, ...]:
+def list_objections_with_answers(sitting: Sitting, item: AgendaItem, case: Case) -> tuple[ObjectionAnswer, ...]:
     """Return the applicant's objections with the commission's answers, for the event that makes a refusal final.
 
     The result is empty while the sitting's protocol is not final.
     """
-    hearing = find_latest_hearing(case) if sitting.drafted_protocol.is_final or is_final_once_drafted(case) else None
+    hearing = (
+        find_latest_hearing(case) if sitting.drafted_protocol.is_final or is_protocol_final_once_drafted(case) else None
+    )
     objections = hearing.objections if hearing and hearing.is_open else ()
     return tuple(ObjectionAnswer(objection=o.id, text=item.answers.get(o.id)) for o in objections)

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.sitting.hearing import HearingObstacle, find_blocked_refusal
+from services.commission.sitting.hearing import HearingObstacle, find_obstacle_to_final_refusal
 from services.commission.sitting.state import AgendaItem
 from shared.case.case import Case
 from shared.case.hearing import Hearing, find_latest_hearing
@@ -48,18 +48,18 @@ async def load_refused_item_response(
     work: UnitOfWork, sitting: UUID, item: AgendaItem, case: Case, language: Language
 ) -> RefusedItemResponse:
     ground, hearing = find_refusal_ground(case.procedure, item.ground), find_latest_hearing(case)
-    held = await find_blocked_refusal(work, item, case, work.now)
+    held = await find_obstacle_to_final_refusal(work, item, case, work.now)
     if hearing and (hearing.intent.sitting != sitting or hearing.state not in ("open", "refused")):
         hearing = None
     return RefusedItemResponse(
         application=item.application,
         ground=getattr(ground.title, language) if ground else None,
         waits_for=held.obstacle if held else None,
-        hearing=_build_item_hearing(item, case, hearing) if hearing else None,
+        hearing=_build_applicant_hearing_response(item, case, hearing) if hearing else None,
     )
 
 
-def _build_item_hearing(item: AgendaItem, case: Case, hearing: Hearing) -> ItemHearingResponse:
+def _build_applicant_hearing_response(item: AgendaItem, case: Case, hearing: Hearing) -> ItemHearingResponse:
     return ItemHearingResponse(
         object_until=case.format_local_time(hearing.object_until),
         refuse_from=case.format_local_time(hearing.refuse_from),

@@ -122,7 +122,7 @@ class SittingMeeting(SittingAgenda):
         This must happen before the decision and before the member votes.
         """
         item = self._get_undecided_agenda_item(application)
-        self._require_member(member)
+        self._require_deciding_body_member(member)
         if member in item.votes:
             raise MemberAlreadyVoted
         if member not in item.recused:
@@ -189,7 +189,7 @@ class SittingMeeting(SittingAgenda):
         - `conclusion`: the digest of the version that the members saw during the discussion. The votes apply to that
           version. It must be given if a newer version has arrived since the discussion.
         """
-        self._require_decided_by_vote()
+        self._require_sitting_decides_by_vote()
         item = self._get_agenda_item_with_quorum(application)
         if item.note is None:
             raise AgendaItemNotDiscussed
@@ -247,7 +247,7 @@ class SittingMeeting(SittingAgenda):
 
     # -- helpers
 
-    def _require_member(self, member: UUID) -> None:
+    def _require_deciding_body_member(self, member: UUID) -> None:
         composition = self.roll.composition if self.roll else self.composition
         if member not in composition.members:
             raise NotADecidingBodyMember
@@ -290,18 +290,18 @@ class SittingMeeting(SittingAgenda):
         return member not in item.votes
 
     def _require_may_vote(self, item: AgendaItem, member: UUID, choice: MemberVoteChoice) -> None:
-        self._require_decided_by_vote()
+        self._require_sitting_decides_by_vote()
         if item.note is None:
             raise AgendaItemNotDiscussed
-        self._require_member_takes_part(item, member)
+        self._require_member_present_and_not_recused(item, member)
         if choice is MemberVoteChoice.ABSTAIN and not self.terms.rules.abstention:
             raise AbstentionNotAllowed
 
-    def _require_decided_by_vote(self) -> None:
+    def _require_sitting_decides_by_vote(self) -> None:
         if self.terms.competition:
             raise DecidedByPoints
 
-    def _require_member_takes_part(self, item: AgendaItem, member: UUID) -> None:
+    def _require_member_present_and_not_recused(self, item: AgendaItem, member: UUID) -> None:
         if member not in self.roll_call.composition.members:
             raise NotADecidingBodyMember
         if member not in self.roll_call.present:

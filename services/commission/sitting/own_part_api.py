@@ -11,7 +11,7 @@ from fastapi import APIRouter, Depends, Request, Response
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.body.access import load_deciding_body
-from services.commission.sitting.documents import build_protocol_part_document
+from services.commission.sitting.documents import build_protocol_extract_for_application
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_api import build_printable_protocol_or_annex
 from shared.case.case import Case
@@ -47,10 +47,10 @@ async def download_protocol_part(
     application: UUID, sitting: UUID, request: Request, caller: ProtocolPartReaderCaller
 ) -> Response:
     """This document is available once the protocol is final, or once a refusal has been announced to the applicant."""
-    work, case, loaded = await _load_for_reader(request, caller, application, sitting)
+    work, case, loaded = await _load_case_and_sitting_for_reader(request, caller, application, sitting)
     body = await load_deciding_body(work, loaded.body)
     return await serve_pdf(
-        request, build_protocol_part_document(loaded, body, case, is_demo_installation(request)), None
+        request, build_protocol_extract_for_application(loaded, body, case, is_demo_installation(request)), None
     )
 
 
@@ -59,7 +59,7 @@ async def download_own_annex(
     application: UUID, sitting: UUID, request: Request, caller: ProtocolPartReaderCaller
 ) -> Response:
     """The annex is available once the protocol has been drafted and the applicant may read their part of it."""
-    work, _, loaded = await _load_for_reader(request, caller, application, sitting)
+    work, _, loaded = await _load_case_and_sitting_for_reader(request, caller, application, sitting)
     body = await load_deciding_body(work, loaded.body)
     location = build_document_location("protocol", sitting, application, version=len(loaded.protocol_drafted_at))
     document = await build_printable_protocol_or_annex(request, work, loaded, body, application)
@@ -69,7 +69,7 @@ async def download_own_annex(
 async def list_protocol_parts_about_case(work: UnitOfWork, case: Case, caller: Caller) -> list[tuple[str, str]]:
     """Return the kind and URL of each protocol part and annex about this case that the caller may read, oldest first."""
     documents = []
-    for sitting in await _load_disclosed_sittings(work, case, caller):
+    for sitting in await _load_sittings_readable_by_caller(work, case, caller):
         url = router.prefix.format(application=case.application, sitting=sitting.sitting)
         documents.append(("protocol-part", f"{url}/protocol/paper"))
         if sitting.protocol:
@@ -77,7 +77,7 @@ async def list_protocol_parts_about_case(work: UnitOfWork, case: Case, caller: C
     return documents
 
 
-async def _load_for_reader(
+async def _load_case_and_sitting_for_reader(
     request: Request, caller: Caller, application: UUID, sitting: UUID
 ) -> tuple[UnitOfWork, Case, Sitting]:
     """Load the case and the sitting, and log an official's access. Raises NotFound or as `require_may_read_case_part` does."""
@@ -87,13 +87,13 @@ async def _load_for_reader(
         require_may_read_case_part(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))
         await log_data_access(request, caller, [application])
     case.require_not_erased()
-    found = next((s for s in await _load_disclosed_sittings(work, case, caller) if s.sitting == sitting), None)
+    found = next((s for s in await _load_sittings_readable_by_caller(work, case, caller) if s.sitting == sitting), None)
     if found is None:
         raise NotFound
     return work, case, found
 
 
-async def _load_disclosed_sittings(work: UnitOfWork, case: Case, caller: Caller) -> list[Sitting]:
+async def _load_sittings_readable_by_caller(work: UnitOfWork, case: Case, caller: Caller) -> list[Sitting]:
     """Return the sittings that voted on the case and whose record of it the caller may read.
 
     A record is readable once the protocol is final, or once a refusal has been announced. Whether applicants have the

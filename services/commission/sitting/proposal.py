@@ -4,7 +4,7 @@ from decimal import Decimal
 
 from services.commission.award.refusals import SumAboveRequest, SumNotDecidedHere
 from services.commission.entitlement.calculation import validate_benefit_proposal
-from services.commission.entitlement.handlers import require_proposal_not_less
+from services.commission.entitlement.handlers import require_benefit_not_below_earlier_grant
 from services.commission.sitting.domain import Sitting
 from shared.case.case import Case
 from shared.case.held_grant import require_sum_not_less_than_before
@@ -13,7 +13,7 @@ from shared.case.sum_ceiling import require_sum_within_ceiling
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def apply_proposal(
+async def set_proposed_benefit_or_sum_on_item(
     work: UnitOfWork, sitting: Sitting, case: Case, what: str | None, count: Decimal | None, amount: Decimal | None
 ) -> None:
     """Validate a proposal and set it on the case's agenda item. The caller saves the sitting.
@@ -24,7 +24,7 @@ async def apply_proposal(
         if amount is not None:
             raise SumNotDecidedHere
         proposal = validate_benefit_proposal(gives, what, count)
-        await require_proposal_not_less(work, case, gives, proposal)
+        await require_benefit_not_below_earlier_grant(work, case, gives, proposal)
         sitting.propose_benefit(case.application, proposal)
         return
     if what is not None or count is not None or not case.procedure.awards_sum:

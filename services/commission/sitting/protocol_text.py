@@ -41,8 +41,8 @@ def _build_protocol_content_v1(meeting: SittingMeeting, protocol: SittingProtoco
         "roll_called_at": instant(roll.at),
         "members": [str(m) for m in roll.composition.members],
         "present": [str(m) for m in roll.present],
-        "presided_by": _serialize_account(meeting.get_presiding_member()),
-        "secretary": _serialize_account(roll.composition.secretary),
+        "presided_by": _serialize_account_id(meeting.get_presiding_member()),
+        "secretary": _serialize_account_id(roll.composition.secretary),
         "decided": [_serialize_decision(meeting, item) for item in meeting.active_agenda_items],
         "taken_off": [str(i.application) for i in meeting.items.values() if i.removal_reason],
     }
@@ -53,12 +53,12 @@ def _serialize_decision(meeting: SittingMeeting, item: AgendaItem) -> dict[str, 
     return {
         "application": str(item.application),
         "discussed_at": instant(item.discussed_at) if item.discussed_at else None,
-        "note": _get_personal_text(item.note),
-        "recused": {str(m): _get_personal_text(reason) for m, reason in item.recused.items()},
+        "note": _unwrap_personal_text(item.note),
+        "recused": {str(m): _unwrap_personal_text(reason) for m, reason in item.recused.items()},
         "votes": {str(m): choice.value for m, choice in item.votes.items() if m in voters},
         "count": item.vote_count.model_dump(mode="json") if item.vote_count else None,
-        "presided_by": _serialize_account(meeting.get_presiding_member(item)),
-        "reasons": _get_personal_text(item.reasons),
+        "presided_by": _serialize_account_id(meeting.get_presiding_member(item)),
+        "reasons": _unwrap_personal_text(item.reasons),
         "decided_at": instant(item.decided_at) if item.decided_at else None,
         **_serialize_points(meeting, item),
     }
@@ -81,11 +81,11 @@ def _serialize_points(meeting: SittingMeeting, item: AgendaItem) -> dict[str, An
     }
 
 
-def _serialize_account(account: UUID | None) -> str | None:
+def _serialize_account_id(account: UUID | None) -> str | None:
     return str(account) if account else None
 
 
-def _get_personal_text(value: Personal | None) -> str | None:
+def _unwrap_personal_text(value: Personal | None) -> str | None:
     return value.text if value else None
 
 

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from services.commission.sitting.agenda import SittingAgenda
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.hearing import list_objection_answers
+from services.commission.sitting.hearing import list_objections_with_answers
 from services.commission.sitting.meeting import SittingMeeting
 from services.commission.sitting.signing import ProtocolSigning
 from services.commission.sitting.state import AgendaItem
@@ -34,7 +34,9 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 SubjectAndEventPairs = Iterator[tuple[str, PublicFact]]
 
 
-def publish_sitting_event(event: DomainEvent, sitting: Sitting, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def sitting_event_to_integration_events(
+    event: DomainEvent, sitting: Sitting, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     match event:
         case (
             SittingAgenda.SittingConvened()
@@ -47,13 +49,13 @@ def publish_sitting_event(event: DomainEvent, sitting: Sitting, work: UnitOfWork
         case SittingAgenda.MemberJoined():
             return [_build_sitting_scheduled_event(sitting, work.now)]
         case SittingMeeting.RollCallTaken(quorum=False, at=at):
-            return _unschedule_all_applications(sitting, "no-quorum", at, work)
+            return _iter_application_unscheduled_events(sitting, "no-quorum", at, work)
         case SittingMeeting.AgendaItemDiscussed(application=application):
             return [_build_sitting_held_event(sitting, sitting.items[application], work)]
         case SittingMeeting.AgendaItemDecided():
             return [_build_application_decided_event(event, sitting, work)]
         case Sitting.RollCallCorrected(quorum=False, at=at):
-            return _unschedule_all_applications(sitting, "no-quorum", at, work)
+            return _iter_application_unscheduled_events(sitting, "no-quorum", at, work)
         case Sitting.RollCallCorrected():
             return (_build_sitting_held_event(sitting, item, work) for item in sitting.active_agenda_items if item.note)
         case Sitting.VoteReopened(was_decided=True) | Sitting.AgendaItemSentBack():
@@ -87,7 +89,7 @@ def _translate_agenda_event(event: DomainEvent, sitting: Sitting, work: UnitOfWo
                 yield _build_application_unscheduled_event(sitting, sitting.items[application], at, work)
         case SittingAgenda.SittingPostponed(starts_at=None, reason=reason, at=at):
             yield str(sitting.sitting), SittingCancelled(happened_at=at, reason=reason)
-            yield from _unschedule_all_applications(sitting, "postponed", at, work)
+            yield from _iter_application_unscheduled_events(sitting, "postponed", at, work)
         case SittingAgenda.SittingPostponed(at=at):
             yield _build_sitting_scheduled_event(sitting, at)
             yield from (
@@ -95,7 +97,7 @@ def _translate_agenda_event(event: DomainEvent, sitting: Sitting, work: UnitOfWo
             )
         case SittingAgenda.SittingCancelled(reason=reason, at=at):
             yield str(sitting.sitting), SittingCancelled(happened_at=at, reason=reason)
-            yield from _unschedule_all_applications(sitting, "cancelled", at, work)
+            yield from _iter_application_unscheduled_events(sitting, "cancelled", at, work)
 
 
 def _build_sitting_scheduled_event(sitting: Sitting, at: datetime) -> tuple[str, PublicFact]:
@@ -125,7 +127,9 @@ def _build_application_scheduled_event(
     )
 
 
-def _unschedule_all_applications(sitting: Sitting, why: str, at: datetime, work: UnitOfWork) -> SubjectAndEventPairs:
+def _iter_application_unscheduled_events(
+    sitting: Sitting, why: str, at: datetime, work: UnitOfWork
+) -> SubjectAndEventPairs:
     """Yield `ApplicationUnscheduled` for every application that left the agenda because the sitting ended."""
     yield from (
         _build_application_unscheduled_event(sitting, item, at, work)
@@ -245,7 +249,7 @@ def _to_application_integration_events(
                 number=number,
                 digest=digest,
                 signers=sitting.terms.signers,
-                answers=list_objection_answers(sitting, item, case),
+                answers=list_objections_with_answers(sitting, item, case),
             )
         case ProtocolSigning.ProtocolReopened(corrected=corrected, reason=reason, at=at):
             step, sitting_id = build_step_undo_data(case, "draw-protocol", at), sitting.sitting
@@ -266,7 +270,7 @@ def _to_application_integration_events(
                 reasons=item.reasons,
                 approver=approver if scans else None,
                 scans=scans,
-                answers=list_objection_answers(sitting, item, case),
+                answers=list_objections_with_answers(sitting, item, case),
             )
 
 
@@ -290,5 +294,5 @@ def _build_protocol_signed_event(
         dissent=isinstance(event, ProtocolSigning.ProtocolSigned) and event.dissent is not None,
         scans=event.scans if isinstance(event, ProtocolSigning.ProtocolSigned) else (),
         reason=event.reason if isinstance(event, ProtocolSigning.MemberDidNotSignProtocol) else None,
-        answers=list_objection_answers(sitting, sitting.items[case.application], case),
+        answers=list_objections_with_answers(sitting, sitting.items[case.application], case),
     )

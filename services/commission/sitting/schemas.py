@@ -262,8 +262,8 @@ def build_sitting_response(
             _build_protocol_signer_status_response(sitting, body, member)
             for member in (sitting.protocol.signers if sitting.protocol else ())
         ],
-        approval=_build_approval_response(sitting, body),
-        scans=_build_scan_responses(sitting, body),
+        approval=_build_protocol_approval_response(sitting, body),
+        scans=_build_protocol_scan_responses(sitting, body),
         without_account=_list_members_without_account(sitting, body),
         abstention=sitting.terms.rules.abstention,
         call=sitting.terms.competition.call if sitting.terms.competition else None,
@@ -309,7 +309,7 @@ def build_protocol_response(sitting: Sitting, body: DecidingBody) -> SittingProt
         signers=[_build_protocol_signer_status_response(sitting, body, member) for member in protocol.signers],
         approver=protocol.approver,
         approved=protocol.is_approved,
-        approval=_build_approval_response(sitting, body),
+        approval=_build_protocol_approval_response(sitting, body),
         version=sitting.version,
     )
 
@@ -359,15 +359,15 @@ def _build_agenda_item_response(
         state_name=get_display_name_for_code("item-states", state, language),
         voters=sitting.list_voters(item) if sitting.roll else [],
         off=item.removal_reason,
-        recused={member: _get_personal_text(reason) for member, reason in item.recused.items()},
-        note=_get_personal_text(item.note),
-        proposed=_describe_proposal(item, summary, language),
+        recused={member: _unwrap_personal_text(reason) for member, reason in item.recused.items()},
+        note=_unwrap_personal_text(item.note),
+        proposed=_describe_proposed_benefit_or_sum(item, summary, language),
         discussed_at=item.discussed_at,
         votes=item.votes,
         count=item.vote_count,
         points=item.standing.score.rounded if item.standing else None,
         place=item.standing.place if item.standing else None,
-        reasons=_get_personal_text(item.reasons),
+        reasons=_unwrap_personal_text(item.reasons),
         ground=item.ground,
         decided_at=item.decided_at,
         applicant=summary.get("applicant"),
@@ -393,7 +393,7 @@ def _build_proposed_benefit_response(
     return ProposedBenefitResponse(**item.proposed.model_dump(), payment=payment, every=definition["every"])
 
 
-def _describe_proposal(item: AgendaItem, summary: dict[str, Any], language: Language) -> str | None:
+def _describe_proposed_benefit_or_sum(item: AgendaItem, summary: dict[str, Any], language: Language) -> str | None:
     if item.sum:
         return describe_proposed_sum(item.sum, language)
     definition = summary["gives"].get(item.proposed.what) if item.proposed and summary else None
@@ -407,18 +407,18 @@ def _list_members_without_account(sitting: Sitting, body: DecidingBody) -> list[
     return [member for member in composition.members if member in body.without_account]
 
 
-def _build_scan_responses(sitting: Sitting, body: DecidingBody) -> list[ProtocolScanResponse]:
+def _build_protocol_scan_responses(sitting: Sitting, body: DecidingBody) -> list[ProtocolScanResponse]:
     return [
         ProtocolScanResponse(
             digest=digest,
             added_at=sitting.terms.to_local_time(addition.at) if addition else None,
-            added_by=_get_personal_text(body.names.get(addition.by)) if addition else None,
+            added_by=_unwrap_personal_text(body.names.get(addition.by)) if addition else None,
         )
         for digest, addition in (sitting.protocol.scans.items() if sitting.protocol else ())
     ]
 
 
-def _build_approval_response(sitting: Sitting, body: DecidingBody) -> ProtocolSignerStatusResponse | None:
+def _build_protocol_approval_response(sitting: Sitting, body: DecidingBody) -> ProtocolSignerStatusResponse | None:
     approver = sitting.protocol.approver if sitting.protocol else None
     return _build_protocol_signer_status_response(sitting, body, approver) if approver else None
 
@@ -429,14 +429,14 @@ def _build_protocol_signer_status_response(
     answer = sitting.drafted_protocol.answers_with_approval.get(member)
     return ProtocolSignerStatusResponse(
         member=member,
-        name=_get_personal_text(body.names.get(member)),
+        name=_unwrap_personal_text(body.names.get(member)),
         signed=bool(answer and answer.signed),
-        dissent=_get_personal_text(answer.dissent) if answer else None,
-        reason=_get_personal_text(answer.reason) if answer else None,
+        dissent=_unwrap_personal_text(answer.dissent) if answer else None,
+        reason=_unwrap_personal_text(answer.reason) if answer else None,
         scans=list(answer.scans) if answer else [],
-        entered_by=_get_personal_text(body.names.get(answer.entered_by)) if answer and answer.entered_by else None,
+        entered_by=_unwrap_personal_text(body.names.get(answer.entered_by)) if answer and answer.entered_by else None,
     )
 
 
-def _get_personal_text(value: Personal | None) -> PersonalText:
+def _unwrap_personal_text(value: Personal | None) -> PersonalText:
     return value.text if value else None

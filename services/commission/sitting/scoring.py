@@ -156,7 +156,7 @@ class SittingScoring(ProtocolSigning):
         members = self.list_voters(item) if self.roll else ()
         return {member: item.sheets[member] for member in members if member in item.sheets}
 
-    def list_awaited_scorers(self, item: AgendaItem) -> list[UUID]:
+    def list_members_yet_to_give_points(self, item: AgendaItem) -> list[UUID]:
         """Return the members who still have to give points to this agenda item.
 
         If the item inherits points from an earlier case, nobody has to, until one member gives it new points.
@@ -165,7 +165,7 @@ class SittingScoring(ProtocolSigning):
             return []
         return [member for member in self.list_voters(item) if member not in item.sheets]
 
-    def has_item_quorum(self, item: AgendaItem, scorers: int) -> bool:
+    def has_quorum_for_agenda_item(self, item: AgendaItem, scorers: int) -> bool:
         """Return whether the agenda item has a quorum if this many members score it.
 
         An item that has only points inherited from an earlier case needs no quorum.
@@ -204,7 +204,7 @@ class SittingScoring(ProtocolSigning):
 
     def _require_may_score(self, item: AgendaItem, member: UUID, points: PointsByCriterion) -> None:
         criteria = self.competition.criteria
-        self._require_member_takes_part(item, member)
+        self._require_member_present_and_not_recused(item, member)
         self._require_points_may_change(item)
         if points.keys() != criteria.keys():
             raise PointsDoNotMatchCriteria(criteria=list(criteria))

@@ -259,7 +259,7 @@ class ProtocolSigning(SittingMeeting):
         entered_by: UUID | None,
     ) -> None:
         self.drafted_protocol.answers[member] = ProtocolSignatureOrRefusal(True, at, dissent, None, scans, entered_by)
-        self._keep_scans(scans)
+        self._attach_scans_to_protocol(scans)
 
     @event(MemberDidNotSignProtocol)
     def _record_protocol_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
@@ -270,12 +270,12 @@ class ProtocolSigning(SittingMeeting):
         self, by: UUID, at: datetime, scans: tuple[str, ...], entered_by: UUID | None
     ) -> None:
         self.drafted_protocol.approval = ProtocolSignatureOrRefusal(True, at, scans=scans, entered_by=entered_by)
-        self._keep_scans(scans)
+        self._attach_scans_to_protocol(scans)
 
     @event(ProtocolScanAdded)
     def _record_protocol_scan_added(self, scans: tuple[str, ...], by: UUID, at: datetime) -> None:
-        self._keep_scans(scans, ScanAddition(by, at))
+        self._attach_scans_to_protocol(scans, ScanAddition(by, at))
 
-    def _keep_scans(self, scans: tuple[str, ...], addition: ScanAddition | None = None) -> None:
+    def _attach_scans_to_protocol(self, scans: tuple[str, ...], addition: ScanAddition | None = None) -> None:
         for scan in scans:
             self.drafted_protocol.scans.setdefault(scan, addition)

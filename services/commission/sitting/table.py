@@ -15,7 +15,7 @@ from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.entitlement.recipient import BenefitRecipient
-from services.commission.entitlement.updates import load_recipients
+from services.commission.entitlement.updates import load_benefit_recipients
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.grounds import is_refusal_ground_required, list_refusal_ground_choices
@@ -70,27 +70,27 @@ class SittingTableResponse(BaseModel):
     budget_left: str | None = Field(description="What the year's budget has left after them; it may be negative")
 
 
-async def load_sitting_table(work: UnitOfWork, sitting: Sitting, language: Language) -> SittingTableResponse:
+async def load_results_entry_table(work: UnitOfWork, sitting: Sitting, language: Language) -> SittingTableResponse:
     body, day = await load_deciding_body(work, sitting.body), sitting.to_local_date(sitting.starts_at)
     cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
     acts = {case.edition.act.code for case in cases if case.procedure.gives}
     index_by_act = await load_calculation_index_by_act(work, acts, day)
-    recipients = await load_recipients(
+    recipients = await load_benefit_recipients(
         work, body.provider, [mark for case in cases for mark in _list_household_pseudonyms(case)]
     )
     rows = {}
     for case in cases:
         act, benefits = case.edition.act.code, case.procedure.gives.what if case.procedure.gives else ()
         rows[case.application] = SittingTableRow(
-            options=[_build_option(benefit, index_by_act.get(act), language) for benefit in benefits],
-            earlier_help=await _list_help_given_in_year(work, case, recipients, day.year, language),
-            total=await _calculate_total(work, case, sitting.items[case.application], day),
+            options=[_build_benefit_option(benefit, index_by_act.get(act), language) for benefit in benefits],
+            earlier_help=await _list_benefits_granted_in_year(work, case, recipients, day.year, language),
+            total=await _calculate_total_granted_for_item(work, case, sitting.items[case.application], day),
             grounds=list_refusal_ground_choices(case, language, work.now),
             needs_ground=is_refusal_ground_required(case, sitting.to_local_date(work.now)),
         )
     totals = {application: Decimal(row.total or 0) for application, row in rows.items()}
     budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(body.provider, day.year))
-    unreserved = sum(totals[case.application] for case in cases if _awaits_money_from_budget(case))
+    unreserved = sum(totals[case.application] for case in cases if _is_budget_reservation_still_pending(case))
     return SittingTableResponse(
         sitting=await load_sitting_response(work, sitting, body, language),
         rows=rows,
@@ -106,15 +106,13 @@ def _list_household_pseudonyms(case: Case) -> list[str]:
     return list(filter(None, marks)) if case.procedure.gives else []
 
 
-def _awaits_money_from_budget(case: Case) -> bool:
-    """Return whether the case's benefit is paid from a budget but not reserved yet, because an official has still to
-    decide.
-    """
+def _is_budget_reservation_still_pending(case: Case) -> bool:
+    """Return whether the case's benefit needs budget money that is not reserved yet, because an official must still decide."""
     gives = case.procedure.gives
     return bool(gives and gives.budget) and not (case.progress.ended or case.get_latest_event(ApplicationDetermined))
 
 
-def _build_option(benefit: BenefitDefinition, index: Decimal | None, language: Language) -> BenefitOption:
+def _build_benefit_option(benefit: BenefitDefinition, index: Decimal | None, language: Language) -> BenefitOption:
     unit = get_benefit_amount_unit(benefit)
     return BenefitOption(
         what=benefit.code,
@@ -127,7 +125,7 @@ def _build_option(benefit: BenefitDefinition, index: Decimal | None, language: L
     )
 
 
-async def _list_help_given_in_year(
+async def _list_benefits_granted_in_year(
     work: UnitOfWork, case: Case, recipients: Mapping[str, BenefitRecipient], year: int, language: Language
 ) -> list[HelpGivenThisYear]:
     """Return the applicant's own benefits, and the household's benefits that are meant for the whole family."""
@@ -158,7 +156,7 @@ async def _list_help_given_in_year(
     return sorted(found, key=lambda given: (given.day, given.title))
 
 
-async def _calculate_total(work: UnitOfWork, case: Case, item: AgendaItem, day: date) -> str | None:
+async def _calculate_total_granted_for_item(work: UnitOfWork, case: Case, item: AgendaItem, day: date) -> str | None:
     if item.vote_count is None or item.vote_count.outcome != "granted" or item.is_sent_back or case.is_erased:
         return None
     if (gives := case.procedure.gives) is None or item.proposed is None:

@@ -44,7 +44,9 @@ def iter_pending_tasks(
             yield SittingTask("sit", Role.MEMBER, applications, own_part, at=sitting.starts_at)
     elif sitting.protocol is None and sitting.terms.competition and not sitting.is_ranking_closed:
         items = sitting.active_agenda_items
-        if unscored := tuple(item.application for item in items if account in sitting.list_awaited_scorers(item)):
+        if unscored := tuple(
+            item.application for item in items if account in sitting.list_members_yet_to_give_points(item)
+        ):
             yield SittingTask("decide", Role.MEMBER, unscored, own_part, "score")
         if is_secretary:
             yield SittingTask("decide", Role.SECRETARY, applications, command="close-ranking")

@@ -11,7 +11,7 @@ from services.commission.body.access import load_deciding_body
 from services.commission.projections import (
     SIGN_CONTRACT_STEP,
     query_cases_on_agenda,
-    query_open_sittings,
+    query_sittings_with_unapproved_protocol,
     query_unsigned_contracts,
 )
 from services.commission.sitting.access import load_sittings
@@ -75,7 +75,11 @@ async def _list_tasks_at_sittings(work: UnitOfWork, caller: Caller) -> list[tupl
     """Return the caller's tasks at the unfinished sittings of their service providers."""
     providers = {g.provider for g in caller.grants if g.role in SITTING_PARTICIPANT_ROLES and g.provider}
     tasks = list[tuple[Sitting, SittingTask]]()
-    for sitting in await load_sittings(work, await query_open_sittings(work.store, providers)) if providers else ():
+    for sitting in (
+        await load_sittings(work, await query_sittings_with_unapproved_protocol(work.store, providers))
+        if providers
+        else ()
+    ):
         day = sitting.to_local_date(work.now)
         body = await load_deciding_body(work, sitting.body) if caller.has_role(Role.SECRETARY) else None
         is_secretary = body is not None and body.is_secretary(caller.account, day)

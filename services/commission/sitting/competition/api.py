@@ -46,7 +46,7 @@ async def get_own_points(
 ) -> OwnPointsResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     loaded_sitting, _ = await load_sitting_for_reader(work, sitting, caller)
-    response = await queries.load_own_points(work, loaded_sitting, caller.account, language)
+    response = await queries.load_points_given_by_caller(work, loaded_sitting, caller.account, language)
     await log_data_access(request, caller, [item.application for item in response.items])
     return response
 

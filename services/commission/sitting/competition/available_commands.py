@@ -26,9 +26,9 @@ async def offer_scoring_commands(
             {"sitting": sitting.sitting, "application": item.application},
             step_kind=None if account in item.sheets else "decide",
             item=str(item.application),
-            schema=await _build_points_schema(work, item, language),
+            schema=await _build_points_form_schema(work, item, language),
             present_values={"points": item.sheets[account]} if account in item.sheets else {},
-            example={"points": _build_dry_run_points(sitting, item.sheets.get(account))},
+            example={"points": _build_example_points_for_dry_run(sitting, item.sheets.get(account))},
         )
         for item in items
         if not item.standing and account in sitting.list_voters(item)
@@ -42,8 +42,14 @@ async def offer_ranking_commands(
     if not (sitting.terms.competition and sitting.roll):
         return []
     if item:
-        return list(_offer_item_commands(sitting, item, names, await _build_points_schema(work, item, language)))
-    awaited = {str(m): names[m] for i in sitting.active_agenda_items for m in sitting.list_awaited_scorers(i)}
+        return list(
+            _offer_commands_that_change_points(
+                sitting, item, names, await _build_points_form_schema(work, item, language)
+            )
+        )
+    awaited = {
+        str(m): names[m] for i in sitting.active_agenda_items for m in sitting.list_members_yet_to_give_points(i)
+    }
     asks_for_silent = bool(awaited) and sitting.terms.rules.abstention
     return [
         CandidateCommand(
@@ -58,7 +64,7 @@ async def offer_ranking_commands(
     ]
 
 
-def _offer_item_commands(
+def _offer_commands_that_change_points(
     sitting: Sitting, item: AgendaItem, names: Mapping[UUID, str], schema: Mapping[str, Any]
 ) -> Iterator[CandidateCommand]:
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
@@ -78,11 +84,14 @@ def _offer_item_commands(
             choices={"member": {str(member): names[member] for member in members}},
             item=item_id,
             schema=schema,
-            example={"member": str(members[0]), "points": _build_dry_run_points(sitting, item.sheets.get(members[0]))},
+            example={
+                "member": str(members[0]),
+                "points": _build_example_points_for_dry_run(sitting, item.sheets.get(members[0])),
+            },
         )
 
 
-async def _build_points_schema(work: UnitOfWork, item: AgendaItem, language: Language) -> dict[str, Any]:
+async def _build_points_form_schema(work: UnitOfWork, item: AgendaItem, language: Language) -> dict[str, Any]:
     scores = (await load_case(work, item.application)).procedure.scores
     fields = {
         criterion.code: {
@@ -96,7 +105,7 @@ async def _build_points_schema(work: UnitOfWork, item: AgendaItem, language: Lan
     return {"points": {"type": "object", "properties": fields, "required": list(fields)}}
 
 
-def _build_dry_run_points(sitting: Sitting, recorded: Mapping[str, int] | None) -> dict[str, int]:
+def _build_example_points_for_dry_run(sitting: Sitting, recorded: Mapping[str, int] | None) -> dict[str, int]:
     """Return example points for a dry run. They differ from `recorded`, because a command that changes nothing is not
     offered.
     """

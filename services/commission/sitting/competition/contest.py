@@ -35,7 +35,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class CompetitionEntry:
     """One application in a competition.
 
     An application has several cases if a decision on it was cancelled and made again. `case` is the latest of them.
@@ -73,13 +73,13 @@ class Entry:
 
     @property
     def assured_sum(self) -> Decimal:
-        """The sum that a complainant is sure to keep from their earlier grant, less the part that a signed contract
+        """The sum that an applicant who complained keeps from their earlier grant in any case, less what a signed contract
         covers.
         """
         held = self.case.registered.held
         return Decimal(calculate_increase_over_earlier_grants(self.case, held.sum) if held and held.sum else 0)
 
-    def get_sum(self, item: AgendaItem | None = None) -> str:
+    def get_sum_if_winning(self, item: AgendaItem | None = None) -> str:
         """Return the sum in tenge that the application gets if it wins, or an empty string if the procedure grants no
         money.
 
@@ -100,15 +100,16 @@ class Entry:
         """
         if item and self.case.registered.held and self.case.procedure.awards_sum:
             return item.sum_before_ranking or self.case.requested_amount
-        return self.get_sum(item)
+        return self.get_sum_if_winning(item)
 
-    def get_ground(self, placing: Placing) -> str | None:
-        """Return the code of the reason for refusing the application, or None. A complainant with an earlier grant is
-        never refused.
+    def get_refusal_ground(self, placing: Placing) -> str | None:
+        """Return the code of the reason for refusing the application, or None.
+
+        An applicant who complained about a grant is never refused.
         """
         return placing.ground.value if placing.ground and not self.case.registered.held else None
 
-    def find_new_sum(self, item: AgendaItem, placing: Placing) -> str | None:
+    def find_changed_granted_sum(self, item: AgendaItem, placing: Placing) -> str | None:
         """Return the sum that the ranking grants to the application, or None if the agenda item already has that sum.
 
         A complainant gets at least the sum of their earlier grant.
@@ -137,9 +138,9 @@ class Contest:
 
     current: CurrentCall
     budget: CallBudget
-    entries: Mapping[UUID, Entry]
+    entries: Mapping[UUID, CompetitionEntry]
 
-    def list_missing(self, sitting: Sitting) -> list[Entry]:
+    def list_applications_missing_from_agenda(self, sitting: Sitting) -> list[CompetitionEntry]:
         """Return the call's undecided applications that are not on this sitting's agenda, sorted by case number.
 
         Applications with different sitting rules are left out. They cannot share the agenda, and are ranked at another
@@ -153,7 +154,7 @@ class Contest:
         )
         return sorted(missing, key=lambda entry: entry.case.registered.number)
 
-    def calculate_money_for(self, items: Iterable[AgendaItem]) -> Decimal | None:
+    def calculate_available_money(self, items: Iterable[AgendaItem]) -> Decimal | None:
         """Return the call's money that is available to these agenda items, or None if the call has no money limit.
 
         It includes the sums that these items, or earlier cases on the same applications, already hold.
@@ -163,7 +164,7 @@ class Contest:
         keeping = [earlier for entry in entries if entry.assured_sum and (earlier := entry.case.registered.anew_of)]
         return calculate_call_money_left(self.current, self.budget, [*applications, *keeping])
 
-    def rank_items(self, sitting: Sitting, items: list[AgendaItem]) -> dict[UUID, Placing]:
+    def rank_agenda_items(self, sitting: Sitting, items: list[AgendaItem]) -> dict[UUID, Placing]:
         """Rank these agenda items against the whole call, and return their results, best first. Items without points
         are skipped.
         """
@@ -173,7 +174,7 @@ class Contest:
             for a, (item, score) in scored.items()
         ]
         others = self._list_ranked_competitors(without={item.application for item in items})
-        if (free := self.calculate_money_for(items)) is not None:
+        if (free := self.calculate_available_money(items)) is not None:
             free = max(free - sum(self.entries[application].assured_sum for application in scored), Decimal(0))
         placings = rank_competitors(sitting.competition, [*own, *others], free)
         return {p.competitor.application: p for p in placings if p.competitor.application in scored}
@@ -198,7 +199,7 @@ async def load_contest(work: UnitOfWork, current: CurrentCall) -> Contest:
     for case in sorted(await load_cases_of_call(work, current), key=lambda case: len(case.registered.predecessors)):
         if case.procedure.scores:
             chains.setdefault(get_original_application_id(case), []).append(case)
-    entries = [Entry(chain[-1], (await _find_last_ranked(work, chain))[1]) for chain in chains.values()]
+    entries = [CompetitionEntry(chain[-1], (await _find_last_ranked_case(work, chain))[1]) for chain in chains.values()]
     return Contest(current, budget, {entry.case.application: entry for entry in entries})
 
 
@@ -213,13 +214,13 @@ async def find_inherited_score(work: UnitOfWork, case: Case) -> KeptScore | None
     if not (case.procedure.scores and case.registered.predecessors):
         return None
     earlier = await load_cases(work, [predecessor.application for predecessor in case.registered.predecessors])
-    number, item = await _find_last_ranked(work, earlier)
+    number, item = await _find_last_ranked_case(work, earlier)
     if item is None or item.standing is None:
         return None
     return KeptScore(score=item.standing.score, number=number, may_change=case.registered.after_complaint)
 
 
-async def _find_last_ranked(work: UnitOfWork, chain: list[Case]) -> tuple[str, AgendaItem | None]:
+async def _find_last_ranked_case(work: UnitOfWork, chain: list[Case]) -> tuple[str, AgendaItem | None]:
     """Return the case number and the agenda item of the last of these cases that has a commission's decision in force."""
     for case in reversed(chain):
         if vote := case.standing_vote:

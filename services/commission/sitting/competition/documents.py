@@ -21,7 +21,7 @@ def describe_ranking(sitting: Sitting, cases: Sequence[Case]) -> dict[str, Any] 
         return None
     case_by_id = {case.application: case for case in cases}
     rows = [
-        _describe_row(case_by_id[item.application], item) | {"annex": annex}
+        _describe_ranking_row(case_by_id[item.application], item) | {"annex": annex}
         for annex, item in enumerate(sitting.active_agenda_items, start=1)
     ]
     return {
@@ -30,14 +30,14 @@ def describe_ranking(sitting: Sitting, cases: Sequence[Case]) -> dict[str, Any] 
     }
 
 
-def describe_scoring(sitting: Sitting, case: Case, get_name: Callable[[UUID], str]) -> dict[str, Any] | None:
+def describe_points_by_member(sitting: Sitting, case: Case, get_name: Callable[[UUID], str]) -> dict[str, Any] | None:
     """Return the table of each member's points for one application's annex, or None if the sitting decided by vote."""
     item, scores = sitting.items[case.application], case.procedure.scores
     if item.standing is None or scores is None:
         return None
     sheets, score = sitting.get_counted_points_by_member(item), item.standing.score
     return {
-        **_describe_row(case, item),
+        **_describe_ranking_row(case, item),
         "criteria": [{"title": to_bilingual_text(c.title), "most": c.most} for c in scores.criteria],
         "sheets": [
             {"name": get_name(member), "points": [points[c.code] for c in scores.criteria]}
@@ -52,7 +52,7 @@ def describe_scoring(sitting: Sitting, case: Case, get_name: Callable[[UUID], st
     }
 
 
-def _describe_row(case: Case, item: AgendaItem) -> dict[str, Any]:
+def _describe_ranking_row(case: Case, item: AgendaItem) -> dict[str, Any]:
     """Return one application's row in the protocol's ranking table.
 
     A private person's sum is left out, because the protocol is kept after that person's data is erased.

@@ -19,11 +19,11 @@ from services.commission.sitting.competition.commands import (
     GivePoints,
     RecordPaperPoints,
 )
-from services.commission.sitting.competition.contest import Contest, Entry, load_contest_of_sitting
+from services.commission.sitting.competition.contest import CompetitionEntry, Contest, load_contest_of_sitting
 from services.commission.sitting.competition.ranking import Placing
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
-from services.commission.sitting.conflicts import find_conflicts, recuse_barred_members
-from services.commission.sitting.decisions import follow_up_decisions
+from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_barred_members
+from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import (
     AbstentionNotAllowed,
@@ -125,7 +125,7 @@ async def close_ranking(
     if not items:
         raise NoAgendaItemDecided
     cases = [contest.entries[item.application].case for item in items if not item.standing]
-    recuse_barred_members(sitting, await find_conflicts(work, sitting, cases), language)
+    recuse_barred_members(sitting, await find_conflicts_of_interest(work, sitting, cases), language)
     raise_combined_request_errors(find_obstacles_to_closing_ranking(contest, sitting, at, command.silent))
     note = get_display_name_for_code("sitting-record", "note", choose_official_language(language))
     for case in cases:
@@ -134,7 +134,7 @@ async def close_ranking(
         sitting.discuss_agenda_item(case.application, sitting.as_personal_data(case.application, note), at, conclusion)
         for kind in ("sit", "decide"):
             case.validate_step_completion_time(at, work.now, case.get_current_step(kind).code)
-    await _decide_items_and_save(work, issuer, contest, sitting, items, at)
+    await _rank_agenda_items_and_save(work, issuer, contest, sitting, items, at)
     return str(sitting_id)
 
 
@@ -145,8 +145,8 @@ async def rank_again_and_save(work: UnitOfWork, issuer: DocumentIssuer, sitting:
         work.save_aggregate(sitting)
         return
     contest = await load_contest_of_sitting(work, sitting)
-    raise_combined_request_errors(_find_scoring_gaps(contest, sitting, ranked, silent=()))
-    await _decide_items_and_save(work, issuer, contest, sitting, ranked, work.now)
+    raise_combined_request_errors(_find_items_lacking_points_or_quorum(contest, sitting, ranked, silent=()))
+    await _rank_agenda_items_and_save(work, issuer, contest, sitting, ranked, work.now)
 
 
 def find_obstacles_to_closing_ranking(
@@ -155,24 +155,24 @@ def find_obstacles_to_closing_ranking(
     """Yield every reason why the ranking cannot be closed at this time. The roll must have been called."""
     if at < contest.current.closes and not all(item.kept for item in sitting.active_agenda_items):
         yield refusals.CallStillOpen(closes=contest.current.closes)
-    if missing := contest.list_missing(sitting):
+    if missing := contest.list_applications_missing_from_agenda(sitting):
         yield refusals.ApplicationsMissing(
             admitted=[entry.case.registered.number for entry in missing if entry.is_admitted],
             coming=[entry.case.registered.number for entry in missing if not entry.is_admitted],
         )
     if silent and not sitting.terms.rules.abstention:
         yield AbstentionNotAllowed().attach_to_field("/silent")
-    yield from _find_scoring_gaps(contest, sitting, sitting.active_agenda_items, silent)
+    yield from _find_items_lacking_points_or_quorum(contest, sitting, sitting.active_agenda_items, silent)
 
 
-def _find_scoring_gaps(
+def _find_items_lacking_points_or_quorum(
     contest: Contest, sitting: Sitting, items: Collection[AgendaItem], silent: Collection[UUID]
 ) -> Iterator[Refused]:
     unscored, without_quorum = [], []
     for item in items:
         number = contest.entries[item.application].case.registered.number
-        awaited = [member for member in sitting.list_awaited_scorers(item) if member not in silent]
-        if not sitting.has_item_quorum(item, len(sitting.get_counted_points_by_member(item)) + len(awaited)):
+        awaited = [member for member in sitting.list_members_yet_to_give_points(item) if member not in silent]
+        if not sitting.has_quorum_for_agenda_item(item, len(sitting.get_counted_points_by_member(item)) + len(awaited)):
             without_quorum.append(number)
         elif awaited:
             unscored.append(number)
@@ -182,29 +182,31 @@ def _find_scoring_gaps(
         yield refusals.PointsMissing(numbers=unscored)
 
 
-async def _decide_items_and_save(
+async def _rank_agenda_items_and_save(
     work: UnitOfWork, issuer: DocumentIssuer, contest: Contest, sitting: Sitting, items: list[AgendaItem], at: datetime
 ) -> None:
     """Rank these agenda items and record the results that changed. Then update budgets and announce refusals, as after
     a vote.
     """
-    placings = contest.rank_items(sitting, items)
-    changed = [a for a, placing in placings.items() if _decide_item(sitting, contest.entries[a], placing, at)]
+    placings = contest.rank_agenda_items(sitting, items)
+    changed = [
+        a for a, placing in placings.items() if _record_ranking_result_of_item(sitting, contest.entries[a], placing, at)
+    ]
     for application in changed:
         require_no_later_step_done(contest.entries[application].case, "decide")
     work.save_aggregate(sitting)
-    await follow_up_decisions(work, issuer, sitting, changed, at)
+    await check_decisions_and_apply_their_effects(work, issuer, sitting, changed, at)
 
 
-def _decide_item(sitting: Sitting, entry: Entry, placing: Placing, at: datetime) -> bool:
+def _record_ranking_result_of_item(sitting: Sitting, entry: CompetitionEntry, placing: Placing, at: datetime) -> bool:
     """Record one agenda item's ranking result, with reasons in the applicant's language. Return False if nothing changed."""
     case, item = entry.case, sitting.items[entry.case.application]
-    ground, new_sum = entry.get_ground(placing), entry.find_new_sum(item, placing)
+    ground, new_sum = entry.get_refusal_ground(placing), entry.find_changed_granted_sum(item, placing)
     standing, language = placing.standing, case.registered.applicant.language
     values = {
-        "points": _format_number(standing.score.rounded, language),
+        "points": _localize_decimal_separator(standing.score.rounded, language),
         "place": placing.place,
-        "threshold": _format_number(f"{sitting.competition.at_least.normalize():f}", language),
+        "threshold": _localize_decimal_separator(f"{sitting.competition.at_least.normalize():f}", language),
         "among": sitting.competition.among,
     }
     texts = load_display_names("ranking-reasons")
@@ -214,5 +216,5 @@ def _decide_item(sitting: Sitting, entry: Entry, placing: Placing, at: datetime)
     )
 
 
-def _format_number(number: str, language: Language) -> str:
+def _localize_decimal_separator(number: str, language: Language) -> str:
     return number if language == "en" else number.replace(".", ",")

@@ -9,10 +9,15 @@ from services.commission.award.call_budget import CallBudget
 from services.commission.award.calls import CurrentCall, calculate_call_money_left
 from services.commission.body.domain import DecidingBody
 from services.commission.body.rules import get_competition_rules
-from services.commission.entitlement.budget import NO_GRANT
+from services.commission.entitlement.budget import ZERO_GRANT_SHARE
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.competition import schemas
-from services.commission.sitting.competition.contest import Contest, Entry, load_contest, load_contest_of_sitting
+from services.commission.sitting.competition.contest import (
+    CompetitionEntry,
+    Contest,
+    load_contest,
+    load_contest_of_sitting,
+)
 from services.commission.sitting.competition.handlers import find_obstacles_to_closing_ranking
 from services.commission.sitting.competition.ranking import Placing
 from services.commission.sitting.domain import Sitting
@@ -33,14 +38,14 @@ Result = tuple[Standing, str | None, str | None]
 """An agenda item's ranking result: its points and place, its refusal ground if it loses, and its new sum if that changes."""
 
 
-async def load_own_points(
+async def load_points_given_by_caller(
     work: UnitOfWork, sitting: Sitting, member: UUID, language: Language
 ) -> schemas.OwnPointsResponse:
     competition, items = await _describe_competition(work, sitting, language), sitting.active_agenda_items
     is_present = bool(sitting.roll and member in sitting.roll.present)
     responses = []
     for item, case in zip(items, await load_cases(work, [item.application for item in items]), strict=True):
-        described = _describe_item(case, item, item.sum or case.requested_amount)
+        described = _describe_competing_agenda_item(case, item, item.sum or case.requested_amount)
         is_open = is_present and not item.standing and member not in item.recused
         responses.append(
             schemas.OwnPointsItemResponse(
@@ -48,7 +53,7 @@ async def load_own_points(
                 points=item.sheets.get(member),
                 is_recused=member in item.recused,
                 can_score=is_open and described["is_scored_here"],
-                is_awaited=member in sitting.list_awaited_scorers(item),
+                is_awaited=member in sitting.list_members_yet_to_give_points(item),
             )
         )
     return schemas.OwnPointsResponse(**competition, items=responses)
@@ -60,35 +65,35 @@ async def load_ranking(
     contest, items = await load_contest_of_sitting(work, sitting), sitting.active_agenda_items
     is_final, is_closed = bool(sitting.protocol and sitting.protocol.is_final), sitting.is_ranking_closed
     recorded = {item.application: (item.standing, item.ground, None) for item in items if item.standing}
-    calculated = recorded if is_final else _calculate_results(contest, sitting)
+    calculated = recorded if is_final else _calculate_ranking_results(contest, sitting)
     results, is_shown = recorded if is_closed else calculated, is_closed or is_secretary
     cases = await load_cases(work, [item.application for item in items] if is_shown else [])
-    rows = [_build_row(contest, sitting, case, results.get(case.application), language) for case in cases]
+    rows = [_build_ranking_row(contest, sitting, case, results.get(case.application), language) for case in cases]
     granted = sum(
         Decimal(calculate_increase_over_earlier_grants(case, row.sum))
         for case, row in zip(cases, rows, strict=True)
         if row.outcome == "granted"
         and row.sum
-        and (not is_final or is_money_grant_in_force(case) or _is_sum_kept(contest, case))
+        and (not is_final or is_money_grant_in_force(case) or _does_call_budget_hold_sum_for_case(contest, case))
     )
     order = {application: (-standing.score.points, standing.place) for application, (standing, *_) in results.items()}
-    available, is_pending = contest.calculate_money_for(items), bool(items and sitting.roll and not is_closed)
+    available, is_pending = contest.calculate_available_money(items), bool(items and sitting.roll and not is_closed)
     obstacles = find_obstacles_to_closing_ranking(contest, sitting, work.now, ()) if is_pending else ()
+    missing = [] if is_final else contest.list_applications_missing_from_agenda(sitting)
+    present = sitting.roll.present if sitting.roll else ()
     return schemas.RankingResponse(
         **await _describe_competition(work, sitting, language),
         closes=contest.current.closes,
         is_final=is_final,
         is_outdated=is_closed and calculated != recorded,
-        members={m: body.names[m].text if m in body.names else None for m in sitting.roll.present}
-        if sitting.roll
-        else {},
+        members={m: body.names[m].text if m in body.names else None for m in present},
         abstention=sitting.terms.rules.abstention,
         money=_format_tenge(contest.current.call.tenge),
         available=_format_tenge(available),
         granted=f"{granted:.2f}" if any(row.sum for row in rows) else None,
         left=_format_tenge(available - granted) if is_shown and available is not None else None,
         rows=sorted(rows, key=lambda row: order.get(row.application, (1, 0))),
-        missing=[] if is_final else [_describe_missing(entry) for entry in contest.list_missing(sitting)],
+        missing=[_describe_application_not_on_agenda(entry) for entry in missing],
         obstacles=[
             schemas.ObstacleResponse(code=o.code(), **render_problem_text(o.code(), language, o.params)._asdict())
             for o in obstacles
@@ -120,25 +125,30 @@ async def load_call_waiting_list(
     ranked = [entry.case for entry in contest.entries.values() if entry.ranked]
     rules = get_competition_rules(ranked[0]) if ranked else None
     line = [
-        _describe_next_in_line(contest.entries[placing.competitor.application], placing)
+        _describe_waiting_list_entry(contest.entries[placing.competitor.application], placing)
         for placing in (contest.rank_waiting_list(rules) if rules else ())
         if placing.ground in WAITING_LIST_REFUSAL_GROUNDS
     ]
     return schemas.CallLineResponse(**dict(build_call_money_response(current, contest.budget, language)), line=line)
 
 
-def _is_sum_kept(contest: Contest, case: Case) -> bool:
-    """Return whether the call's budget still holds a sum for this case, as it does while a cancelled decision is made
-    again.
+def _does_call_budget_hold_sum_for_case(contest: Contest, case: Case) -> bool:
+    """Return whether the call's budget still holds money for this case.
+
+    It does while a cancelled decision is being made again.
     """
-    return bool(contest.budget.shares.get(case.application, NO_GRANT).sum)
+    return bool(contest.budget.shares.get(case.application, ZERO_GRANT_SHARE).sum)
 
 
-def _calculate_results(contest: Contest, sitting: Sitting) -> Mapping[UUID, Result]:
+def _calculate_ranking_results(contest: Contest, sitting: Sitting) -> Mapping[UUID, Result]:
     results = {}
-    for application, placing in contest.rank_items(sitting, sitting.active_agenda_items).items():
+    for application, placing in contest.rank_agenda_items(sitting, sitting.active_agenda_items).items():
         entry, item = contest.entries[application], sitting.items[application]
-        results[application] = placing.standing, entry.get_ground(placing), entry.find_new_sum(item, placing)
+        results[application] = (
+            placing.standing,
+            entry.get_refusal_ground(placing),
+            entry.find_changed_granted_sum(item, placing),
+        )
     return results
 
 
@@ -161,7 +171,7 @@ async def _describe_competition(work: UnitOfWork, sitting: Sitting, language: La
     }
 
 
-def _describe_case(case: Case, amount: str) -> dict[str, Any]:
+def _describe_competing_case(case: Case, amount: str) -> dict[str, Any]:
     return {
         "application": case.application,
         "number": case.registered.number,
@@ -172,22 +182,22 @@ def _describe_case(case: Case, amount: str) -> dict[str, Any]:
     }
 
 
-def _describe_item(case: Case, item: AgendaItem, amount: str) -> dict[str, Any]:
+def _describe_competing_agenda_item(case: Case, item: AgendaItem, amount: str) -> dict[str, Any]:
     kept = {"kept_from": item.kept and item.kept.number, "is_scored_here": not item.kept or item.kept.may_change}
-    return _describe_case(case, amount) | kept
+    return _describe_competing_case(case, amount) | kept
 
 
-def _build_row(
+def _build_ranking_row(
     contest: Contest, sitting: Sitting, case: Case, result: Result | None, language: Language
 ) -> schemas.RankingRowResponse:
     item, (standing, ground, new_sum) = sitting.items[case.application], result or (None, None, None)
-    entry = Entry(case, None) if item.standing else contest.entries[case.application]
+    entry = CompetitionEntry(case, None) if item.standing else contest.entries[case.application]
     definition = find_refusal_ground(case.procedure, ground) if ground else None
     is_winner = item.vote_count.outcome == "granted" if item.vote_count and sitting.is_ranking_closed else not ground
     return schemas.RankingRowResponse(
-        **_describe_item(case, item, new_sum or entry.get_sum(item)),
+        **_describe_competing_agenda_item(case, item, new_sum or entry.get_sum_if_winning(item)),
         sheets=sitting.get_counted_points_by_member(item),
-        awaited=sitting.list_awaited_scorers(item),
+        awaited=sitting.list_members_yet_to_give_points(item),
         recused=list(item.recused),
         added=standing.score.added if standing else item.added.points if item.added else 0,
         added_reason=item.added.reason.text if item.added else None,
@@ -199,15 +209,15 @@ def _build_row(
     )
 
 
-def _describe_missing(entry: Entry) -> schemas.MissingApplicationResponse:
+def _describe_application_not_on_agenda(entry: CompetitionEntry) -> schemas.MissingApplicationResponse:
     return schemas.MissingApplicationResponse(
         application=entry.case.application, number=entry.case.registered.number, is_admitted=entry.is_admitted
     )
 
 
-def _describe_next_in_line(entry: Entry, placing: Placing) -> schemas.NextInLineResponse:
+def _describe_waiting_list_entry(entry: CompetitionEntry, placing: Placing) -> schemas.NextInLineResponse:
     return schemas.NextInLineResponse(
-        **_describe_case(entry.case, entry.get_sum()),
+        **_describe_competing_case(entry.case, entry.get_sum_if_winning()),
         points=placing.competitor.score.rounded,
         place=placing.place,
         fits=placing.ground is None,

@@ -58,7 +58,7 @@ def rank_competitors(rules: CompetitionRules, competitors: Iterable[Competitor],
     the first sum that does not fit, so a cheaper application never overtakes a better one. No legal text states this
     rule; we assume it.
     """
-    ordered = _order_competitors(rules, competitors)
+    ordered = _sort_competitors_best_first(rules, competitors)
     lots: dict[str, list[Competitor]] = {}
     for competitor in ordered:
         lots.setdefault(competitor.lot, []).append(competitor)
@@ -73,7 +73,9 @@ def rank_competitors(rules: CompetitionRules, competitors: Iterable[Competitor],
             else:
                 free -= competitor.needs
         elif competitor.claim == "open":
-            ground = _find_ground_besides_money(rules, competitor, len(lots[competitor.lot]), competitor.lot in taken)
+            ground = _find_refusal_ground_other_than_budget(
+                rules, competitor, len(lots[competitor.lot]), competitor.lot in taken
+            )
             if ground is None and free is not None:
                 has_run_out = has_run_out or competitor.needs > free
                 free -= 0 if has_run_out else competitor.needs
@@ -84,7 +86,7 @@ def rank_competitors(rules: CompetitionRules, competitors: Iterable[Competitor],
     return placings
 
 
-def _find_ground_besides_money(
+def _find_refusal_ground_other_than_budget(
     rules: CompetitionRules, competitor: Competitor, rivals: int, is_lot_taken: bool
 ) -> RankingGround | None:
     if competitor.score.points < rules.at_least:
@@ -94,16 +96,18 @@ def _find_ground_besides_money(
     return RankingGround.LOT_WON_BY_ANOTHER if rules.one_for and is_lot_taken else None
 
 
-def _order_competitors(rules: CompetitionRules, competitors: Iterable[Competitor]) -> list[Competitor]:
+def _sort_competitors_best_first(rules: CompetitionRules, competitors: Iterable[Competitor]) -> list[Competitor]:
     ordered = sorted(competitors, key=lambda c: (-c.score.points, c.applied_at, c.number))
     if rules.tie == "earlier":
         return ordered
-    return [c for _, tied in groupby(ordered, key=lambda c: c.score.points) for c in _order_by_chair(list(tied))]
+    return [
+        c
+        for _, tied in groupby(ordered, key=lambda c: c.score.points)
+        for c in _break_tie_by_points_of_chair(list(tied))
+    ]
 
 
-def _order_by_chair(tied: Sequence[Competitor]) -> list[Competitor]:
-    """Order tied competitors by the presiding member's points. A competitor whom that member did not score keeps its
-    position.
-    """
+def _break_tie_by_points_of_chair(tied: Sequence[Competitor]) -> list[Competitor]:
+    """Order applications with equal scores by the points that the chair gave. One that the chair did not score stays in place."""
     scored = iter(sorted((c for c in tied if c.score.chair is not None), key=lambda c: -(c.score.chair or 0)))
     return [c if c.score.chair is None else next(scored) for c in tied]

@@ -4,7 +4,7 @@ from shared.refusal import Refused
 
 
 class NotACompetition(Refused, code="not-a-competition"):
-    """This sitting decides by vote, not by points."""
+    """Points cannot be given or ranked at this sitting, because it decides applications by vote."""
 
 
 class DecidedByPoints(Refused):
@@ -16,7 +16,7 @@ class CallsDiffer(Refused):
 
 
 class PointsDoNotMatchCriteria(Refused):
-    """The points leave out one of the competition's criteria, or name an unknown criterion."""
+    """A member's points cannot be recorded, because they omit one of the competition's criteria or name an unknown one."""
 
     status = 422
     field = "/points"
@@ -24,7 +24,7 @@ class PointsDoNotMatchCriteria(Refused):
 
 
 class PointsOutOfRange(Refused):
-    """The points are below 0 or above the most that can be given."""
+    """Points for an application cannot be recorded, because they are below 0 or above the competition's maximum."""
 
     status = 422
     field = "/points"
@@ -68,6 +68,6 @@ class PointsMissing(Refused):
 
 
 class ItemsWithoutQuorum(Refused):
-    """Too few members take part in scoring the applications with these `numbers` to form a quorum."""
+    """The ranking cannot be closed, because too few members score the applications with these `numbers` to form a quorum."""
 
     param_names = ("numbers",)
