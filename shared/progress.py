@@ -25,7 +25,7 @@ ERASE_LINE_SEQUENCE = "\r\x1b[K"
 
 @dataclass(eq=False)
 class Progress:
-    """How far one piece of work has got. The code that does the work changes these fields.
+    """The progress of one long-running task, as shown on the command line. The code that does the work changes these fields.
 
     - `total`: None if it is not known. The line then has no bar.
     - `unit`: what `done` and `total` count, in the plural.
@@ -152,7 +152,10 @@ class _ProgressAwareOutputStream:
 def track_progress(
     title: str, total: int | None = None, unit: str = "", *, is_logged: bool = False
 ) -> Iterator[Progress]:
-    """Mark a block, or as a decorator a plain function, as work that may take long. Do not prompt the user inside it."""
+    """Report the progress of a long-running block or, when used as a decorator, of a synchronous function.
+
+    Do not prompt the user inside it.
+    """
     progress, display = Progress(title, total, unit, is_logged=is_logged), _display
     if display:
         display.add(progress)

@@ -1,4 +1,4 @@
-"""Which requests may follow the proxy variables, such as HTTPS_PROXY."""
+"""Decides which outgoing requests may use the HTTP proxy set in environment variables such as HTTPS_PROXY."""
 
 from ipaddress import ip_address
 

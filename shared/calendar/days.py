@@ -73,7 +73,7 @@ def _build_weekend_reason(day: date) -> DeadlineReason:
 
 
 def _build_holiday_reason(day: date, names: list[str], rules: CalendarRules) -> DeadlineReason:
-    """Build the explanation of a day off from its names in the `holidays` library.
+    """Build the explanation of why a holiday is a day off, from the holiday's names in the `holidays` library.
 
     If a holiday and a moved day off fall on the same date, name the holiday.
     """

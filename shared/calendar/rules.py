@@ -94,7 +94,10 @@ class WorkingTime(CalendarBaseModel):
 
 
 class TimeLimitCountingRule(CalendarBaseModel):
-    """A rule for counting time limits, described in words. The rule is implemented in deadline.py."""
+    """A legal rule on how time limits are counted, described in words for human readers.
+
+    The rule is implemented in deadline.py.
+    """
 
     assumed: bool
     says: str
@@ -111,7 +114,7 @@ class CalendarYearConfirmation(CalendarBaseModel):
 
 
 class CalendarDayCorrection(CalendarBaseModel):
-    """A day that the `holidays` library gets wrong, with the legal source of the correct value."""
+    """A correction of one day that the `holidays` library classifies wrongly, with its legal source."""
 
     day: date
     working: bool

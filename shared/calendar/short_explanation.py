@@ -36,7 +36,7 @@ REASON_CODES_FOR_DAYS_OFF: tuple[DeadlineReasonCode, ...] = (
 
 
 def shorten_deadline_explanation(reasons: Sequence[DeadlineReason], paragraph: str | None) -> list[DeadlineReason]:
-    """Reduce the full explanation of a deadline to the reasons that an applicant can check."""
+    """Shorten the explanation of how a deadline was calculated to the few lines that an applicant needs to verify it."""
     kept_reasons = sorted(
         (r for r in reasons if r.code in REASON_CODES_IN_SHORT_EXPLANATION),
         key=lambda r: REASON_CODES_IN_SHORT_EXPLANATION.index(r.code),

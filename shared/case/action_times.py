@@ -1,4 +1,4 @@
-"""Measures how long a case stayed at each action that it has completed."""
+"""Measures how much working time each completed action of a case took."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
@@ -11,7 +11,7 @@ from shared.case.timeline import get_timeline_action_state
 
 
 class ActionDuration(NamedTuple):
-    """A completed action, and the provider's working time during which one of its steps was open."""
+    """A completed action of a procedure, and how much of the office's working time it took."""
 
     action: str
     done_at: datetime
@@ -43,7 +43,7 @@ def _find_when_step_became_open(case: Case, done: StepCompletion) -> datetime | 
 
 
 def _remove_overlaps_between_periods(periods: list[tuple[datetime, datetime]]) -> Iterator[tuple[datetime, datetime]]:
-    """Shorten sorted periods, so that the time in which two steps were open counts once."""
+    """Trim sorted time periods so that they do not overlap, and time in which two steps were open is counted once."""
     counted_until = periods[0][0]
     for start, end in periods:
         yield max(start, counted_until), end

@@ -6,12 +6,12 @@ from shared.procedure.act import RegulationEdition
 
 
 def get_applicant_address(case: Case) -> str | None:
-    """Return the address as last given or corrected. It is None if none was given, and after an erasure."""
+    """Return the applicant's home address, including any later correction. It is None if none was given, and after an erasure."""
     bodies = (event.body for event in sorted(case.events.values(), key=lambda event: event.version, reverse=True))
     return next((b.address.text for b in bodies if isinstance(b, ApplicantDetailsGiven) and b.address), None)
 
 
 def has_home_visit(edition: RegulationEdition) -> bool:
-    """Return whether an office of the applicant's own settlement reports on the case, as a site commission does."""
+    """Return whether the case includes a report by an office in the applicant's own town or village, such as a home visit."""
     offices = (step.fixed_office_code for _, step in edition.procedure.steps.values() if step.kind == "report")
     return any(office and edition.act.offices[office].per_unit for office in offices)

@@ -12,7 +12,7 @@ from shared.contracts.intake import WithdrawalRequested
 
 
 def is_annulment_pending_or_done(case: Case) -> bool:
-    """Return whether the case has a request for annulment that was not declined."""
+    """Return whether annulment of the case (registered for the wrong person) was requested and not declined."""
     requests = {e.id for e in case.events.values() if isinstance(e.body, WithdrawalRequested) and e.body.mistake}
     return bool(
         requests and requests - {e.body.request for e in case.events.values() if isinstance(e.body, WithdrawalDeclined)}
@@ -20,12 +20,15 @@ def is_annulment_pending_or_done(case: Case) -> bool:
 
 
 def is_annulled(case: Case) -> bool:
-    """Return whether the case has ended by annulment. Such a case belongs in no list and no count."""
+    """Return whether the case was annulled, that is, ended because it was registered for the wrong person.
+
+    Such a case belongs in no list and no count.
+    """
     return case.progress.ended is not None and case.progress.ended.is_annulment
 
 
 def is_event_about_annulment(case: Case, body: CaseFact) -> bool:
-    """Return whether the event requests an annulment or declines one.
+    """Return whether the event requests or declines the annulment of a case that was registered for the wrong person.
 
     Such an event has the type of a withdrawal event, but the request came from an official and not from the applicant.
     """

@@ -33,13 +33,13 @@ def get_involved_offices(case: Case) -> set[str]:
 
 
 def get_assigned_executor(case: Case) -> UUID | None:
-    """Return the account of the executor whom the head assigned last, if any."""
+    """Return the account of the executor (case officer) whom the head of the office last assigned to the case, if any."""
     assigned = case.get_latest_event(ExecutorAssigned)
     return assigned.executor if assigned else None
 
 
 def get_responsible_executor(case: Case, rows: Iterable[EventRow]) -> UUID | None:
-    """Return the assigned executor or, if there is none, the provider's executor who acted on the case last.
+    """Return the executor (case officer) assigned to the case or, if there is none, the one who last acted on it.
 
     A colleague who only answers a question or removes a wrong file does not take the case over.
     """
@@ -90,7 +90,7 @@ def _get_assignee_for_role(case: Case, role: Role) -> UUID | None:
 
 
 async def _load_deputies(work: UnitOfWork, executor: UUID | None, case: Case, at: datetime) -> set[UUID]:
-    """Return the accounts that stand in for the executor on that day, in the provider's time zone."""
+    """Return the accounts of the deputies who replace an absent executor (case officer) on that day in the office's zone."""
     day = at.astimezone(case.calendar.zone).date()
     rows = [r for r in await work.load_events(str(executor)) if r.type == AbsencesRecorded.name()]
     records = [work.parse_event(AbsencesRecorded, r) for r in sorted(rows, key=lambda r: r.version)]

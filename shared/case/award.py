@@ -41,7 +41,7 @@ def get_granted_sum_if_announced(case: Case) -> str | None:
 
 
 def find_announced_ranking(case: Case) -> tuple[ApplicationDecided, bool] | None:
-    """Return the case's result in a competition and whether it is preliminary, or None until the applicant has been told.
+    """Return the application's result in a competition and whether it is preliminary, or None until the applicant is notified.
 
     A result is preliminary if the applicant knows it only from the announcement of an intended refusal. If the result
     is corrected after that announcement, the correction is returned at once, so that nobody objects to outdated points.

@@ -70,7 +70,7 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
 
 
 def _add_earlier_payments_to_sum_text(sums: TextByLanguage, benefit: Giving) -> TextByLanguage:
-    """Extend the text of a benefit's sum by how much was paid under an earlier, cancelled decision, and how much is left."""
+    """Add to the text that states a benefit's amount how much was paid under a cancelled decision, and how much remains."""
     if not benefit.paid_before:
         return sums
     rest = Decimal(benefit.total) - Decimal(benefit.paid_before)
@@ -149,7 +149,7 @@ def _describe_benefit_amount_limit(definition: BenefitDefinition, benefit: Givin
 
 
 def _describe_paid_months(benefit: Giving) -> TextByLanguage:
-    """Return the range from the first to the last month paid for, by language.
+    """Return, in each language, a text that names the first and the last month for which a benefit is paid.
 
     A quarterly payment covers three months.
     """

@@ -50,7 +50,7 @@ class PaymentDeadline:
 
 
 class PaymentDueResponse(BaseModel):
-    """By when the provider must pay what was payable on the day of the decision."""
+    """The deadline by which the office must pay the part of a granted benefit that was already due when it was granted."""
 
     due: AwareDatetime
     paragraph: str | None = Field(examples=["Code 86(3)"])
@@ -73,9 +73,9 @@ def describe_payment_deadline(
 
 
 async def is_late_payment_escalated(work: UnitOfWork, case: Case, at: datetime) -> bool:
-    """Return whether officials' work queues will track the payment deadline of a benefit that is granted at `at`.
+    """Return whether a late payment of a benefit that is granted at `at` will show as overdue in officials' work queues.
 
-    They do if the provider has the policy `hearing` on. The decision's event stores the result, so switching the policy
+    It will if the provider has the policy `hearing` on. The decision's event stores the result, so switching the policy
     on never affects the payments of earlier decisions.
     """
     rule = _find_payment_time_limit_rule(case, case.calendar.to_local_date(at))
@@ -83,7 +83,7 @@ async def is_late_payment_escalated(work: UnitOfWork, case: Case, at: datetime) 
 
 
 def _find_payment_time_limit_rule(case: Case, day: date) -> PaymentTimeLimit | CarryOutRule | None:
-    """Return the time limit for paying what was granted on this day: the act's own, or else the general law's."""
+    """Return the time limit for paying a benefit that was granted on this day, from the case's legal act or the general law."""
     gives = case.procedure.gives
     return (
         (gives.carry_out or find_rule_for_carrying_out_decision(day)) if gives and not case.procedure.people else None
@@ -115,7 +115,7 @@ def _is_payment_outstanding(case: Case, gives: Giving, decided_on: date) -> bool
 
 
 def _find_payment_hold_state(case: Case, gives: Giving, decided_on: date) -> tuple[CaseEvent | None, bool]:
-    """Return the last event that made the payment possible again, if any, and whether the payment is held now.
+    """Return the last event that unblocked a benefit's payment, if any, and whether the payment is on hold now.
 
     A change of account restarts the time limit only if the money was held. Otherwise an office could move its own deadline.
     """

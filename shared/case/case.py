@@ -157,7 +157,7 @@ class Case:
             self.cached_time_limits = None
 
     def copy_with_events(self, events: Iterable[CaseEvent]) -> "Case":
-        """Return the case as it would be with only these events."""
+        """Return a copy of the case that contains only these events."""
         return Case(self.service, self.subject, events, self.registered, self.published)
 
     # -- the procedure's definition
@@ -190,7 +190,7 @@ class Case:
         return (self.registered.received_by if step.office else None) or self.registered.provider
 
     def get_step_performer(self, step: ProcedureStep) -> str:
-        """Return the code that is displayed to say who does the step.
+        """Return the code of the role or office that is displayed as the performer of this step.
 
         For a step of the service provider, it is the code of the step's role. For a step of another government office,
         it is the code of that office.
@@ -211,8 +211,9 @@ class Case:
     def require_open_step(
         self, step: str, caller: Caller | None, at: datetime, now: datetime, part: str | None = None
     ) -> OpenStep:
-        """Return the open step if the caller may do it at the legally effective time `at`. Otherwise raise an error
-        that says why.
+        """Return the case's open step, after checking that the caller may perform it at the legally effective time `at`.
+
+        Otherwise raise an error that says why.
 
         A `caller` of None means the system. Some steps have several parts, such as one per signer. A `part` of None
         accepts any part that is still missing.
@@ -238,7 +239,7 @@ class Case:
             raise NotFound
 
     def validate_step_completion_time(self, at: datetime, now: datetime, step: str) -> None:
-        """Check `at`, the time at which a command says that a step was legally done.
+        """Validate `at`, the time at which a procedure step was legally performed according to a command.
 
         It must not be in the future or before the steps that this step depends on. If the step is open, it must not be
         before the step's time limit starts.
@@ -440,5 +441,5 @@ def _encode_deadline_reason(code: str, *params: tuple[str, str]) -> Because:
 
 
 def decode_deadline_reasons(stored_reasons: Iterable[Because]) -> list[DeadlineReason]:
-    """Convert the deadline reasons stored in an event to `Reason` objects, which can be rendered as text."""
+    """Convert the deadline reasons stored in an event to `DeadlineReason` objects, which can be rendered as text."""
     return [DeadlineReason.model_validate(b.model_dump()) for b in stored_reasons]

@@ -1,4 +1,4 @@
-"""Reads a case's part in a competition: its call for applications, its lot, and the grounds for refusing it by rank."""
+"""Competition data of a case: its call for applications, the lot that it competes for, and the grounds on which it can lose."""
 
 from enum import StrEnum
 
@@ -22,13 +22,13 @@ class RankingGround(StrEnum):
 
 
 def find_call_for_applications(case: Case) -> Call | None:
-    """Return the call for applications that was open when the person first applied, as the case's edition states it."""
+    """Return the call for applications (announced filing period) that was open when the applicant first applied."""
     calls = case.procedure.calls
     return calls.find_open_application_period(case.applied_at, case.edition.act.zone) if calls else None
 
 
 def find_competition_lot(case: Case) -> str | None:
-    """Return what the application competes for, if the competition has one winner for each lot."""
+    """Return the lot (the item on offer) that the application competes for, if the competition has one winner per lot."""
     field = case.procedure.scores.winners.one_for if case.procedure.scores else None
     if field is None:
         return None

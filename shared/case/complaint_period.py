@@ -19,7 +19,7 @@ DOCUMENT_KINDS_THAT_STATE_DECISION = frozenset({"refusal", "decision", "notice",
 
 
 class ContestableDecision(NamedTuple):
-    """A decision that the applicant can complain of: a grant, a refusal, or a stop of their benefit.
+    """A decision against which the applicant can file a complaint: a grant, a refusal, or the stopping of a benefit.
 
     - `at`: when it was decided. The law of that day applies.
     - `told_at`: when the applicant was told, or None if they have not been told yet.
@@ -32,7 +32,7 @@ class ContestableDecision(NamedTuple):
 
 
 def find_decision_event(case: Case) -> CaseEvent | None:
-    """Return the event of the grant or refusal that is in force in the case.
+    """Return the event that recorded the case's current decision to grant or refuse the application.
 
     If a commission voted and an official then decided, the official's decision is returned.
     """
@@ -47,7 +47,7 @@ def find_decision_event(case: Case) -> CaseEvent | None:
 
 
 def find_contestable_decision(case: Case) -> ContestableDecision | None:
-    """Return the case's grant or refusal, or None if it has none.
+    """Return the decision to grant or refuse against which the applicant can complain, or None if the case is undecided.
 
     A commission's vote that only advises an official does not count as a decision.
     """
@@ -71,7 +71,7 @@ def find_contestable_decision(case: Case) -> ContestableDecision | None:
 
 
 def find_contestable_benefit_stop(case: Case) -> ContestableDecision | None:
-    """Return the latest stop of the case's benefit, or None if there was none.
+    """Return the latest decision to stop the case's benefit, as something to complain against, or None if there was none.
 
     The applicant counts as told at the time of the stop, because the message about it is sent at once.
     """
@@ -101,7 +101,7 @@ def _list_events_of_completed_steps(case: Case) -> list[CaseEvent]:
 
 
 def _do_documents_explain_how_to_complain(event: CaseEvent) -> bool | None:
-    """Return whether the event's deciding documents say how to complain, or None if it has no such document."""
+    """Return whether the decision documents issued with this event explain how to complain, or None if it has none."""
     body = event.body
     if isinstance(body, ResultPrepared):
         return body.explains_complaint if DOCUMENT_KINDS_THAT_STATE_DECISION & body.papers.keys() else None

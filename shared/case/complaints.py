@@ -157,7 +157,7 @@ def describe_complaint_decision(case: Case, decision: ComplaintDecided) -> dict[
 
 
 def list_complaint_file_digests(case: Case) -> list[str]:
-    """Return the digests of the files that came with the case's complaints, and with the decisions on them.
+    """Return the digests of the files attached to the case's complaints and to the decisions on those complaints.
 
     The files of a retracted decision are left out, because they may be about somebody else.
     """
@@ -169,7 +169,7 @@ def list_complaint_file_digests(case: Case) -> list[str]:
 
 
 def find_benefit_stop_in_force(case: Case) -> CaseEvent | None:
-    """Return the latest event about a stop of the case's benefit, unless the benefit has been resumed since."""
+    """Return the latest event that stopped the case's benefit, or None if it was never stopped or has been resumed."""
     events = (event for event in case.events.values() if isinstance(event.body, GrantStopped | GrantResumed))
     latest = max(events, key=lambda event: event.version, default=None)
     return latest if latest and isinstance(latest.body, GrantStopped) else None
@@ -181,7 +181,7 @@ def find_contested_benefit_stop(case: Case, complaint: CaseComplaint) -> GrantSt
 
 
 def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
-    """Return whether a complaint against the stop of a benefit has succeeded, but the benefit has not been resumed yet.
+    """Return whether a complaint against stopping a benefit was upheld, but the benefit has not been resumed yet.
 
     Return False if a different stop has replaced the contested one.
     """
@@ -197,7 +197,7 @@ def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
 
 
 def is_overpayment_debt_disputed(case: Case) -> bool:
-    """Return whether a complaint against the stop of a benefit forbids asking for the overpaid money back.
+    """Return whether the office may not reclaim overpaid money, because the applicant complained against stopping the benefit.
 
     That lasts while the complaint is open and, if it succeeds, until the benefit has been resumed (Administrative
     Procedural and Process-Related Code, article 96).

@@ -43,7 +43,10 @@ class TimelineEventStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class TimelineEntry:
-    """An event about a step, as shown in the timeline. `has_deadline` is true if a time limit applied at that time."""
+    """One entry in a case's timeline: an event that completed or undid a procedure step.
+
+    `has_deadline` is true if a time limit applied at that time.
+    """
 
     event: CaseEvent
     done: StepDone

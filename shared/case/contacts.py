@@ -18,7 +18,7 @@ class AccountContact(NamedTuple):
 
 
 def list_trusted_contact_details(work: UnitOfWork, rows: Iterable[EventRow]) -> list[AccountContact]:
-    """Return the contact details among an account's events, oldest first.
+    """Return the contact details that an account's events record, oldest first.
 
     A password that was set with a counter clerk's code may be known to that clerk. Once such a password has been
     voided, the details that were entered with it are therefore left out.

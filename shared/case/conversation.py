@@ -7,7 +7,7 @@ from shared.contracts.conversation import DocumentRemoved, MessagePosted
 
 
 def list_case_messages(case: Case) -> list[tuple[CaseEvent, MessagePosted]]:
-    """Return the messages of both sides, oldest first."""
+    """Return the messages that the applicant and the office exchanged in a case, oldest first."""
     messages = [(e, e.body) for e in case.events.values() if isinstance(e.body, MessagePosted)]
     return sorted(messages, key=lambda pair: pair[0].version)
 
@@ -22,7 +22,7 @@ def is_applicant_message_unanswered(case: Case) -> bool:
 
 
 def list_requested_documents(case: Case) -> list[str]:
-    """Return the codes of the documents that the office waits for, in the order in which it asked.
+    """Return the codes of the documents that the office asked the applicant to send and still awaits, oldest request first.
 
     A document whose last file was removed counts as requested, so that the right one can be attached at once.
     """

@@ -31,7 +31,7 @@ def get_service_to_hand_case_over_to(procedure: Procedure, events: CaseEventSet,
 def _find_next_responsible_service(
     procedure: Procedure, events: CaseEventSet, event: CaseEvent, step: str, outcome: str | None
 ) -> str | None:
-    """Return the service that gets the case after this step, looking past steps that need nobody to act.
+    """Return the service that becomes responsible for the case after this step, ignoring steps that need no human action.
 
     An `outcome` of None means that this step was skipped too.
     """
@@ -95,7 +95,7 @@ def _find_step_outcome_as_of_event(
 
 
 def _list_step_parts_as_of_event(events: CaseEventSet, step: ProcedureStep, event: CaseEvent) -> tuple[str, ...] | None:
-    """Return the parts that the step had when `event` was written, or None if no event had listed them."""
+    """Return a step's parts (such as one per signer) as they were when `event` was written, or None if not yet known."""
     if step.parts_from is None:
         return step.parts
     listings = _list_step_events_as_of_event(events, step.parts_from, event)
@@ -103,7 +103,7 @@ def _list_step_parts_as_of_event(events: CaseEventSet, step: ProcedureStep, even
 
 
 def _list_step_events_as_of_event(events: CaseEventSet, code: str, event: CaseEvent) -> list[CaseEvent]:
-    """Return a step's events, without those that the writer of `event` wrote later."""
+    """Return a step's events, leaving out those that the service which wrote `event` wrote after it."""
     return [e for e in events.get_events_for_step(code) if e.source != event.source or e.version <= event.version]
 
 

@@ -1,4 +1,4 @@
-"""What every service does about an erased person: it deletes their documents and shows their stored events blank."""
+"""Handles the erasure of a person's data in every service: deletes their documents and blanks their fields in events."""
 
 from collections.abc import Iterable
 from contextlib import suppress

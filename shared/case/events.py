@@ -43,7 +43,7 @@ def get_event_time_sort_key(event: CaseEvent) -> tuple[datetime, tuple[str, int]
 
 
 def combine_step_outcomes(events: Iterable[CaseEvent]) -> str:
-    """Return a step's outcome from the events of its parts: their common outcome, or `done` if they differ."""
+    """Return the outcome of a step that has several parts (such as one per signer): their common outcome, or else `done`."""
     outcomes = {e.step.outcome for e in events if e.step}
     return outcomes.pop() if len(outcomes) == 1 else "done"
 

@@ -37,7 +37,7 @@ def find_fee_status(case: Case) -> FeeStatus | None:
 
 
 def is_unpaid_fee_reported_after_admission(case: Case, event: CaseEvent) -> bool:
-    """Return whether the event is a gateway's "not paid" that came too late to refuse the application."""
+    """Return whether the event reports an unpaid fee after the application was admitted, when it is too late to refuse it."""
     body = event.body
     if not (isinstance(body, QuestionAnswered) and body.question == FEE_QUESTION and body.answer == "no"):
         return False

@@ -25,7 +25,10 @@ async def load_entered_reference_amounts(work: UnitOfWork, act: str) -> Operator
 
 
 def collect_reference_amounts(rows: Iterable[EventRow]) -> OperatorEnteredReferenceAmounts:
-    """Return the reference amounts that one act's `FigureSet` events state. A later entry replaces an earlier one."""
+    """Return the reference amounts (such as the monthly calculation index) recorded in a legal act's `FigureSet` events.
+
+    A later entry replaces an earlier one.
+    """
     figures: dict[str, dict[date, ReferenceAmount]] = {}
     for row in sorted(rows, key=lambda row: row.version):
         entry = FigureSet.model_validate_json(row.data)

@@ -18,7 +18,7 @@ from shared.contracts.complaints import ComplaintSubject
 
 
 class Grievance(NamedTuple):
-    """A subject of a possible complaint.
+    """A decision or other matter in a case about which the applicant could file a complaint.
 
     `contested` is the id of its event, and `complain_by` the deadline, if known.
     """
@@ -29,7 +29,7 @@ class Grievance(NamedTuple):
 
 
 def list_contestable_decisions(case: Case) -> list[Grievance]:
-    """Return what the applicant can complain of now: a stop of their benefit, and the decision on their application.
+    """Return the decisions that the applicant can complain against now: stopping the benefit, and deciding the application.
 
     Each is included only if it is in force and the applicant has been told of it.
     """

@@ -1,4 +1,4 @@
-"""The state of a case's hearing, as a pure function of the case's events.
+"""Derives from a case's events the state of its hearing: the applicant's chance to object before a refusal.
 
 A hearing begins when a refusal is announced. It ends with the step's decision, or lapses without one.
 """
@@ -47,7 +47,7 @@ class Objection:
 
 @dataclass(frozen=True, slots=True)
 class Hearing:
-    """The latest announcement of a refusal, and what followed it.
+    """The applicant's chance to object before a refusal: the latest notice of the intended refusal, and the responses to it.
 
     - `announcement`: the event, whose payload is `intent`.
     - `told_at`, `object_until`, `refuse_from`: the announced instants, or the later ones of a delivery on paper.
@@ -72,7 +72,7 @@ class Hearing:
 
     @property
     def earliest_refusal_time(self) -> datetime:
-        """The first instant at which the office may refuse: `refuse_from`, or the earlier time at which the applicant waived."""
+        """The first instant at which the office may refuse: `refuse_from`, or earlier if the applicant waived the hearing."""
         return min(self.refuse_from, self.waiver.happened_at) if self.waiver else self.refuse_from
 
 
@@ -87,7 +87,7 @@ def list_refusal_announcements(case: Case) -> list[tuple[CaseEvent, RefusalInten
 
 
 def find_latest_hearing(case: Case) -> Hearing | None:
-    """Return the hearing of the latest announcement, or None if no refusal was ever announced in the case."""
+    """Return the hearing (the applicant's chance to object) on the latest intended refusal, or None if none was announced."""
     if not (announcements := list_refusal_announcements(case)):
         return None
     announcement, intent = announcements[-1]
@@ -120,13 +120,13 @@ def find_latest_hearing(case: Case) -> Hearing | None:
 
 
 def list_hearing_file_digests(case: Case) -> list[str]:
-    """Return the digests of the files that were attached to objections and waivers."""
+    """Return the digests of the files attached to the applicant's objections to a refusal and to waivers of the hearing."""
     bodies = (event.body for event in sorted(case.events.values(), key=lambda e: e.version))
     return [digest for body in bodies if isinstance(body, ApplicantObjected | HearingWaived) for digest in body.scans]
 
 
 def _find_hearing_state(case: Case, intent: RefusalIntended, later: Sequence[CaseEvent]) -> HearingState:
-    """Work out the state from `later`, the events that the announcing service wrote after the announcement."""
+    """Return the state of a hearing on an intended refusal, given the events (`later`) written after its announcement."""
     steps = [event.step for event in later if event.step]
     if any(step.undone and case.procedure.steps[step.step][1].kind in VOTE_STEP_KINDS for step in steps):
         return "lapsed"
@@ -144,7 +144,7 @@ def _find_hearing_state(case: Case, intent: RefusalIntended, later: Sequence[Cas
 
 
 def _collect_answers_to_objections(events: Sequence[CaseEvent]) -> dict[UUID, ObjectionAnswer]:
-    """Return the officials' answers by the id of the objection.
+    """Return the officials' answers to the applicant's objections, keyed by the id of the objection.
 
     A corrected refusal's answers replace the earlier ones.
     """

@@ -19,12 +19,12 @@ MAX_DAYS_TO_DELIVER_ANNOUNCEMENT = 60
 
 
 def is_hearing_required(case: Case, policies: PolicySettings, at: datetime) -> bool:
-    """Return whether a refusal that is dated `at` needs a hearing."""
+    """Return whether the applicant must get a chance to object (a hearing) before a refusal that is dated `at`."""
     return policies.is_on(Policy.HEARING, case.registered.provider) and _is_hearing_owed_by_law(case, at)
 
 
 async def check_whether_hearing_required(work: UnitOfWork, case: Case, at: datetime) -> bool:
-    """Return whether a refusal that is dated `at` needs a hearing.
+    """Return whether the applicant must get a chance to object (a hearing) before a refusal that is dated `at`.
 
     Load the policies only if the law provides for one.
     """
@@ -73,7 +73,10 @@ def build_intended_refusal_event(
 
 
 def build_announcement_delivered_event(case: Case, told_at: datetime, now: datetime) -> AnnouncementDelivered:
-    """Build the event that records when an announced refusal reached the applicant, and recounts the time to object from then."""
+    """Build the event that records when the applicant received notice of an intended refusal.
+
+    The period for objections is counted again from that time.
+    """
     hearing = require_open_hearing(case)
     announced_at = hearing.intent.happened_at
     told_at = _resolve_announcement_delivery_time(case, announced_at, told_at)
@@ -97,7 +100,7 @@ def _get_hearing_rule_at_announcement(case: Case, announced_at: datetime) -> Hea
 
 
 def _resolve_announcement_delivery_time(case: Case, announced_at: datetime, told_at: datetime) -> datetime:
-    """Validate and return the time at which, according to an official, an announced refusal reached the applicant.
+    """Validate and return the time at which, according to an official, the applicant received notice of an intended refusal.
 
     A time on the day of the announcement but before it is accepted, and is replaced by the time of the announcement.
     """
@@ -109,7 +112,10 @@ def _resolve_announcement_delivery_time(case: Case, announced_at: datetime, told
 
 
 def require_open_hearing(case: Case) -> Hearing:
-    """Return the hearing in which the applicant can still object. Raise CaseEnded, NoRefusalAnnounced or HearingOver."""
+    """Return the case's open hearing, in which the applicant can object to an intended refusal.
+
+    Raise CaseEnded, NoRefusalAnnounced or HearingOver if there is none.
+    """
     case.require_case_not_ended()
     if (hearing := find_latest_hearing(case)) is None:
         raise refusals.NoRefusalAnnounced
@@ -119,7 +125,10 @@ def require_open_hearing(case: Case) -> Hearing:
 
 
 async def require_no_open_hearing_on_decision(work: UnitOfWork, case: Case, step: str) -> None:
-    """Raise CorrectionBeingHeard if `step` would make a decision final while a hearing about changing it to a refusal is open."""
+    """Raise CorrectionBeingHeard if `step` would finalise a decision that the office plans to change to a refusal.
+
+    The applicant's hearing on that refusal must end first.
+    """
     hearing = find_latest_hearing(case)
     if hearing is None or not hearing.is_open or hearing.intent.sitting:
         return
@@ -130,7 +139,7 @@ async def require_no_open_hearing_on_decision(work: UnitOfWork, case: Case, step
 
 
 def find_hearing_of_refusal(case: Case, step: str) -> Hearing | None:
-    """Return the hearing that applies to a refusal in this step, or None.
+    """Return the hearing (the applicant's chance to object) that was held for a refusal in this step, or None.
 
     A hearing that has ended in a refusal still applies, so that correcting the refusal needs no new hearing.
     """
@@ -143,7 +152,9 @@ def find_hearing_of_refusal(case: Case, step: str) -> Hearing | None:
 def require_applicant_heard(
     case: Case, step: str, ground: str, at: datetime, answers: Mapping[UUID, str], *, is_required: bool
 ) -> tuple[ObjectionAnswer, ...]:
-    """Check that `step` may refuse on this ground at the time `at`, and return the answers to store in the refusal's event.
+    """Check that the applicant had the chance to object before `step` refuses the application on this ground at `at`.
+
+    Return the officials' answers to the objections, to be stored in the refusal's event.
 
     `answers` holds the official's texts by the id of the objection. If no hearing is required, neither the waiting time
     nor the answers are enforced, but the result still lists every known objection.

@@ -38,7 +38,7 @@ def find_applicable_hearing_rule(procedure: Procedure, day: date) -> HearingRule
 
 
 def calculate_hearing_periods(rule: HearingRule, calendar: Calendar, told_at: datetime) -> HearingPeriods:
-    """Return until when an applicant who was told at `told_at` may object, and from when the office may refuse.
+    """Return the deadline for objecting to an intended refusal announced at `told_at`, and the earliest time to refuse.
 
     The office may refuse from the start of work on the last day of the period `rule.before`, but never while the
     applicant may still object.
@@ -49,7 +49,7 @@ def calculate_hearing_periods(rule: HearingRule, calendar: Calendar, told_at: da
 
 
 def calculate_last_day_to_announce_refusal(procedure: Procedure, calendar: Calendar, due: datetime) -> date | None:
-    """Return the last working day on which an announcement lets the refusal be made by `due`.
+    """Return the last working day on which the office can announce an intended refusal and still refuse by `due`.
 
     Return None if the law gives this refusal no hearing. The caller checks the provider's policy.
     """

@@ -1,17 +1,17 @@
-"""Errors of the hearing before a refusal."""
+"""Errors for commands that break the rules of a hearing, in which the applicant can object before a refusal."""
 
 from shared.refusal import Refused
 
 
 class NotHeardYet(Refused):
-    """The refusal was announced, but the waiting time for objections is not over, and the applicant has not waived it."""
+    """The application cannot be refused yet, because the applicant's period for objections is neither over nor waived."""
 
     param_names = ("refuse_from",)
     is_temporary = True
 
 
 class RefusalNotAnnounced(Refused, code="not-heard-yet"):
-    """The refusal needs a hearing, and has not been announced to the applicant."""
+    """The application cannot be refused, because the applicant has not been told of the intended refusal and heard."""
 
     @classmethod
     def text_key(cls) -> str:
@@ -19,7 +19,7 @@ class RefusalNotAnnounced(Refused, code="not-heard-yet"):
 
 
 class GroundNotAnnounced(Refused, code="not-heard-yet"):
-    """The applicant was heard on another ground than the one that the refusal names."""
+    """The application cannot be refused on this ground, because a different ground was announced to the applicant."""
 
     @classmethod
     def text_key(cls) -> str:
@@ -27,13 +27,13 @@ class GroundNotAnnounced(Refused, code="not-heard-yet"):
 
 
 class CorrectionBeingHeard(Refused):
-    """The decision is about to be corrected to a refusal, so nothing may make it final before the hearing ends."""
+    """The decision cannot be made final while the applicant may still object to a plan to change it to a refusal."""
 
     is_temporary = True
 
 
 class ObjectionNotAnswered(Refused):
-    """A refusal must answer each objection."""
+    """The application cannot be refused until the official has answered each of the applicant's objections."""
 
     status = 422
     field = "/answers"
@@ -41,30 +41,30 @@ class ObjectionNotAnswered(Refused):
 
 
 class UnknownObjection(Refused):
-    """An answer names something that is no objection to this refusal."""
+    """The official's answers are rejected, because one refers to an objection that the applicant did not make to this refusal."""
 
     status = 422
     field = "/answers"
 
 
 class HearingNotRequired(Refused):
-    """The policy `hearing` is off, or the law gives this case no hearing, so there is nothing to announce."""
+    """An intended refusal cannot be announced, because neither the law nor the office's policy gives this case a hearing."""
 
 
 class NoRefusalAnnounced(Refused):
-    """No refusal has been announced in this case."""
+    """An objection or other action in a hearing is rejected, because no intended refusal was announced in this case."""
 
 
 class HearingOver(Refused):
-    """The announced refusal was made, or is no longer intended."""
+    """An objection or other action in a hearing is rejected, because the refusal was already made or is no longer intended."""
 
 
 class AnnouncementReplaced(Refused):
-    """The command names an announcement that a later one has replaced."""
+    """The applicant cannot waive this hearing, because a later notice of intended refusal has replaced the one named."""
 
 
 class DeliveryTooEarly(Refused):
-    """A stated day of delivery may lengthen the applicant's periods, but never shorten them."""
+    """The stated delivery date of a notice of intended refusal is rejected, because it would shorten the time to object."""
 
     status = 422
     field = "/told_at"
@@ -72,7 +72,7 @@ class DeliveryTooEarly(Refused):
 
 
 class DeliveryTooLate(Refused):
-    """The stated day of delivery is so long after the announcement that it is taken for a typing error."""
+    """The stated delivery date of a notice of intended refusal is rejected, because it is so late that it looks mistyped."""
 
     status = 422
     field = "/told_at"

@@ -18,25 +18,25 @@ CASE_OUTCOMES_WITHOUT_CONTRACT = ("declined", "closed")
 
 
 class RefusalAfterOwnComplaint(Refused):
-    """The applicant complained of a grant, the case `number`, so its successor cannot be refused."""
+    """The application cannot be refused, because it had been granted (in case `number`) before the applicant complained."""
 
     param_names = ("number",)
 
 
 class LessThanBefore(Refused):
-    """The applicant had been granted `least` tenge before their complaint."""
+    """The new decision is rejected, because it grants less than the `least` tenge granted before the applicant complained."""
 
     param_names = ("least",)
 
 
 class ShorterThanBefore(Refused):
-    """Before their complaint, the applicant had been granted a right that lasts until the day `last`."""
+    """The new decision is rejected, because the benefit would end before `last`, its end date before the applicant complained."""
 
     param_names = ("last",)
 
 
 def find_grant_held_by_applicant(case: Case) -> HeldGrant | None:
-    """Return what this ended case and its predecessors have granted the applicant, or None if they granted nothing.
+    """Return what the applicant was granted in this ended case or in earlier cases of the same application, or None.
 
     A successor case may not give less. That also holds for a grant whose contract was never signed, unless applicants
     compete for the money, which may then have gone to another applicant.

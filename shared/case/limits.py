@@ -25,7 +25,7 @@ OVERALL_TIME_LIMIT_CODE = "total"
 
 @dataclass(frozen=True, slots=True)
 class TimeLimit:
-    """A time limit that has started for the offices that handle a case.
+    """A time limit that has started to run in a case, and that the offices handling the case must meet.
 
     - `action`: the action's code, or `OVERALL_TIME_LIMIT_CODE`.
     - `done_at`: when the action was completed.
@@ -137,7 +137,7 @@ def _build_step_as_if_open(evaluator: StepEvaluator, action: PrescribedAction, s
 
 
 def _list_step_completion_events(evaluator: StepEvaluator, step: ProcedureStep) -> list[CaseEvent]:
-    """Return the event with which each round of a step was completed, including rounds that were undone."""
+    """Return the event that completed a step each time that it was done, including completions that were later undone."""
     times = evaluator.list_step_completion_times(step.code)
     events = evaluator.events.get_events_for_step(step.code)
     return [e for e in events if e.at in times and e.step and not e.step.undone]
@@ -146,7 +146,10 @@ def _list_step_completion_events(evaluator: StepEvaluator, step: ProcedureStep) 
 def _find_action_deadline(
     case: Case, evaluator: StepEvaluator, started: OpenStep, completion: CaseEvent | None
 ) -> datetime | None:
-    """Return the deadline that counts for an action. A completed action keeps the deadline that it had."""
+    """Return the deadline against which an action of the procedure is judged as on time or late.
+
+    A completed action keeps the deadline that it had.
+    """
     due = completion.step.due if completion and completion.step else None
     if due is None and (deadline := case.calculate_deadline(started)):
         due = deadline.at
@@ -154,7 +157,7 @@ def _find_action_deadline(
 
 
 def _find_missed_original_deadline(case: Case, evaluator: StepEvaluator, started: OpenStep) -> datetime | None:
-    """Return the action's usual deadline if it had already passed when an outcome brought another time limit.
+    """Return an action's original deadline if it had already passed when a step's outcome gave the action another time limit.
 
     Otherwise an office could erase a delay, for example by sending an inquiry to another body.
     """
@@ -175,7 +178,7 @@ def _find_missed_original_deadline(case: Case, evaluator: StepEvaluator, started
 def _iter_time_limits_missed_before_restart(
     case: Case, evaluator: StepEvaluator, started: OpenStep, completions: list[CaseEvent]
 ) -> Iterator[TimeLimit]:
-    """Yield an action's earlier deadlines that were missed.
+    """Yield the deadlines that an action missed before its time limit was restarted.
 
     Repeating an earlier step restarts the action's time limit. A deadline that had already passed by then still counts.
     """

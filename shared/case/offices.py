@@ -11,7 +11,7 @@ def build_subject_id_for_office(office: str) -> str:
 
 
 async def load_office_details(work: UnitOfWork, office: str) -> OfficeDetailsSet | None:
-    """Return the latest details of a provider or another office, or None if nobody has entered them."""
+    """Return the latest details (such as address and contacts) of a government office, or None if nobody has entered them."""
     rows = await work.load_events(build_subject_id_for_office(office))
     return work.parse_event(OfficeDetailsSet, max(rows, key=lambda row: row.version)) if rows else None
 

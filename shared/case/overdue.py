@@ -41,7 +41,7 @@ def get_time_when_step_becomes_overdue(case: Case, open_step: OpenStep, part: st
 
 
 def get_earliest_deadline(case: Case, open_step: OpenStep, part: str | None = None) -> datetime | None:
-    """Return the earliest of the step's deadlines.
+    """Return the earliest of a step's deadlines, which can differ by outcome (such as refusal).
 
     One outcome, such as refusal, can have a shorter time limit than the others, or be the only outcome with a time
     limit.

@@ -56,7 +56,10 @@ def get_iins_of_case_parties(case: Case) -> set[str]:
 
 
 async def is_caller_party_to_case(work: UnitOfWork, identity: CallerIdentity, case: Case) -> bool:
-    """Return whether the caller is a party to the case. Only a case with a list of recipients costs queries."""
+    """Return whether the caller is personally involved in the case, for example as the applicant or a household member.
+
+    Only a case with a list of recipients costs queries.
+    """
     account = identity.caller.account
     return (
         account in get_accounts_of_case_parties(case)
@@ -66,7 +69,7 @@ async def is_caller_party_to_case(work: UnitOfWork, identity: CallerIdentity, ca
 
 
 async def require_caller_not_party_to_case(work: UnitOfWork, identity: CallerIdentity, case: Case) -> None:
-    """Raise OfficialIsPartyToCase if the caller is a party to the case."""
+    """Raise OfficialIsPartyToCase if the caller is personally involved in the case, for example as the applicant."""
     if await is_caller_party_to_case(work, identity, case):
         raise OfficialIsPartyToCase
 
@@ -97,7 +100,7 @@ async def _select_accounts_on_recipient_list(work: UnitOfWork, case: Case, accou
 
 
 async def _require_whole_recipient_list_received(work: UnitOfWork, case: Case) -> None:
-    """Raise EventDependencyMissing until every batch of an admitted list has reached this service.
+    """Raise EventDependencyMissing until this service has received every batch of the case's list of benefit recipients.
 
     The admission can arrive before the batches, and a missing batch may be the one that names the official.
     """

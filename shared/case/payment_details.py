@@ -33,7 +33,7 @@ def get_payment_details(case: Case) -> PaymentDetails | None:
 
 
 def find_payment_hold_reason(case: Case) -> PaymentHoldReason | None:
-    """Return why the applicant's money cannot be sent, as the commission service last announced it."""
+    """Return the reason why payment to the applicant is on hold, as last reported by the commission service."""
     event_types = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
     events = [event for event in case.events.values() if isinstance(event.body, event_types)]
     if not events or not isinstance(max(events, key=lambda event: event.version).body, PaymentHeld):

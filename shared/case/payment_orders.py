@@ -11,7 +11,7 @@ from shared.contracts.people import ListPaid
 
 
 class CaseOrder(NamedTuple):
-    """A case's own payment order: its path, the number of its lines and their total in tenge."""
+    """The payment order for one case: its URL path, its number of lines and their total in tenge."""
 
     path: str
     lines: int

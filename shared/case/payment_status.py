@@ -97,7 +97,7 @@ def calculate_paid_sums(case: Case, gives: Giving) -> dict[date, Decimal]:
 def _calculate_payment_net_of_earlier_cases(
     gives: Giving, counted: EarlierPaymentsCounted | None, month: date
 ) -> Decimal:
-    """Return the month's payment without what was paid for it under cancelled decisions."""
+    """Return a month's benefit payment, minus what was already paid for that month under cancelled decisions."""
     return Decimal(gives.sum) - Decimal(counted.sums.get(month, 0) if counted else 0)
 
 

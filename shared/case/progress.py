@@ -268,7 +268,7 @@ class StepEvaluator:
         return StepCompletion(step, action, tuple(events), SKIPPED_STEP_OUTCOME, skipped=True)
 
     def is_step_applicable(self, step: ProcedureStep) -> bool:
-        """Return whether the step's `only` conditions are met, so that it applies to this case."""
+        """Return whether the step applies to this case, that is, whether the conditions in its `only` field are met."""
         return all(self.is_prerequisite_met(a) for a in step.only)
 
     def is_prerequisite_met(self, after: StepPrecondition) -> bool:

@@ -10,7 +10,10 @@ from shared.contracts.questions import QuestionAnswered, QuestionAsked
 
 
 class QuestionToAgency(NamedTuple):
-    """One question with its answers, oldest first. Each agency that is asked gives its own answer."""
+    """A question about the applicant that was sent to outside agencies, with their answers, oldest first.
+
+    Each agency that is asked gives its own answer.
+    """
 
     id: UUID
     asked: QuestionAsked
@@ -25,7 +28,7 @@ class QuestionToAgency(NamedTuple):
 
 
 def list_questions_to_agencies(case: Case) -> list[QuestionToAgency]:
-    """Return the case's questions, oldest first."""
+    """Return the questions about the applicant that were sent to outside agencies in this case, oldest first."""
     questions: dict[UUID, QuestionToAgency] = {}
     events = [event for event in case.events.values() if isinstance(event.body, QuestionAsked | QuestionAnswered)]
     for event in sorted(events, key=lambda event: event.version):
@@ -42,7 +45,10 @@ def accepts_agency_answers(case: Case) -> bool:
 
 
 def has_open_question_for_agency(case: Case, agency: str, answered_codes: Collection[str]) -> bool:
-    """Return whether the case waits for an answer from this agency, which answers the questions `answered_codes`."""
+    """Return whether the case awaits this agency's answer to a question.
+
+    `answered_codes` lists the kinds of question that the agency can answer.
+    """
     return accepts_agency_answers(case) and any(
         question.asked.question in answered_codes and not question.get_answer_of_agency(agency)
         for question in list_questions_to_agencies(case)
@@ -50,5 +56,8 @@ def has_open_question_for_agency(case: Case, agency: str, answered_codes: Collec
 
 
 def build_url_path_for_agency_answer(application: UUID | str, asked: UUID) -> str:
-    """Return the path to which an agency posts its answer. `asked` is the id of the `QuestionAsked` event."""
+    """Return the URL path to which an outside agency posts its answer to a question about the applicant.
+
+    `asked` is the id of the `QuestionAsked` event.
+    """
     return f"/api/agencies/v1/cases/{application}/questions/{asked}/answer"

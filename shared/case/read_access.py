@@ -1,4 +1,6 @@
-"""The one definition of who may read what of a case. Intake, expertise, commission and notification all ask it.
+"""The access rules that say which roles may read each part of a case.
+
+Intake, expertise, commission and notification all use them.
 
 `READER_ROLES_BY_CASE_PART` names, for each part of a case, the roles that may read it and how each must be related to the
 case. The applicant and the representative are not in it, because they are recognised by account and not by role.
@@ -24,7 +26,7 @@ PAY_STEP_KIND = "pay"
 
 
 class CasePart(Enum):
-    """A part of a case that has its own readers."""
+    """A part of a case's data, such as its summary or its payments, for which read access is decided separately."""
 
     PROGRESS = auto()
     """The number, state, steps and deadlines. It says nothing about a person."""
@@ -60,7 +62,7 @@ class CasePart(Enum):
 
 
 class Relation(Enum):
-    """How the holder of a role must be related to a case."""
+    """The connection to a case that an official needs in order to read it, such as working at the office that handles it."""
 
     ANY_CASE = auto()
     PROVIDER = auto()
@@ -210,7 +212,7 @@ def can_read_every_case(caller: Caller, part: CasePart) -> bool:
 
 
 def list_offices_with_readable_cases(caller: Caller, part: CasePart) -> list[str] | None:
-    """Return the offices in whose lists of cases the caller may read this part, or None for all offices."""
+    """Return the offices whose cases the caller may list with this part of their data, or None for all offices."""
     if can_read_every_case(caller, part):
         return None
     roles = list_roles_reading_all_office_cases(part)

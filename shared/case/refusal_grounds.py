@@ -21,7 +21,7 @@ from shared.texts.languages import Language
 
 
 def list_refusal_grounds(procedure: Procedure, day: date) -> list[LegalGroundForRefusal]:
-    """Return all grounds for refusal on this day: the act's own, then those of a competition's ranking, then the general law's.
+    """Return all legal grounds for refusing the application on this day: from its act, a competition's rules and general law.
 
     An act's own ground replaces any other ground with the same code.
     """

@@ -10,25 +10,25 @@ class UnknownApplication(NotFound):
 
 
 class CaseEnded(Refused):
-    """The case has ended; nothing more can be done in it."""
+    """The command is rejected, because the case has already ended."""
 
     param_names = ("outcome", "ended_at")
 
 
 class StepAlreadyCompleted(Refused, code="already-done"):
-    """The step is complete already."""
+    """The procedure step cannot be performed, because it is already complete."""
 
     param_names = ("step",)
 
 
 class StepSkippedInThisCase(Refused, code="not-in-this-case"):
-    """This case skips the step because of the outcomes of earlier steps."""
+    """The procedure step cannot be performed, because the outcomes of earlier steps make this case skip it."""
 
     param_names = ("step",)
 
 
 class StepNotOpenYet(Refused):
-    """An earlier step must be completed first, or its events have not reached this service yet."""
+    """The procedure step cannot be performed yet: an earlier step is not complete, or its events have not arrived here."""
 
     param_names = ("step", "awaited", "expected")
     default_retry_after = 1
@@ -48,7 +48,7 @@ class CaseHandledByAnotherService(Refused, code="not-in-custody"):
 
 
 class CaseAssignedToAnotherExecutor(Refused, code="assigned-to-another"):
-    """The head of the office assigned this application to another executor (case officer)."""
+    """The caller may not act on this case, because the head of the office assigned it to another executor (case officer)."""
 
     status = 403
 
@@ -61,7 +61,7 @@ class InvalidBankAccountNumber(Refused, code="no-bank-account"):
 
 
 class NoSuchStep(Refused):
-    """The procedure has no step of this kind."""
+    """The command is rejected, because the case's procedure has no step of the kind that it performs."""
 
 
 class StatedTimeInFuture(Refused, code="in-the-future"):
@@ -80,7 +80,7 @@ class DateTooFarFromToday(Refused, code="far-from-now"):
 
 
 class StepTimeBeforePrerequisite(Refused, code="before-its-ground"):
-    """The time that the command gives for a step of the case is too early.
+    """The time that the command gives for a step is rejected, because it is earlier than something that must precede the step.
 
     It is before an event that the step depends on, or before the step's time limit starts.
     """
@@ -97,7 +97,10 @@ class OperationNotAllowedByProcedure(Refused, code="not-provided-for"):
 
 
 class ApplicantCorrectionsStillAwaited(Refused, code="corrections-awaited"):
-    """The applicant has not yet replied to a correction request. The time limits are paused meanwhile."""
+    """The case cannot move on, because the applicant has not yet replied to a request for corrected documents.
+
+    The time limits are paused meanwhile.
+    """
 
     is_temporary = True
 
@@ -105,7 +108,7 @@ class ApplicantCorrectionsStillAwaited(Refused, code="corrections-awaited"):
 
 
 class CaseAlreadySuspended(Refused, code="stands-already"):
-    """The case is already suspended."""
+    """The case cannot be suspended, because it is already suspended."""
 
     param_names = ("until",)
 
@@ -144,7 +147,7 @@ class UnknownRefusalGround(Refused, code="unknown-ground"):
 
 
 class RefusalGroundNeedsStep(Refused):
-    """The ground for refusal rests on a step that was not done in this case."""
+    """The application cannot be refused on this ground, because the ground requires a step that was not done in this case."""
 
     status = 422
     field = "/ground"
@@ -152,7 +155,7 @@ class RefusalGroundNeedsStep(Refused):
 
 
 class RefusalGroundNeedsOtherOutcome(Refused):
-    """The ground for refusal rests on an outcome that its step did not have."""
+    """The application cannot be refused on this ground, because the step that must prove the ground had another outcome."""
 
     status = 422
     field = "/ground"
@@ -160,7 +163,7 @@ class RefusalGroundNeedsOtherOutcome(Refused):
 
 
 class IncomeNotAboveThreshold(Refused):
-    """The ground for refusal is an income above the threshold, and the household's income is not above it.
+    """The application cannot be refused for too high an income, because the household's income is not above the threshold.
 
     The income itself is personal data, so the error names only the threshold.
     """
@@ -178,15 +181,18 @@ class OfficialBarredFromCase(Forbidden):
 
 
 class OfficialIsPartyToCase(OfficialBarredFromCase, code="own-case"):
-    """The caller is the applicant, a household member, a current or former representative, or on the case's list."""
+    """An official may not act on a case in which they are the applicant, a household member, a representative or a recipient.
+
+    Former representatives count too.
+    """
 
 
 class CheckerMayNotDecide(OfficialBarredFromCase):
-    """The caller registered or checked the case, and its provider separates duties."""
+    """The caller may not decide a case that they registered or checked, because the office requires separation of duties."""
 
 
 class DeciderMayNotPay(OfficialBarredFromCase):
-    """The caller decided the case or voted on it, and its provider separates duties."""
+    """The caller may not pay in a case that they decided or voted on, because the office requires separation of duties."""
 
 
 class BankAccountsWithheld(Forbidden):
@@ -194,4 +200,4 @@ class BankAccountsWithheld(Forbidden):
 
 
 class RegistrationAnnulled(Refused):
-    """The case was registered under another person's IIN, so nothing may be addressed to its applicant."""
+    """The action on the case is rejected, because the case was registered under another person's id number (IIN) by mistake."""

@@ -100,7 +100,10 @@ def describe_how_to_complain_in_document(
 def add_appeal_body_to_texts(
     texts: Mapping[str, TextByLanguage], name: TrilingualName | None, address: str | None
 ) -> dict[str, TextByLanguage]:
-    """Add the name and address of the body that hears complaints, if known, and return the texts in reading order."""
+    """Add the name and address of the body that hears complaints, if known, to the texts on how to complain.
+
+    Return the texts in reading order.
+    """
     sentences = [
         *([_format_remedy_text("higher-body", name=name.text_by_language)] if name else ()),
         *([_format_remedy_text("higher-body-address", address=address.rstrip("."))] if address else ()),
@@ -111,7 +114,7 @@ def add_appeal_body_to_texts(
 
 
 def _is_refused_under_once_a_year_rule(case: Case, refusal: Refusal) -> bool:
-    """Return whether the refusal's ground is the paragraph that allows a benefit once a year."""
+    """Return whether the application was refused because the benefit may be granted only once a year."""
     rule = case.procedure.gives.once_a_year if case.procedure.gives else None
     return bool(rule and rule.paragraph and rule.paragraph == _get_paragraph_of_refusal_ground(case, refusal))
 
@@ -122,7 +125,7 @@ def _get_paragraph_of_refusal_ground(case: Case, refusal: Refusal) -> str | None
 
 
 def _describe_legal_basis(case: Case, refusal: Refusal) -> TextByLanguage:
-    """Cite the ground's paragraph or, if the act lists no such ground, the paragraph that provides for the decision."""
+    """Cite the paragraph of the legal act on which a refusal rests: that of its ground, or else that of the decision step."""
     act = case.edition.act
     ground = find_refusal_ground(case.procedure, refusal.ground, case.calendar.to_local_date(refusal.at))
     if isinstance(ground, GeneralGroundForRefusal):

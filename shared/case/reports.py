@@ -61,7 +61,7 @@ def list_report_attachments(case: Case, report: ReportHistory) -> list[tuple[Rep
 
 
 def pair_attachments_with_title_codes(files: Sequence[ReportAttachment]) -> list[tuple[ReportAttachment, str]]:
-    """Pair each file with the code of its title: `act`, or `photo 2` if there are several files of that kind."""
+    """Pair each file attached to a report with a title code, such as `act`, or `photo 2` if there are several of a kind."""
     totals, seen, numbered = Counter(file.code for file in files), Counter[str](), []
     for file in files:
         seen[file.code] += 1
@@ -70,7 +70,7 @@ def pair_attachments_with_title_codes(files: Sequence[ReportAttachment]) -> list
 
 
 def get_attachment_title(title_code: str) -> dict[str, str]:
-    """Return a file's title by language."""
+    """Return the title of a file attached to a report, in each language."""
     kind, _, number = title_code.partition(" ")
     titles = load_display_names("attachments")[f"{kind}-numbered" if number else kind].model_dump()
     return {language: title.format(number) for language, title in titles.items()}

@@ -22,7 +22,7 @@ class PowerOfAttorneyExpired(Forbidden, code="power-of-attorney-over"):
 
 
 class RepresentativeMayNotSignContract(Forbidden, code="not-to-be-signed"):
-    """The power of attorney doesn't let its holder sign or decline the contract."""
+    """The representative may not sign or decline the contract, because the power of attorney does not allow it."""
 
 
 def list_representatives(case: Case) -> list[Representative | None]:
@@ -72,7 +72,7 @@ def get_power_of_attorney_expiry(case: Case, representative: Representative) -> 
 
 
 def is_case_within_login_scope(case: Case, scope: CounterScope | None) -> bool:
-    """Return whether a login may open the case.
+    """Return whether a logged-in applicant may open the case, given the limits of their password.
 
     Only a password that was set with a counter clerk's code has a limiting `scope`.
     """
@@ -82,7 +82,7 @@ def is_case_within_login_scope(case: Case, scope: CounterScope | None) -> bool:
 
 
 def require_case_within_login_scope(case: Case, caller: Caller) -> None:
-    """Raise UnknownApplication if the caller's password came from the counter of an office that cannot read the case."""
+    """Raise UnknownApplication if the caller's password was issued in person by an office that may not read this case."""
     if not is_case_within_login_scope(case, caller.counter_scope):
         raise UnknownApplication
 

@@ -14,7 +14,7 @@ StepStateCode = Literal["done", "open", "not-taken", "stopped"]
 
 
 class CaseStepState(BaseModel):
-    """A step that the case has reached or passed by.
+    """The state of one procedure step that the case has reached or skipped.
 
     `stopped` is a step that was open when the case ended early, for example by a withdrawal.
     """
@@ -39,7 +39,7 @@ class CasePath(BaseModel):
 
 
 def describe_case_path(case: Case) -> dict[str, Any]:
-    """Return a `CasePath` as JSON data.
+    """Return the steps that a case has gone through, and how it ended, as JSON data in the form of `CasePath`.
 
     A branch that the case cannot take any more is reported only once the case has passed it. Otherwise the path would
     give away a decision that the applicant has yet to be told.

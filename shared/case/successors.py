@@ -1,4 +1,4 @@
-"""Derives from a case's events whether its decision was cancelled, and what a successor inherits.
+"""Derives whether a case's decision was cancelled, and what the new case that decides the application again inherits.
 
 A *successor* is the case in which a cancelled decision is made again. With its predecessors it forms a *chain*. Every
 function here reads a single case, because a successor's registration repeats what it needs of the earlier ones.
@@ -20,7 +20,7 @@ DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDe
 
 
 def find_decision_cancelled_event(case: Case) -> DecisionCancelled | None:
-    """Return the event that cancelled the case's decision and names the new case that repeats it.
+    """Return the event that cancelled the case's decision and names the new case in which the application is decided again.
 
     A case has at most one.
     """
@@ -28,7 +28,7 @@ def find_decision_cancelled_event(case: Case) -> DecisionCancelled | None:
 
 
 def find_pending_decision_cancellation(case: Case) -> ComplaintDecided | None:
-    """Return the decision on a complaint that cancels the case's decision, as long as no new case has been opened to repeat it.
+    """Return the ruling on a complaint that cancels the case's decision, unless a new case was already opened to decide again.
 
     The new case has to wait until the responsible service has ended this one.
     """
@@ -44,7 +44,7 @@ def is_closed_after_successful_complaint(case: Case) -> bool:
 
 
 def get_original_application_id(case: Case) -> UUID:
-    """Return the id of the application's original case.
+    """Return the id of the application's first case, before any cancelled decision led to a new case.
 
     It differs from this case's id only after a cancelled decision.
     """
@@ -53,7 +53,7 @@ def get_original_application_id(case: Case) -> UUID:
 
 
 def get_ids_of_case_and_predecessors(case: Case) -> set[UUID]:
-    """Return the ids of the case and its predecessors."""
+    """Return the ids of this case and of the application's earlier cases, whose decisions were cancelled."""
     return {case.application, *(predecessor.application for predecessor in case.registered.predecessors)}
 
 
@@ -64,7 +64,7 @@ def find_last_decision(case: Case) -> CaseEvent | None:
 
 
 def get_year_that_grant_counts_for(case: Case, decided_at: datetime) -> int:
-    """Return the year for which a grant that is decided at this time counts.
+    """Return the calendar year that a benefit granted at this time counts towards, for limits such as "once a year".
 
     If the case repeats a cancelled decision, that is the year of the first decision, so that a successful complaint
     does not use up the next year's claim. No legal text says so; it is assumed.
@@ -73,7 +73,7 @@ def get_year_that_grant_counts_for(case: Case, decided_at: datetime) -> int:
 
 
 def find_grant_replaced_event(case: Case) -> GrantReplaced | None:
-    """Return the event with which a successor's benefit replaced this case's, unless that was taken back."""
+    """Return the event that replaced this case's benefit with one granted in a later case, unless the replacement was undone."""
     events = (e for e in case.events.values() if isinstance(e.body, GrantReplaced | GrantReinstated))
     latest = max(events, key=lambda event: event.version, default=None)
     return latest.body if latest and isinstance(latest.body, GrantReplaced) else None

@@ -10,14 +10,17 @@ from shared.refusal import Refused
 
 
 class SumAboveCeiling(Refused):
-    """The sum is more than the procedure lets anybody request. `most` is in tenge."""
+    """The requested sum is rejected, because it exceeds the procedure's maximum. `most` is in tenge."""
 
     status = 422
     param_names = ("most",)
 
 
 async def load_max_requestable_sum(work: UnitOfWork, edition: RegulationEdition, at: datetime) -> Decimal | None:
-    """Return the procedure's ceiling in tenge at this time, or None if it has none. Raises ReferenceAmountNotSet."""
+    """Return the most that an applicant may request at this time, in tenge, or None if the procedure sets no maximum.
+
+    Raises ReferenceAmountNotSet.
+    """
     if (asks := edition.procedure.asks) is None:
         return None
     entered = await load_entered_reference_amounts(work, edition.act.code) if asks.mci else None
@@ -27,7 +30,10 @@ async def load_max_requestable_sum(work: UnitOfWork, edition: RegulationEdition,
 async def require_sum_within_ceiling(
     work: UnitOfWork, edition: RegulationEdition, at: datetime, amount: Decimal, field: str
 ) -> None:
-    """Raise SumAboveCeiling for the request's `field` if the amount is above the ceiling. Raises ReferenceAmountNotSet."""
+    """Raise SumAboveCeiling for the request's `field` if the amount exceeds the most that an applicant may request.
+
+    Raises ReferenceAmountNotSet.
+    """
     asks, most = edition.procedure.asks, await load_max_requestable_sum(work, edition, at)
     if asks and most is not None and amount > most:
         raise SumAboveCeiling(most=f"{most:.2f}", paragraph=asks.paragraph).attach_to_field(field)

@@ -81,7 +81,7 @@ languages.
 
 
 def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None = None) -> list[dict[str, Any]]:
-    """Return the case's timeline as `Stop` dicts, in the order of the act.
+    """Return the case's timeline: one `Stop` dict for each action that the legal act prescribes, in the act's order.
 
     Names are given in the three languages, unless `resolve_name` supplies other values. Actions that earlier outcomes
     have made unreachable are left out.
@@ -97,7 +97,7 @@ def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None =
 def list_case_deadlines(
     case: Case, limits: Iterable[TimeLimit], resolve_name: DisplayNameResolver | None = None
 ) -> list[dict[str, Any]]:
-    """Return the limits that are running or were missed as `CaseDeadline` dicts."""
+    """Return the case's time limits that are still running or were missed, as `CaseDeadline` dicts."""
     resolve_name = resolve_name or _make_code_to_title_function(case)
     return [
         {

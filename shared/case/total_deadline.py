@@ -1,6 +1,6 @@
-"""The deadline of the whole public service, from the act's total time limit.
+"""Calculates the overall deadline of a case from the legal act's time limit for the whole procedure.
 
-The total does not run during pauses or while the case waits for the applicant.
+That time limit does not run during pauses or while the case waits for the applicant.
 """
 
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,7 @@ BRING_DOCUMENTS_STEP_KIND = "bring"
 def calculate_overall_case_deadline(
     case: Case, receipt: datetime, pauses: Sequence[TimeLimitPause] = ()
 ) -> CalculatedDeadline | None:
-    """Return the deadline of the whole public service.
+    """Return the overall deadline by which the whole case must be completed.
 
     Return None unless the act sets a total time limit that starts when the application is received.
     """
@@ -30,7 +30,7 @@ def calculate_overall_case_deadline(
 
 
 def get_overall_case_deadline(case: Case) -> tuple[datetime | None, tuple[Because, ...]]:
-    """Return the deadline of the whole service and the reasons for it.
+    """Return the overall deadline by which the whole case must be completed, and how it was calculated.
 
     It is the deadline from the registration, unless the case has been paused or the calendar has changed since. Then it
     is recalculated, and the reasons say so.

@@ -54,7 +54,7 @@ async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal
 
 
 def _is_sitting_protocol_awaited(case: Case) -> bool:
-    """Return whether the case has been voted on and its protocol is not finished.
+    """Return whether a commission has voted on the case, but the protocol (minutes) of its sitting is not final yet.
 
     A withdrawal must wait for the protocol, because the other cases of the sitting share it.
     """

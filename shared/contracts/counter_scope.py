@@ -14,7 +14,7 @@ RANDOM_ID_PREFIX_BYTES = 10
 
 
 class CounterScope(Contract):
-    """What a password from a counter opens.
+    """The limits of a password that an applicant set with a code from an office's counter: which applications it can open.
 
     - `offices`: the providers and other offices whose clerks have identified the holder.
     - `key`: identifies the password. It stays the same when the holder changes the password or an office is added.
@@ -24,13 +24,13 @@ class CounterScope(Contract):
     key: UUID
 
     def covers_application(self, application: UUID, offices: Iterable[str]) -> bool:
-        """Return whether the password opens an application that the given offices may read."""
+        """Return whether a user with this limited password may open an application that the given offices may read."""
         return any(office in self.offices for office in offices) or application == self._embed_password_digest_in_id(
             application
         )
 
     def create_application_id(self) -> UUID:
-        """Return a new id for an application that is started with this password.
+        """Return a new application id that is marked as created by a user with this limited password.
 
         The id ends in a digest of its random beginning and `key`. Every service can therefore recognise the application
         from the access token alone, even if the token is older than the application.

@@ -64,7 +64,7 @@ def render_bpmn(diagram: Diagram) -> str:
 
 
 def _add_pool(code: str, name: str, bounds: Rectangle, collaboration: Element, plane: Element) -> Element:
-    """Add a participant, and return its empty process."""
+    """Add a pool (a participant) to a BPMN diagram, and return the pool's empty process element."""
     add_element(collaboration, "participant", id=f"pool_{code}", name=clean_text(name), processRef=f"process_{code}")
     _add_shape(plane, f"pool_{code}", bounds).set("isHorizontal", "false")
     return Element("process", id=f"process_{code}", isExecutable="false")

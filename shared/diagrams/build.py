@@ -11,12 +11,12 @@ from shared.texts.languages import Language
 
 
 def list_diagram_kinds(edition: RegulationEdition) -> tuple[DiagramKind, ...]:
-    """Return the diagrams that a procedure has. Without portal steps, it has no interaction diagram."""
+    """Return the kinds of diagram that can be drawn for a procedure. Without portal steps, it has no interaction diagram."""
     return DIAGRAM_KINDS if edition.procedure.portal else ("directory",)
 
 
 def build_diagram(edition: RegulationEdition, kind: DiagramKind, language: Language) -> Diagram:
-    """Build one of the diagrams that `list_diagram_kinds` returns."""
+    """Build a procedure's diagram of one of the kinds that `list_diagram_kinds` returns."""
     procedure, act, names = edition.procedure, edition.act, get_display_names(edition)
     if kind == "directory":
         builder = ActionDiagramBuilder(edition, language)

@@ -40,7 +40,7 @@ class Paragraph:
 
 @dataclass(frozen=True, slots=True)
 class TextLine:
-    """One line of text. `x` and `y` are its top left corner, and its icon stands to the left of that."""
+    """One line of text in a diagram. `x` and `y` are its top left corner, and its icon is drawn to the left of that."""
 
     text: str
     style: TextStyle

@@ -13,7 +13,7 @@ from shared.texts.paragraphs import format_paragraph_reference
 def mark_contradictions(
     procedure: Procedure, kind: DiagramKind, nodes: Sequence[Node], language: Language
 ) -> tuple[list[Node], list[Contradiction]]:
-    """Number the legal text's contradictions that concern this kind of diagram, and put each number on the nodes it affects.
+    """Number the contradictions in the legal text that concern this diagram, and show each number on the affected nodes.
 
     Contradictions that affect a node are numbered first, in reading order. The others concern the whole procedure, and
     are shown on the start node.
@@ -41,7 +41,10 @@ def _is_about_portal_workflow(procedure: Procedure, contradiction: LegalTextCont
 def _find_nodes_affected_by_contradiction(
     procedure: Procedure, contradiction: LegalTextContradiction, nodes: Sequence[Node]
 ) -> set[int]:
-    """Return the first box for each subject of the contradiction's lint findings, or else for each cited paragraph."""
+    """Return the indexes of the diagram's boxes that a contradiction in the legal text concerns.
+
+    These are the first box for each subject of its lint findings, or else for each paragraph that it cites.
+    """
     subjects = [finding.partition(":")[2].partition("=")[0] for finding in contradiction.shows]
     paragraphs = [reading.paragraph for reading in contradiction.readings if reading.paragraph]
     boxes = [(index, _collect_node_references(procedure, node)) for index, node in enumerate(nodes) if node.steps]
@@ -53,7 +56,7 @@ def _find_nodes_affected_by_contradiction(
 
 
 def _collect_node_references(procedure: Procedure, node: Node) -> set[str | None]:
-    """Return everything by which a contradiction can refer to this box: codes, actors and paragraphs."""
+    """Return the codes, actors and paragraphs by which a note on a contradiction in the legal text can refer to this box."""
     if node.action is None:
         return {node.code, *(step.paragraph for step in procedure.portal if step.code == node.code)}
     action = procedure.steps[node.code][0]

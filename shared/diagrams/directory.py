@@ -1,4 +1,4 @@
-"""Builds the diagram that acts call the "directory of business processes".
+"""Builds the diagram of who performs each action of a procedure. Legal acts call it the "directory of business processes".
 
 It has a lane per actor, and shows each action with its time limit and its paragraph of the act.
 """
@@ -77,7 +77,7 @@ class ActionDiagramBuilder:
         return self.edition.procedure.actions.index(self.edition.procedure.steps[step][0]) + 1
 
     def _build_action_box(self, group: Sequence[ProcedureStep], groups: Sequence[Sequence[ProcedureStep]]) -> Node:
-        """Build a box. An action's first box has its title and time limit, and each later box names its own step."""
+        """Build one box of the diagram. An action's first box shows its title and time limit; later boxes show their own step."""
         step = group[0]
         action = self.edition.procedure.steps[step.code][0]
         parts = [other[0] for other in groups if other[0] in action.steps]

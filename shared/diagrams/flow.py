@@ -12,7 +12,7 @@ Exit = tuple[str, Answer | None]
 
 
 def drop_implied_preconditions(procedure: Procedure, awaited: Sequence[StepPrecondition]) -> list[StepPrecondition]:
-    """Return the preconditions that no other one implies, because an arrow for an implied one would add nothing."""
+    """Return a step's preconditions without those that another one implies, so that the diagram has no redundant arrows."""
 
     def implies(later: StepPrecondition, earlier: StepPrecondition) -> bool:
         if later.step == earlier.step:
@@ -93,7 +93,7 @@ class FlowBuilder:
         self.targets.setdefault(source, []).append(target)
 
     def _add_bypass_around_optional_step(self, box: Node, conditions: Sequence[StepPrecondition]) -> None:
-        """Put a question before a box for each condition without which its step is skipped."""
+        """Put a yes-or-no question before an optional step's box for each of its conditions, with "no" leading around the box."""
         entry, last = box.code, self._add_node("merge", box.code) if conditions else box.code
         if conditions:
             self._link_exit_to_node((box.code, None), last)
@@ -110,7 +110,7 @@ class FlowBuilder:
         )
 
     def _find_exit_for_step_outcome(self, after: StepPrecondition) -> Exit:
-        """Return the exit for this outcome of a step, and add the question that leads to it if there is none yet."""
+        """Return where the diagram continues after this outcome of a step, adding a yes-or-no question if needed."""
         box = next(node.code for node in self.nodes.values() if after.step in node.steps)
         step = self.procedure.steps[after.step][1]
         possible = [o for o in step.outcomes if o in get_possible_step_outcomes(self.procedure, step)]

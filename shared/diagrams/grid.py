@@ -24,7 +24,7 @@ class Cell:
 
 
 def place_nodes_in_one_column(diagram: Diagram) -> dict[str, Cell]:
-    """Give each node a row of its own, and indent the side branches so that the main line passes them."""
+    """Lay out a narrow diagram: give each node its own row, and indent side branches so that the main path runs past them."""
     main_line = find_main_path(diagram.nodes, diagram.edges)
     cells = {}
     for row, node in enumerate(diagram.nodes):
@@ -60,7 +60,7 @@ def place_nodes_in_lanes(diagram: Diagram) -> dict[str, Cell]:
 
 
 def _must_edge_enter_node_from_above(diagram: Diagram, node: Node, direction: int) -> bool:
-    """Return whether an edge must enter the node from above, because an outgoing branch needs the side that it would use."""
+    """Return whether an incoming arrow must enter the node from above, because an outgoing arrow needs the node's side."""
     lanes = [lane.code for lane in diagram.lanes]
     targets = {edge.target for edge in diagram.edges if edge.source == node.code}
     turns = {

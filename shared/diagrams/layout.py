@@ -102,7 +102,7 @@ class Layout:
 
 @dataclass(frozen=True)
 class Columns:
-    """The widths of the grid's columns, and of the gaps. Gap `i` lies before column `i`."""
+    """The widths of the columns in a diagram's grid, and of the gaps between them. Gap `i` lies before column `i`."""
 
     gaps: Sequence[float]
     widths: Sequence[float]
@@ -227,7 +227,7 @@ def _calculate_lane_widths(
 
 
 def _list_blocks_to_stack(nodes: Sequence[PlacedNode], router: Router, corners: Corners) -> Iterator[Block]:
-    """Yield the space that each node and each horizontal piece of an edge occupies, for `stack_blocks_vertically`."""
+    """Yield the space that each node and each horizontal piece of an edge occupies, so that they can be stacked vertically."""
     answers_below = {edge.source for edge, (start, bend, *_) in corners.items() if edge.answer and start[0] == bend[0]}
     for placed in nodes:
         code = placed.node.code
@@ -244,7 +244,7 @@ def _list_blocks_to_stack(nodes: Sequence[PlacedNode], router: Router, corners: 
 
 
 def _place_lanes(diagram: Diagram, columns: Columns, corners: Corners) -> list[PlacedLane]:
-    """Return the lanes with their titles and side borders, but without a height yet.
+    """Return the diagram's swimlanes with their titles and horizontal positions. Their height is set later.
 
     A border lies at one side of the gap between two columns, so that it crosses no "yes" or "no" label.
     """

@@ -27,7 +27,7 @@ LEGEND_STATES: tuple[MarkState, ...] = (
 
 @dataclass(frozen=True, slots=True)
 class LegendEntry:
-    """A symbol or a state, what it means, and a small SVG picture of it that screen readers skip."""
+    """One entry in a diagram's legend: a symbol or a step state, its meaning, and a small SVG picture of it."""
 
     code: str
     title: str

@@ -13,7 +13,7 @@ NODE_MARK_STATES: tuple[MarkState, ...] = get_args(MarkState)
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """What a page shows on one node of a diagram: a state, and one or two short lines of text, such as a date."""
+    """The progress that is shown on one node of a diagram: a state, and one or two short lines of text, such as a date."""
 
     state: MarkState | None = None
     notes: tuple[str, ...] = ()
@@ -24,7 +24,7 @@ Marks = Mapping[str, Mark]
 
 
 def select_most_important_node_mark(node: Node, marks: Marks | None) -> Mark:
-    """Return the most important mark among those of the node's steps.
+    """Return the progress mark to show on a diagram's node: the most important one among the marks of the node's steps.
 
     If several are equally important, return the last step's.
     """

@@ -1,4 +1,4 @@
-"""What a diagram says, in one language and without geometry: its lanes, nodes, edges and contradictions."""
+"""The data model of a diagram, in one language and without coordinates: its lanes, nodes, edges and notes."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -35,7 +35,7 @@ Answer = Literal["yes", "no"]
 
 @dataclass(frozen=True, slots=True)
 class Lane:
-    """An actor of the procedure, or an information system."""
+    """A swimlane of a diagram, for one actor of the procedure or one information system."""
 
     code: str
     title: str
@@ -43,7 +43,7 @@ class Lane:
 
 @dataclass(frozen=True, slots=True)
 class Node:
-    """A box or a symbol.
+    """A node of a diagram: a box with text, or a symbol such as a start or end circle.
 
     - `code`: the code of its first step. A node without steps has a code with an underscore, such as `end_1`.
     - `lane`: None for an end of the procedure, which is drawn in the lane that leads to it.
@@ -121,7 +121,7 @@ class Diagram:
 
 
 def translate(key: str, language: Language, **params: object) -> str:
-    """Return a text of `shared/texts/names/diagrams.yaml`."""
+    """Return a diagram label in one language, from `shared/texts/names/diagrams.yaml`."""
     return load_display_names("diagrams")[key].render(language, params)
 
 

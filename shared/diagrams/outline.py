@@ -17,7 +17,7 @@ from shared.diagrams.model import (
 
 @dataclass(frozen=True, slots=True)
 class OutlineItem:
-    """One node in words. `facts` are short sentences: who acts, the time limit, the mark, and what comes next."""
+    """The text version of one diagram node. `facts` are short sentences: who acts, the time limit, the state, the next step."""
 
     code: str
     steps: tuple[str, ...]
@@ -27,7 +27,10 @@ class OutlineItem:
 
 
 def build_text_outline_of_diagram(diagram: Diagram, marks: Marks | None = None) -> list[OutlineItem]:
-    """Return the nodes in reading order. The contradictions that they mention are in `diagram.contradictions`."""
+    """Return a text description of each of the diagram's nodes, in reading order.
+
+    The contradictions that they mention are in `diagram.contradictions`.
+    """
     items = []
     for node in diagram.nodes:
         mark = select_most_important_node_mark(node, marks)

@@ -56,7 +56,7 @@ def render_diagram_as_pdf_annex(diagram: Diagram, day: date) -> bytes:
 
 
 def _choose_layout_for_printing(diagram: Diagram) -> Layout:
-    """Return the layout that can be printed largest. Widening a long diagram makes it shorter.
+    """Return the layout in which the diagram can be printed at the largest scale. Widening a long diagram makes it shorter.
 
     If the lanes are too many for any page, use one column instead.
     """
@@ -101,7 +101,7 @@ def _split_diagram_into_pages(
 
 
 def _calculate_page_break_cost(layout: Layout, y: float) -> float:
-    """Return the cost of a page break at this height: the edges that it cuts, where short edges count more than long ones."""
+    """Return how bad it is to break a printed diagram at this height, judged by the arrows cut. Short arrows count more."""
     heights = [[point[1] for point in placed.points] for placed in layout.edges]
     return sum(1 + SHORT_EDGE_LENGTH_PX / (max(ys) - min(ys)) for ys in heights if min(ys) < y < max(ys))
 

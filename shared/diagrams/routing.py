@@ -27,7 +27,10 @@ MAX_PARALLEL_TRACKS_PER_GAP = 5
 
 @dataclass
 class Router:
-    """Routes edges one after another. A route starts and ends at a grid point inside its nodes."""
+    """Finds a route on the diagram's grid for each edge (arrow), one edge after another.
+
+    A route starts and ends at a grid point inside its nodes.
+    """
 
     cells: Mapping[str, Cell]
     edges: Sequence[Edge]
@@ -74,12 +77,12 @@ class Router:
             yield (self.get_line(cell.last_column), y), RIGHT, SIDE_PORT_COST
 
     def _has_outgoing_edge_on_side(self, code: str, side: int) -> bool:
-        """Return whether an edge leaves the node towards this side (-1 for left), so that others should not enter there."""
+        """Return whether an edge leaves the node on this side (-1 for left), so that incoming edges should avoid that side."""
         column = self.cells[code].column
         return any(edge.source == code and (self.cells[edge.target].column - column) * side > 0 for edge in self.edges)
 
     def _find_cheapest_route(self, edge: Edge) -> tuple[float, list[GridPoint]]:
-        """Find the cheapest route with A*."""
+        """Find the cheapest route for a diagram's edge (arrow) through the grid, using A* search."""
         ports = self._list_edge_attachment_points(edge.target, UP)
         goals = {
             (point, (-x, -y)): cost + EDGE_BEND_COST * self._has_outgoing_edge_on_side(edge.target, x)
@@ -125,7 +128,7 @@ class Router:
 
 
 def _can_edges_overlap(edge: Edge, others: Sequence[Edge], is_first_step: bool) -> bool:
-    """Return whether an edge may overlap these edges. It may if they all have the same source and label, or the same target.
+    """Return whether an edge may be drawn on top of these edges: only if all share a source and label, or a target.
 
     Edges with the same target may not overlap in their first step, so that each "yes" or "no" label has its own line.
     """

@@ -65,7 +65,7 @@ INNER_SVG_PATH_BY_NODE_KIND = {
 
 
 def add_element(parent: Element, tag: str, **attributes: str | float | None) -> Element:
-    """Add a child. An underscore in an attribute's name becomes a hyphen, and None leaves the attribute out."""
+    """Add a child XML element. Underscores in attribute names become hyphens, and attributes set to None are left out."""
     values = {
         name.replace("_", "-"): value if isinstance(value, str) else format_number(value)
         for name, value in attributes.items()
@@ -162,7 +162,7 @@ def draw_arrow(parent: Element, points: Sequence[Point], *, is_message: bool) ->
 
 
 def draw_text(parent: Element, lines: Sequence[TextLine]) -> None:
-    """Draw lines of text. Each states its length, so that it still fits where a device substitutes another font."""
+    """Draw lines of text in SVG. Each line has a fixed length, so that it still fits if a device substitutes another font."""
     for line in lines:
         if line.icon:
             draw_icon(parent, line.icon, line.x - ICON_INDENT_PX, line.y + 2)

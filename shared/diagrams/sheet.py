@@ -44,7 +44,7 @@ def render_svg_sheet(diagram: Diagram) -> str:
 
 
 def _draw_text_paragraphs(page: Element, paragraphs: Sequence[Paragraph], width: float, y: float) -> float:
-    """Draw the text, and return where the next section starts."""
+    """Draw paragraphs of text on a diagram's sheet, and return the y coordinate at which the next section starts."""
     lines = wrap_paragraphs(paragraphs, width)
     shapes.draw_text(page, shift_text_lines(lines, 0, y))
     return y + measure_text_block_height(lines) + SECTION_GAP_PX

@@ -21,7 +21,9 @@ class Block:
 
 
 def stack_blocks_vertically(blocks: Iterable[Block], top: float) -> tuple[dict[GridPoint, float], float]:
-    """Return the y in pixels of each grid point that a block covers, and the y of the bottom of the lowest block.
+    """Stack a diagram's nodes and horizontal edge pieces from top to bottom without overlaps.
+
+    Return the y in pixels of each grid point that a block covers, and the y of the bottom of the lowest block.
 
     Blocks that touch move together, and none passes another, so the diagram's edges keep their corners and crossings.
     """

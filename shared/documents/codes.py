@@ -53,7 +53,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
 
 
 def derive_document_lookup_code(secret: bytes, location: str) -> str:
-    """Derive the lookup code of the document at this location, such as `7K3Q-DM0X-RT9AB`.
+    """Derive the code, such as `7K3Q-DM0X-RT9AB`, that is printed on a document so that anyone can verify it online.
 
     Its characters are grouped differently from an account activation code, which may be printed on the same document.
     """

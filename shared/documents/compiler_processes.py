@@ -41,7 +41,10 @@ class DocumentExceededLimits(Refused, code="paper-takes-too-much"):
 
 
 def compile_in_subprocess(job: CompileJob) -> bytes | CompileError:
-    """Compile the job and wait for the result, so call it in a thread. Raises DocumentExceededLimits."""
+    """Compile a Typst document in a subprocess. This blocks until the result is ready, so call it in a thread.
+
+    Raises DocumentExceededLimits.
+    """
     process = _take_idle_process_or_start_one()
     assert process.stdin
     assert process.stdout

@@ -1,4 +1,4 @@
-"""The documents of a hearing: the preliminary decision that announces a refusal, and the refusal's answers."""
+"""Builds the documents of a hearing: the notice of an intended refusal, and the answers to the applicant's objections."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -76,7 +76,7 @@ async def issue_preliminary_decision(
 def add_objection_answers_to_refusal(
     document: PdfDocument, case: Case, answers: Sequence[ObjectionAnswer]
 ) -> PdfDocument:
-    """Return the refusal's document with the applicant's objections and the official's answer to each."""
+    """Return the refusal document extended with the applicant's objections and the official's answer to each."""
     objections = [
         {
             "received": format_datetime_in_case_time_zone(case, body.happened_at),

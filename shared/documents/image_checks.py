@@ -35,7 +35,10 @@ PNG_CHANNELS_BY_COLOUR_TYPE = {0: 1, 2: 3, 3: 1, 4: 2, 6: 4}
 
 
 def is_complete_jpeg(content: bytes) -> bool:
-    """Return whether the file has a frame, picture data and an end. A thumbnail is skipped with its segment."""
+    """Return whether a JPEG file is complete: it has a frame header, picture data and an end marker.
+
+    A thumbnail is skipped with its segment.
+    """
     position, marker, frame, has_picture, may_have_zeros = 2, 0, 0, False, True
     for _ in range(MAX_SEGMENTS_PER_IMAGE):
         if (found := JPEG_MARKER_PATTERN.search(content, position)) is None:
@@ -83,7 +86,7 @@ def _can_jpeg_encode_blank_area_as_zeros(tables: bytes) -> bool:
 
 
 def is_complete_png(content: bytes) -> bool:
-    """Return whether the file has a header, enough picture data for its size, and an end."""
+    """Return whether a PNG file is complete: it has a header, enough picture data for its size, and an end chunk."""
     chunks = list(_iter_critical_png_chunks(memoryview(content)))
     if not chunks or (chunks[0][0], len(chunks[0][1]), chunks[-1][0]) != (b"IHDR", PNG_HEADER.size, b"IEND"):
         return False
@@ -98,7 +101,10 @@ def is_complete_png(content: bytes) -> bool:
 
 
 def count_inflated_bytes(parts: Iterable[memoryview], enough_bytes: int, window_bits: int = zlib.MAX_WBITS) -> int:
-    """Unpack compressed data without keeping it, until it ends or gives `enough_bytes`. Raise zlib.error if it is damaged."""
+    """Return the decompressed size of the data, without storing the output. Stop counting at `enough_bytes`.
+
+    Raise zlib.error if the data is damaged.
+    """
     inflater, size = zlib.decompressobj(window_bits), 0
     for part in parts:
         for start in range(0, len(part), INFLATE_STEP_BYTES):

@@ -32,7 +32,7 @@ from shared.texts.texts import get_display_name_for_code
 
 
 class DocumentReplacedByNewerVersion(Refused, code="replaced"):
-    """The document was replaced by a corrected version."""
+    """The request for this version of a document is rejected, because a corrected version has replaced it."""
 
     status = 410
     param_names = ("day",)
@@ -95,7 +95,10 @@ class DocumentIssuer:
         return await add_act_templates_and_office_details(work, replace(document, code=code))
 
     async def explains_complaint(self, work: UnitOfWork, document: PdfDocument) -> bool:
-        """Return whether the document will say how to complain. In a dry run, skip the check and return False."""
+        """Return whether the rendered document will explain how to file a complaint against the decision.
+
+        In a dry run, skip the check and return False.
+        """
         return self.pen.use != "trial" and await does_document_say_how_to_complain(work, document)
 
     async def store_documents(self, work: UnitOfWork, documents: Sequence[DocumentToStore]) -> list[StoredDocument]:
@@ -173,7 +176,7 @@ class DocumentIssuer:
 
 
 async def add_act_templates_and_office_details(work: UnitOfWork, document: PdfDocument) -> PdfDocument:
-    """Return the document with its act's own templates, its office's current contacts, and the body that hears complaints."""
+    """Return the document with its legal act's templates, its office's current contact details and the appeal body filled in."""
     act, office = document.edition.act.code, document.office or document.edition.procedure.provider.code
     await work.prefetch_events([build_subject_id_for_legal_act(act), build_subject_id_for_office(office)])
     settings = await load_act_document_settings(work, act)
@@ -184,7 +187,7 @@ async def add_act_templates_and_office_details(work: UnitOfWork, document: PdfDo
 
 
 def pin_original_template_version(document: PdfDocument, issued: IssuedDocument | None) -> PdfDocument:
-    """Fix a stored or signed document to its original template version, without office details that were entered later.
+    """Make a stored or signed document keep its original template version, and ignore office details entered later.
 
     A signed document must never change its look. The first release stored no PDFs, so its signed documents are rendered
     on each download with version 1 of the templates.
@@ -244,7 +247,7 @@ def append_signature_page_to_pdf(file: bytes, document: PdfDocument) -> bytes:
 async def build_sealed_pdf(
     work: UnitOfWork, secret: bytes, document: PdfDocument, issued: IssuedDocument | None
 ) -> bytes:
-    """Return the file that people get: the stored or rendered PDF, its page of signatures and the installation's seal.
+    """Return the final PDF for download: the document, a page that lists its signers, and the system's digital signature.
 
     Raise NotFound if the stored file belongs to a person whose data was erased.
     """

@@ -1,4 +1,4 @@
-"""The template values that all of an office's documents share: its contacts, its head's post and its word for a case."""
+"""Template values shared by all of an office's documents: its contacts, its head's job title and its term for "application"."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ from shared.texts.texts import load_display_names
 
 
 def build_letterhead_values(edition: RegulationEdition, details: OfficeDetailsSet | None) -> dict[str, Any]:
-    """Return the values `office`, `posts`, `by_citizen` and `by_council`.
+    """Return the template values that depend on the issuing office: `office`, `posts`, `by_citizen` and `by_council`.
 
     - `posts`: the post that is printed beside a signature, by the Russian title of the signer's role in the act.
     - `by_citizen`: whether the case is called өтініш and заявление, as in acts for citizens, or else өтінім and заявка.

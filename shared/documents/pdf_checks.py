@@ -19,7 +19,10 @@ PDF_KEYS_LEADING_TO_FONT_FILE = ("/DescendantFonts", "/FontDescriptor", "/FontFi
 
 
 def is_pdf_cut_off(content: bytes) -> bool:
-    """Return True if the file ends before its last end marker. A PDF that was edited or is linearised has several."""
+    """Return True if the PDF file is truncated, so that its final end-of-file marker is missing.
+
+    A PDF that was edited or is linearised has several such markers.
+    """
     return content.rfind(b"%%EOF") <= max(content.rfind(b" 0 obj"), content.rfind(b"startxref"))
 
 
@@ -66,7 +69,7 @@ def _has_lost_pages(node: Any) -> bool:
 
 
 def _is_page_readable(page: PageObject) -> bool:
-    """Return whether the page's content, pictures and fonts are there. A blank page has none of them.
+    """Return whether a PDF page's content, pictures and fonts are all present in the file. A blank page has none of them.
 
     Editors leave references to deleted objects behind, so a page is unreadable only if all objects of one kind are lost.
     """
@@ -120,6 +123,6 @@ def _is_pdf_stream_intact(stream: StreamObject) -> bool:
 
 
 def _resolve_pdf_reference(value: Any) -> Any:
-    """Return the object that a value refers to, or None if there is none."""
+    """Return the PDF object that an indirect reference points to, or None if it is missing."""
     resolved = None if value is None else value.get_object()
     return None if isinstance(resolved, NullObject) else resolved

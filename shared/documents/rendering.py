@@ -83,7 +83,7 @@ def render_pdf(document: PdfDocument) -> bytes:
 
 
 async def render_pdfs(documents: Sequence[PdfDocument]) -> list[bytes]:
-    """Render documents as `render_pdf` does, on as many subprocesses at once as are kept for reuse."""
+    """Render several documents as PDF in parallel, using at most as many subprocesses as are kept for reuse."""
     rendered, waiting = dict[int, bytes](), enumerate(documents)
 
     async def render_waiting_documents() -> None:

@@ -53,7 +53,7 @@ class ResultCopier:
             work.record_integration_event(str(order.files), part)
 
     async def _build_result_pdf(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
-        """Return the document's file. If nobody has printed it yet, also make its verification code work."""
+        """Return the PDF of a case's result document. If it was never issued before, also register its verification code."""
         code = derive_document_lookup_code(self.secret, location)
         digest = hash_document_lookup_code(self.secret, code)
         issued = await work.find_aggregate(IssuedDocument, IssuedDocument.create_id(digest))
@@ -75,7 +75,7 @@ def _split_files_into_events(work: UnitOfWork, case: Case, files: dict[str, byte
 
 
 async def load_result_files_from_events(work: UnitOfWork, order: ResultCopyOrdered) -> dict[str, bytes] | None:
-    """Reassemble a result's files from their events, and return them by kind of document.
+    """Reassemble a case's result documents from the events that carry their parts, and return them by kind of document.
 
     The result is empty if the files were too large to e-mail, and None if the applicant's data was erased. Raise
     EventDependencyMissing until all parts have arrived.

@@ -34,21 +34,21 @@ _check_slots_by_loop: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Semap
 
 
 class ScanDamaged(Refused, code="damaged-file"):
-    """The file is cut off or damaged, so nobody could open it."""
+    """The uploaded scan is rejected, because the file is truncated or damaged and cannot be opened."""
 
     status = 422
     field = "/file"
 
 
 class ScanNeedsPassword(Refused, code="file-has-password"):
-    """The PDF opens only with a password."""
+    """The uploaded scan is rejected, because the PDF is protected by a password."""
 
     status = 422
     field = "/file"
 
 
 class ScanHasNoPages(Refused, code="file-has-no-pages"):
-    """The PDF has no pages."""
+    """The uploaded scan is rejected, because the PDF has no pages."""
 
     status = 422
     field = "/file"
@@ -75,7 +75,7 @@ async def require_readable_scan(content: bytes, field: str = "/file") -> None:
 
 
 def _check_file_structure(content: bytes, media_type: str) -> PdfVerdict | None:
-    """Check a file without parsing it fully.
+    """Check the basic structure of an uploaded scan without parsing it fully.
 
     Return whether it opens or is damaged, or None for a PDF that needs parsing.
     """
@@ -102,7 +102,10 @@ async def _parse_pdf(content: bytes) -> PdfVerdict:
 
 
 async def check_and_hash_scans(files: list[bytes], field: str) -> dict[str, bytes]:
-    """Check the files of one scan, which the request has in `field`, and return them by digest, in their order."""
+    """Check that the uploaded files of one scanned document are readable, and return them in order, keyed by digest.
+
+    Errors refer to the request field `field`.
+    """
     require_allowed_file_count(len(files), field)
     for file in files:
         await require_readable_scan(file, field)

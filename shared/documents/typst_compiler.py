@@ -20,7 +20,7 @@ EXTRA_MEMORY_BYTES_PER_INPUT_CHARACTER = 20_000
 
 
 class CompileJob(NamedTuple):
-    """A template with its values. It can read only the files under `root`."""
+    """A Typst template and the values to fill in, to be compiled into a PDF. It can read only the files under `root`."""
 
     template: str
     inputs_json: str
@@ -58,7 +58,7 @@ def compile_pdf(job: CompileJob) -> bytes | CompileError:
 
 
 def serve_jobs() -> None:
-    """Answer each pickled job with its pickled result, until the parent closes the pipe.
+    """Run the compiler subprocess: read pickled compile jobs and write back pickled results, until the parent closes the pipe.
 
     The operating system ends the process if a job exceeds its CPU time or memory.
     """

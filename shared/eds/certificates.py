@@ -134,7 +134,10 @@ class Certificate:
         )
 
     def choose_hash_algorithm(self, declared_name: str) -> str:
-        """Return the hash that this key signs with. A GOST key implies its hash, whatever a signature declares."""
+        """Return the hash algorithm to use for signatures made with this certificate's key.
+
+        A GOST key implies its hash, whatever a signature declares.
+        """
         return GOST_HASH_OID if self.uses_gost_algorithm else declared_name
 
     def verify_signature(self, content: bytes, signature: bytes, hash_name: str) -> bool:

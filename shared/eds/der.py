@@ -1,4 +1,4 @@
-"""Read and write DER without encoding anything a second time.
+"""Read and write ASN.1 DER data, keeping the original bytes of parsed values instead of encoding them again.
 
 Never call asn1crypto's `dump()` on a value that was parsed. Version 1.5.1 takes every length that ends in the byte
 0x80 for an indefinite length and encodes the value anew. That changes signed bytes, and fails for GOST keys.
@@ -59,12 +59,14 @@ def get_original_der_bytes(value: Any) -> bytes:
 
 
 def encode_der(tag: int, *parts: bytes) -> bytes:
-    """Return the value with this one-byte tag whose contents are the parts."""
+    """Return the DER encoding of an ASN.1 value that has this one-byte tag and the concatenated parts as its contents."""
     return bytes(parser.emit(tag >> 6, tag >> 5 & 1, tag & 0x1F, b"".join(parts)))
 
 
 def iterate_der_elements(der: bytes, parent: DerElement | None = None) -> Iterator[DerElement]:
-    """Yield the values directly inside `parent`, or at the top level. Raise ValueError if one does not fit.
+    """Yield the DER-encoded ASN.1 values that are direct children of `parent`, or the top-level values.
+
+    Raise ValueError if one does not fit.
 
     Unlike asn1crypto, this copies no bytes, so it suits revocation lists of many megabytes.
     """

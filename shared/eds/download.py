@@ -27,7 +27,7 @@ class DownloadFailed(Exception):
 
 
 class Download(NamedTuple):
-    """A response's body, and the request headers that ask for it again only if it has changed.
+    """A downloaded response body, and the conditional request headers for downloading it again only if it has changed.
 
     `content` is None if it has not changed.
     """
@@ -47,7 +47,10 @@ async def post_ocsp_request(address: str, ocsp_request: bytes) -> bytes:
 
 
 async def download_revocation_list(address: str, conditions: dict[str, str]) -> Download:
-    """Download a list, unless the conditions from its last download show that it is unchanged. Raise DownloadFailed."""
+    """Download a certificate revocation list, unless the server says that it is unchanged since the last download.
+
+    Raise DownloadFailed.
+    """
     return await _send_request(address, conditions, None, REVOCATION_LIST_TIMEOUT_SECONDS, MAX_REVOCATION_LIST_BYTES)
 
 

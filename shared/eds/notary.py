@@ -124,7 +124,7 @@ class SignatureVerifier:
 async def _run_check_in_worker_process(
     crash_refusal: type[Refused], check: Callable[..., ResultT], *args: object
 ) -> ResultT:
-    """Run a check in the shared worker process.
+    """Run a signature check in the shared worker process.
 
     That process may have been killed, possibly by another request's check. The check is then retried once in a new
     process. Raise `crash_refusal` if that process dies too.
@@ -146,7 +146,10 @@ async def _run_check_in_worker_process(
 
 
 def _run_with_cpu_limit(seconds: float, check: Callable[..., ResultT], *args: object) -> ResultT:
-    """Run a check under a CPU timer that kills the process. Time spent waiting for a busy machine does not count."""
+    """Run a signature check, and kill the worker process if the check exceeds its CPU time limit.
+
+    Time spent waiting for a busy machine does not count.
+    """
     signal.setitimer(signal.ITIMER_PROF, seconds)
     try:
         return check(*args)

@@ -6,14 +6,17 @@ from shared.refusal import Refused
 
 
 class SignatureDoesNotMatchText(Refused, code="signature-broken"):
-    """The signature does not match the text. One of them was altered, or the signature is for a different text."""
+    """The digital signature is rejected, because it does not match the text that had to be signed.
+
+    The signature or the text was altered, or the signature is for a different text.
+    """
 
     status = 422
     field = "/signature"
 
 
 class SignatureHasSeveralSigners(Refused, code="several-signers"):
-    """The signature has more than one signer. Each person must send a signature of their own."""
+    """The digital signature is rejected, because it has more than one signer. Each person must send a signature of their own."""
 
     status = 422
     field = "/signature"
@@ -27,7 +30,7 @@ class CertificateIssuerNotTrusted(Refused, code="chain-untrusted"):
 
 
 class CertificateExpired(Refused):
-    """The certificate has expired."""
+    """The digital signature is rejected, because its certificate has expired."""
 
     status = 422
     field = "/signature"
@@ -35,7 +38,7 @@ class CertificateExpired(Refused):
 
 
 class CertificateNotYetValid(Refused):
-    """The certificate is not valid yet."""
+    """The digital signature is rejected, because its certificate is not valid yet."""
 
     status = 422
     field = "/signature"
@@ -43,7 +46,7 @@ class CertificateNotYetValid(Refused):
 
 
 class CertificateRevoked(Refused):
-    """The authority has revoked the certificate."""
+    """The digital signature is rejected, because the certification authority has revoked its certificate."""
 
     status = 422
     field = "/signature"
@@ -74,7 +77,7 @@ class CertificateNotForSigning(Refused):
 
 
 class CertificateBelongsToAnotherPerson(Refused, code="other-iin"):
-    """The certificate belongs to another person."""
+    """The digital signature is rejected, because its certificate belongs to someone other than the expected signer."""
 
     status = 422
     field = "/signature"

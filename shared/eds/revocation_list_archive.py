@@ -31,7 +31,7 @@ SELECT_SIGNATURE_EVENTS_SQL = """select stream, data from events where stream in
 
 
 async def archive_revocation_list(pool: DbPool, revocation_list: RevocationList) -> None:
-    """Store a list, unless it is stored already."""
+    """Store a certificate revocation list in the archive, unless it is stored already."""
     digest, der = revocation_list.digest, revocation_list.der
     if not await find_stored_documents(pool, OWNER_ID_OF_ARCHIVED_LISTS, [digest]):
         async with pool.acquire() as connection:
@@ -50,7 +50,9 @@ async def load_archived_revocation_list(pool: DbPool, digest: str) -> bytes | No
 async def find_signatures_with_lost_revocation_list(
     pool: DbPool, vault: KeyVault, after: str
 ) -> tuple[list[ConsistencyProblem], str | None]:
-    """Re-check one page of the signatures that were accepted by revocation lists, and report those whose list is lost or changed.
+    """Report stored signatures whose certificate revocation list is missing from the archive or was altered.
+
+    Check one page of the signatures that were accepted on the evidence of such lists.
 
     Also return the next cursor, or None after the last page. A page ends early once it has verified several lists.
     """

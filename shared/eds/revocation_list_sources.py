@@ -21,7 +21,7 @@ MAX_LIST_BYTES_TO_VERIFY_IN_THREAD = 200_000
 
 
 class RevocationListSource:
-    """One file or URL that holds a base list or a delta list.
+    """One file or URL that provides a certificate revocation list, either complete (base) or incremental (delta).
 
     - `latest`: the newest verified list seen there. A forged, older or missing list never replaces it.
     - `problem`: why the last attempt to load gave no list, for the operator.
@@ -37,7 +37,7 @@ class RevocationListSource:
         self._next_download_at = 0.0
 
     def refresh(self) -> asyncio.Task[None]:
-        """Start looking for a newer list, unless that is under way already, and return the task."""
+        """Start checking the source for a newer revocation list, unless a check is already running, and return the task."""
         if self._loading is None or self._loading.done():
             self._loading = asyncio.create_task(self._load_revocation_list())
         return self._loading
@@ -117,7 +117,10 @@ async def load_revocation_lists(
 
 
 async def verify_revocation_list_without_blocking(content: bytes, issuers: Sequence[Certificate]) -> RevocationList:
-    """Verify a list without holding up other requests. A large one gets its own process. Raise InvalidRevocationList."""
+    """Verify a certificate revocation list without blocking the event loop.
+
+    A large one gets its own process. Raise InvalidRevocationList.
+    """
     if len(content) <= MAX_LIST_BYTES_TO_VERIFY_IN_THREAD:
         return await asyncio.to_thread(verify_revocation_list, content, issuers)
     pool = start_projection_worker_pool(1)

@@ -82,7 +82,10 @@ class RevocationList:
 
 
 def verify_revocation_list(content: bytes, issuers: Iterable[Certificate]) -> RevocationList:
-    """Parse a list in DER or PEM form, and verify that one of the issuers signed it. Raise InvalidRevocationList."""
+    """Parse a certificate revocation list in DER or PEM form, and verify that one of the issuers signed it.
+
+    Raise InvalidRevocationList.
+    """
     try:
         [der] = decode_to_der(content)
         [whole] = islice(iterate_der_elements(der), 2)

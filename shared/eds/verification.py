@@ -33,7 +33,7 @@ OcspStatus = Literal["good", "revoked", "never-issued", "unknown"]
 
 
 class VerifiedSignature(NamedTuple):
-    """A signature that is valid, except that revocation is not checked yet.
+    """A digital signature that has passed every check except the one for a revoked certificate.
 
     - `ocsp_request`: the request for that check.
     - `time_stamp`: the signature's time stamp, if it has one that could be verified.

@@ -19,7 +19,7 @@ DIGITS_OR_SIGNS_AT_ENDS_PATTERN = re.compile(r"^[\W\d_]{1,6}(?=[^\W\d_])|(?<=[^\
 
 
 def is_password_common(password: str) -> bool:
-    """Return True if the password is on the list, ignoring case and a few digits or signs around it."""
+    """Return True if the password is a commonly used one, ignoring case and a few digits or symbols around it."""
     folded = password.strip().casefold()
     return any(
         f"\n{variant}\n" in _load_common_passwords()
@@ -29,5 +29,5 @@ def is_password_common(password: str) -> bool:
 
 @cache
 def _load_common_passwords() -> str:
-    """Return the list as one text, which needs a tenth of the memory of a set."""
+    """Return the common passwords as one string, which needs a tenth of the memory of a set."""
     return "\n" + gzip.decompress(Path(__file__).with_name("common_passwords.txt.gz").read_bytes()).decode()

@@ -20,7 +20,7 @@ def normalize_phone(value: object) -> object:
 
 
 def has_valid_phone_length(phone: str) -> bool:
-    """Return False if a normalised number begins with +7 and does not continue with exactly ten digits."""
+    """Return False if a normalised phone number begins with +7 and does not continue with exactly ten digits."""
     return not phone.startswith("+7") or len(phone) == len("+77015550123")
 
 

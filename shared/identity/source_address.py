@@ -45,7 +45,7 @@ def build_source_address_headers() -> list[tuple[bytes, bytes]]:
 
 
 def get_signed_source_address() -> str | None:
-    """Return the current request's address with its signature, which only this installation's processes know."""
+    """Return the client's IP address with a signature, so that the installation's other processes can trust the address."""
     source = _current_source.get()
     return source.header_value.decode() if source else None
 

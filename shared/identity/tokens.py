@@ -76,7 +76,7 @@ class CallerLacksRoleInCommissionOrCouncil(Forbidden, code="not-your-body"):
 
 
 class ActingPortal(BaseModel):
-    """Another agency's portal that acts for an applicant with their token.
+    """Another agency's web portal that sends requests on behalf of an applicant, using the applicant's access token.
 
     An empty `procedures` allows every procedure.
     """

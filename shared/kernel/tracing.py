@@ -93,7 +93,10 @@ async def trace_command(
 
 
 def _list_applications_touched_by_command(label: CommandLabel, progress: CommandProgress) -> list[str]:
-    """Return the applications that a command addressed or wrote about. If there are none, return those that it read."""
+    """Return the ids of the applications that a command was addressed to or wrote events about, for its tracing span.
+
+    If there are none, return those that it read.
+    """
     addressed = [label.application] if label.application else []
     if progress.result and progress.result.is_replayed:
         return addressed or [_get_subject_id_of_command_result(progress.result)]
@@ -104,7 +107,7 @@ def _list_applications_touched_by_command(label: CommandLabel, progress: Command
 
 
 def _list_addressed_applications(label: CommandLabel, work: UnitOfWork | None) -> list[str]:
-    """Return the applications that a command concerns even if it has not read their events."""
+    """Return the ids of the applications that a command concerns, taken from its URL or else from its loaded aggregates."""
     if label.application:
         return [label.application]
     return work.list_applications_of_aggregates() if work else []

@@ -26,7 +26,7 @@ class RequestedSumCeiling(RuleWithLegalSource):
         return self
 
     def to_tenge(self, day: date, entered: OperatorEnteredReferenceAmounts | None = None) -> Decimal:
-        """Return the ceiling in tenge on this day. Raises ReferenceAmountNotSet."""
+        """Return the most that an applicant may request on this day, in tenge. Raises ReferenceAmountNotSet."""
         if self.mci is None:
             assert self.tenge
             return round_to_tiyn(self.tenge)

@@ -46,7 +46,7 @@ class QuorumRule(RegulationModel):
 
     @field_serializer("more_than", when_used="json")
     def serialize_more_than_threshold(self, more_than: Decimal | None) -> str:
-        """Always give `more_than` in a response, because released clients rely on it.
+        """Always include the quorum's `more_than` share in API responses, because released clients rely on that field.
 
         For `at_least`, it is the next lower share with six decimals, which gives the same quorum in any real body.
         """

@@ -12,7 +12,7 @@ BUNDLED_CHECKLISTS_FILE = Path(__file__).parents[1] / "regulations/checklists.ya
 
 
 def list_checklist_questions(edition: RegulationEdition) -> tuple[ChecklistQuestion, ...]:
-    """Return the procedure's checklist.
+    """Return the yes-or-no questions that an official answers when checking an application under this procedure.
 
     If its file has no key `checklist`, return the built-in one for this procedure, if any.
     """

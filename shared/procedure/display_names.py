@@ -91,7 +91,7 @@ def get_form_field_title(edition: RegulationEdition, name: str) -> TrilingualNam
 
 
 def get_custom_display_names(edition: RegulationEdition) -> DisplayNamesFile:
-    """Return what the act's `words.yaml` says, without falling back to the official names."""
+    """Return the display names from the legal act's `words.yaml`, without falling back to the official names."""
     return edition.words or _get_display_names_by_act().get(edition.act.code, DisplayNamesFile())
 
 

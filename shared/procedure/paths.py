@@ -43,14 +43,14 @@ def list_outcomes_of_step_kinds(procedure: Procedure, path: OutcomesByStepCode, 
 
 
 def list_branches_taken_on_path(path: OutcomesByStepCode) -> list[str]:
-    """Return the outcomes that identify a path to the author of a regulation, such as `check.refused`."""
+    """Return the step outcomes, such as `check.refused`, that identify a path through the procedure in an error message."""
     return [f"{code}.{outcome}" for code, outcome in path.items() if outcome not in (None, "done")] or list(path)
 
 
 def select_prerequisite_steps_on_path(
     procedure: Procedure, path: OutcomesByStepCode, awaited: Iterable[StepPrecondition]
 ) -> OutcomesByStepCode:
-    """Return the part of a path that a step or an end waits for, directly or indirectly."""
+    """Return the steps on a path through the procedure that must be complete before a given step or case ending."""
     codes = {code for a in awaited for code in (a.step, *procedure.preceding_steps[a.step])}
     return {code: outcome for code, outcome in path.items() if code in codes}
 
@@ -85,7 +85,7 @@ def _list_step_outcomes(procedure: Procedure, path: OutcomesByStepCode, step: Pr
 
 
 def _drop_equivalent_outcomes(procedure: Procedure, step: ProcedureStep, outcomes: Collection[str]) -> list[str]:
-    """Return the step's outcomes that the procedure refers to, and one of the others, which all lead the same way."""
+    """Reduce a step's outcomes to those worth exploring: each that the procedure refers to, and one to represent the rest."""
     if step.kind in ("check", "notify", *DECISION_STEP_KINDS) or len(outcomes) == 1:
         return list(outcomes)
     conditions = [

@@ -1,4 +1,4 @@
-"""Checks that the services can carry out every path through a procedure, and that every end can be reached.
+"""Checks that a case cannot get stuck on any path through a procedure, and that every ending can be reached.
 
 The format allows combinations of steps that no service can perform, such as a vote without a sitting. Only the linter
 and publishing run these checks, so an edition that is already in use still loads. `tests/journeys/generated` plays
@@ -37,7 +37,10 @@ ONCE_PER_CASE_STEP_KINDS = ("sign-contract", "pay")
 
 
 def check_cases_can_be_completed(procedure: Procedure) -> list[RegulationFault]:
-    """Check a procedure that has passed all other checks. Each place in its file is reported once."""
+    """Check that no case can get stuck under this procedure, which must have passed all other checks.
+
+    Each place in the procedure's file is reported once.
+    """
     if faults := [*_check_only_signing_steps_have_parts(procedure), *_check_form_asks_for_amount(procedure)]:
         return faults
     paths = list(islice(_walk_all_paths(procedure), MAX_PROCEDURE_PATHS_TO_CHECK + 1))
@@ -53,7 +56,7 @@ def check_cases_can_be_completed(procedure: Procedure) -> list[RegulationFault]:
 
 
 def list_paths_to_case_ending(procedure: Procedure, end: CaseEndingRule) -> list[OutcomesByStepCode]:
-    """Return the paths on which a case can reach this end."""
+    """Return the sequences of steps and outcomes by which a case can reach this ending."""
     paths = (path for path in _walk_all_paths(procedure) if _are_path_decisions_possible(procedure, path))
     return [path for path in paths if _can_path_reach_case_ending(procedure, path, end)]
 
@@ -91,7 +94,7 @@ def _check_form_asks_for_amount(procedure: Procedure) -> Iterator[RegulationFaul
 
 
 def _are_path_decisions_possible(procedure: Procedure, path: OutcomesByStepCode) -> bool:
-    """Return whether officials can make the decisions on this path.
+    """Return whether officials could really make the combination of decisions on this path through the procedure.
 
     Each refusal needs an applicable legal ground, and each granted benefit needs the commission's proposal if there is
     a commission.
@@ -194,7 +197,7 @@ def _explain_why_case_gets_stuck_at_sitting(
 
 
 def _find_unfinished_sitting_step(procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule) -> str | None:
-    """Return the kind of a sitting's step, such as signing the protocol, that a voted case would skip by reaching this end."""
+    """Return the kind of a commission's step, such as signing the minutes, that is left undone if a voted case ends this way."""
     awaited = select_prerequisite_steps_on_path(procedure, path, end.after)
     if not list_outcomes_of_step_kinds(procedure, awaited, "decide"):
         return None
@@ -207,7 +210,7 @@ def _has_step_of_kind(procedure: Procedure, kind: str) -> bool:
 
 
 def _can_path_reach_case_ending(procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule) -> bool:
-    """Return whether the steps that this end waits for lead to it, and to no other end first."""
+    """Return whether a case that follows this path reaches this ending before it reaches any other."""
     awaited = select_prerequisite_steps_on_path(procedure, path, end.after)
     reached = [other for other in procedure.ends if are_preconditions_met(awaited, other.after)]
     return (

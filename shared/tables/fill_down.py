@@ -16,7 +16,10 @@ from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, TableRow, Unreadable
 
 
 class DittoAndMergedCellFiller:
-    """Fills the cells of one worksheet. Pass it every row below the headings, in order."""
+    """Fills a worksheet's merged cells and ditto marks ("same as above") with the values from the rows above.
+
+    Pass it every row below the headings, in order.
+    """
 
     def __init__(self, headings: SheetHeadings, merged: tuple[str, ...]) -> None:
         self._headings = headings

@@ -93,7 +93,7 @@ class SheetHeadings:
             yield format_cell_address(0, self.row), refusals.MissingColumns(columns=heading_list)
 
     def get_heading_of_unknown_column(self, position: int) -> str | None:
-        """Return the heading of a column that the table does not define, or None if the column has none."""
+        """Return the heading of a spreadsheet column that is not part of the expected format, or None if it has no heading."""
         cell = self.row.cells[position] if position < len(self.row.cells) else None
         return None if is_blank(cell) or isinstance(cell, UnreadableCell) else text(cell)[:MAX_QUOTED_HEADING_LENGTH]
 
@@ -157,7 +157,9 @@ def format_cell_address(position: int, row: TableRow) -> str:
 
 
 def find_columns_with_spilled_values(sheet: TableSheet, headings: SheetHeadings) -> set[int]:
-    """Return the positions of unheaded columns that hold part of a neighbouring column's values, and so must not be ignored.
+    """Return the positions of columns without a heading into which a neighbouring column's values have spilled.
+
+    Such columns must not be ignored.
 
     They lie under a merged heading, or just past the last heading of a CSV file whose separator also occurs in values.
     """

@@ -57,11 +57,11 @@ class KazakhLettersLostInEncoding(TableImportError, code="letters-lost"):
 
 
 class DigitInName(TableImportError):
-    """The name has a digit, as when columns were mixed up or something else was written beside it."""
+    """A person's name in the uploaded table contains a digit, which suggests mixed-up columns or a note beside the name."""
 
 
 class CellIsNotPersonName(TableImportError, code="no-name"):
-    """The cell is not a name: it has no letters, or has other symbols, such as a spreadsheet error or a note."""
+    """A cell that should hold a person's name has no letters, or has symbols that a name cannot have, as in `#N/A`."""
 
 
 class RowHiddenOrStruckThrough(TableImportError, code="row-set-aside"):
@@ -73,7 +73,10 @@ class NameDiffersFromKnown(TableImportError, code="name-differs"):
 
 
 class IinOutsideItsColumn(TableImportError):
-    """An IIN stands in a column without a heading, or in an unknown column of a row that has no other IIN."""
+    """An id number (IIN) in the uploaded table is outside the IIN column, so its person would be missed by the import.
+
+    It is in a column without a heading, or in an unknown column of a row that has no other IIN.
+    """
 
 
 class CellIsNotKazakhIban(TableImportError, code="no-account"):
@@ -191,7 +194,7 @@ def load_people_table_definition() -> TableDefinition:
 
 
 def is_person_row(row: TableRowReader) -> bool:
-    """Return whether a row should be read as a person.
+    """Return whether a row of an uploaded list of people describes a person and should be imported.
 
     Record an error for a hidden or struck-through row, and for an IIN outside the table, whose person would be lost.
     """

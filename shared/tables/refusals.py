@@ -56,17 +56,20 @@ class TooManyTableErrors(TableImportError, code="too-many-problems"):
 
 
 class UnknownHeading(TableImportError):
-    """A form has a field that is no column of the table, so its value would be lost."""
+    """The submitted form is rejected, because one of its fields matches no column of the table and its value would be lost."""
 
 
 class MisspeltHeading(TableImportError):
-    """An unknown heading resembles that of a column which the sheet lacks. Ignoring it would lose that column."""
+    """A column heading in the uploaded table looks like a misspelling of an expected column that is missing.
+
+    Ignoring it would lose that column.
+    """
 
     param_names = ("column",)
 
 
 class DittoMarkNotResolved(TableImportError, code="ditto-mark"):
-    """The cell says "as above", but its column is never filled from above, or the cell above is empty."""
+    """A cell of the uploaded table says "as above", but its column does not allow that, or the cell above is empty."""
 
 
 class RepeatedHeading(TableImportError):
@@ -105,7 +108,7 @@ class TooManyColumns(TableImportError):
 
 
 class CellTooLong(TableImportError):
-    """The cell has more text than a cell of a spreadsheet program holds."""
+    """A cell of the uploaded table has more text than a spreadsheet program allows in one cell."""
 
     param_names = ("characters",)
 

@@ -30,7 +30,10 @@ _ESCAPE_BY_CHARACTER = {"&": "&amp;", "<": "&lt;", ">": "&gt;"}
 
 
 class _DrainableByteBuffer(RawIOBase):
-    """A file that keeps what was written until it is taken. It cannot seek, so ZipFile writes strictly forwards."""
+    """An in-memory file that buffers written bytes until the caller takes them.
+
+    It cannot seek, so ZipFile writes strictly forwards.
+    """
 
     def __init__(self) -> None:
         self._chunks: list[bytes] = []
@@ -45,7 +48,9 @@ class _DrainableByteBuffer(RawIOBase):
 
 
 class WorkbookStream:
-    """Appends rows to the first sheet of `book`. Each method returns the next bytes of the file.
+    """Writes an XLSX file as a stream, by appending rows to the first sheet of the workbook `book`.
+
+    Each method returns the next bytes of the file.
 
     The other sheets may change until `finish` is called, so they can hold totals.
     """

@@ -22,7 +22,10 @@ def get_application_number(subject: str | None) -> str | None:
 
 
 def remember_application_number(application: str, registration_json: str) -> None:
-    """Remember the number in a registration event's body. The oldest number is forgotten if there are too many."""
+    """Cache the application number from a registration event's body, so that tracing spans can show it.
+
+    The oldest number is forgotten if there are too many.
+    """
     if application not in _numbers_by_application and (number := from_json(registration_json).get("number")):
         _numbers_by_application[application] = number
         if len(_numbers_by_application) > MAX_CACHED_APPLICATION_NUMBERS:
@@ -30,5 +33,5 @@ def remember_application_number(application: str, registration_json: str) -> Non
 
 
 def forget_application_numbers() -> None:
-    """Forget all numbers."""
+    """Clear the cache of application numbers."""
     _numbers_by_application.clear()

@@ -79,7 +79,7 @@ def _find_log_file_handler() -> LogFileHandler | None:
 
 
 def _install_as_only_log_handler(handler: logging.Handler, level: int) -> None:
-    """Make this the only handler. Libraries log only warnings, because their info lines contain URLs."""
+    """Make this the process's only logging handler. Libraries log only warnings, because their info lines contain URLs."""
     handler.setFormatter(JsonLinesFormatter())
     handler.filters = [RepeatedKafkaLogLineFilter()]
     if logging.root.handlers != [handler]:

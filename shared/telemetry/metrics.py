@@ -163,8 +163,9 @@ COMMAND_OUTCOME_LABELS = ("accepted", "refused", "unavailable", "failed")
 
 
 def initialize_metrics(service: str) -> None:
-    """Create a service's series with the value 0. Prometheus misses the first increment of a series that appears
-    late.
+    """Create a service's Prometheus time series with the value 0.
+
+    Prometheus misses the first increment of a series that appears late.
     """
     for outcome in COMMAND_OUTCOME_LABELS:
         COMMAND_OUTCOMES.labels(service, outcome, "")

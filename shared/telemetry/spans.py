@@ -180,14 +180,14 @@ def link_event_spans(events: Iterable[TracedEvent]) -> None:
 
 
 def cache_application_numbers_from_events(events: Iterable[TracedEvent]) -> None:
-    """Remember the numbers in the registration events among these stored events, if spans are being recorded."""
+    """Cache the application numbers from the registration events among these events, if tracing spans are being recorded."""
     for event in events if _tracer_factory else ():
         if event.type == REGISTRATION_EVENT_TYPE and event.subject:
             remember_application_number(event.subject, event.data)
 
 
 def add_application_numbers_to_span(span: Span, subjects: Iterable[str | None]) -> None:
-    """Give a span the number of the application among these subjects.
+    """Add to a tracing span the number of the application whose id is among these event subjects.
 
     If there are several, each gets a child span `application`, because not every trace viewer can search in a list.
     """

@@ -33,7 +33,10 @@ class FeedTopic:
         return not any(end_offsets.values())
 
     async def write(self, events: Iterable[tuple[str, bytes]]) -> None:
-        """Write one or more events, given as subject and JSON, and wait until Kafka has all. Raises KafkaError."""
+        """Write events, each given as a subject and JSON, to the agency's topic, and wait until Kafka acknowledges them all.
+
+        Raises KafkaError.
+        """
         pending_acks = []
         for subject, body in events:
             acknowledged = await self.broker.publish(

@@ -45,7 +45,7 @@ def describe_kafka_position(partition: int, offset: int) -> SpanAttributes:
 
 @contextmanager
 def trace_event_copies(source: str, target: str, rows: Sequence[EventRow]) -> Iterator[None]:
-    """Record the spans of a copy in embedded mode: the source's producer spans, and the target's consumer spans."""
+    """Record producer and consumer tracing spans for events that are copied between services without Kafka (embedded mode)."""
     sends = (
         _describe_messaging_span(EMBEDDED_MESSAGING_SYSTEM, "send", _get_topic_name(source, row), row, {})
         for row in rows

@@ -38,6 +38,9 @@ async def compute_event_delivery_watermark(
 
 
 async def save_event_delivery_watermarks(pool: DbPool, watermarks: Mapping[str, datetime]) -> None:
-    """Save the watermark of each source. A watermark never moves backwards."""
+    """Save each source service's watermark: the time up to which all of its events have been received.
+
+    A watermark never moves backwards.
+    """
     sources = sorted(watermarks)  # a fixed order prevents deadlocks between two writers
     await pool.execute(SAVE_WATERMARKS_SQL, sources, [watermarks[source] for source in sources])

@@ -35,7 +35,7 @@ ValidationErrorDetails = dict[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class JsonSizeBounds:
-    """Upper bounds of a valid JSON value.
+    """Upper limits on the size of a JSON value that is valid under a schema.
 
     - `max_bytes`: the size of its JSON text. It is infinite if the schema sets no bound.
     - `max_entries`: the number of items in a list, or of freely named entries in a mapping.
@@ -53,7 +53,10 @@ UNKNOWN_VALUE_BOUNDS = JsonSizeBounds()
 
 
 def derive_size_bounds_from_schema(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> JsonSizeBounds:
-    """Return the bounds of the values that a schema accepts. `definitions` holds the schemas that `$ref` names."""
+    """Return upper limits on the size of any JSON value that a schema accepts.
+
+    `definitions` holds the schemas that `$ref` names.
+    """
     if "$ref" in schema:
         name = schema["$ref"].rpartition("/")[2]
         return derive_size_bounds_from_schema(
@@ -98,7 +101,7 @@ def _calculate_max_string_bytes(schema: JsonSchema) -> float:
 
 
 def _merge_bounds(variants: Sequence[JsonSizeBounds]) -> JsonSizeBounds:
-    """Return bounds that hold for every variant of a union."""
+    """Return size limits that are large enough for every variant of a union type."""
     names = {name for variant in variants for name in variant.fields}
     entries = [variant.entry for variant in variants if variant.entry]
     return JsonSizeBounds(

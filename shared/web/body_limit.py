@@ -56,7 +56,7 @@ def declare_upload_size_limit(megabytes: int) -> dict[str, int]:
 
 @dataclass
 class RouteBodyRules:
-    """What one route accepts as a body. Each rule is derived when a request first needs it."""
+    """The limits that one route sets on a request body. Each rule is derived when a request first needs it."""
 
     route: RouteContext
 
@@ -153,7 +153,7 @@ def _add_form_overhead(request: Request, max_bytes: int) -> int:
 
 
 def _check_json_size_and_depth(request: Request, body: bytes, bounds: JsonSizeBounds) -> Response | None:
-    """Return the refusal of a JSON body that has too many entries or is nested too deeply, or else None.
+    """Return the error for a JSON request body that has too many entries or is nested too deeply, or else None.
 
     Most bodies have too few commas and brackets for either, and are not parsed here.
     """

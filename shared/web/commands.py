@@ -116,7 +116,7 @@ class ActorContext:
         return self.caller.account
 
     def require_current_version(self, aggregate: Aggregate) -> None:
-        """Raise Stale if the aggregate has changed since the caller read it."""
+        """Raise StaleResourceVersion if the aggregate has changed since the caller read it."""
         require_expected_version(self.expected_versions, aggregate.version)
 
     async def set_event_actor_for_procedure_step(

@@ -42,7 +42,7 @@ ApplicantCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT))]
 
 
 class DisclosureItem(BaseModel):
-    """One reading of the caller's data. It never names the official."""
+    """One occasion on which somebody else read the caller's personal data. It never names the official."""
 
     at: AwareDatetime = Field(description="System time")
     reader: str = Field(description="The reader's roles, in the caller's language", examples=["жауапты орындаушы"])
@@ -150,7 +150,7 @@ def _build_disclosure_item(
 
 
 def _select_reader_roles_to_show(grants: Sequence[AccountRoleGrant], case: Case | None) -> Sequence[AccountRoleGrant]:
-    """Return the roles under which to show a reader to the citizen.
+    """Return which of an official's roles to show to a citizen whose data the official has read.
 
     Prefer roles in the offices that work on the case, then roles that belong to no office. Failing both, return all.
     """

@@ -40,16 +40,16 @@ Its arguments are:
 - the document's version number, or None to use the current version (for a document that has no stored file);
 - the segments of the path that identifies the document.
 
-It may raise NotFound, DocumentNotYetSignedOrIssued or Replaced.
+It may raise NotFound, DocumentNotYetSignedOrIssued or DocumentReplacedByNewerVersion.
 """
 
 
 class DocumentNotYetSignedOrIssued(Refused, code="not-complete-yet"):
-    """The document has been prepared, but it still lacks a signature or has not been issued yet."""
+    """The document cannot be looked up by its verification code yet, because it is not fully signed or not yet issued."""
 
 
 class ContractClosedWithoutSigning(Refused, code="never-completed"):
-    """The contract was declined, or was closed without being signed."""
+    """The contract cannot be looked up by its verification code, because it was declined or closed without being signed."""
 
 
 @published_as("shared__web__papers_by_code__SignatureShown")
@@ -131,7 +131,7 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
 async def _find_document_by_verification_code(
     request: Request, finders: Mapping[str, DocumentFinder], code: str
 ) -> tuple[PdfDocument, IssuedDocument, Case | None]:
-    """Return the document with this code, its record, and its case if it is about a single one."""
+    """Return the document with this verification code, the record of its issue, and its case if it belongs to only one."""
     work = await get_service_node(request).begin_unit_of_work()
     issued = await work.find_aggregate(
         IssuedDocument, IssuedDocument.create_id(hash_document_lookup_code(request.app.state.secret, code))

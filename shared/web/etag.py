@@ -41,6 +41,6 @@ ExpectedVersions = Annotated[ETagVersions | None, Depends(parse_if_match)]
 
 
 def require_expected_version(expected: ETagVersions | None, current: int) -> None:
-    """Raise Stale if the caller expects a version other than the current one."""
+    """Raise StaleResourceVersion if the caller expects a version other than the current one."""
     if expected is not None and current not in expected:
         raise StaleResourceVersion(current=current)

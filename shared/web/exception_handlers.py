@@ -110,7 +110,7 @@ async def _handle_transient_error(request: Request, error: Exception) -> Respons
 
 
 def _build_service_unavailable_error(request: Request, error: Exception) -> DatabaseUnavailable:
-    """Return the refusal that names a full disk if there is one, and the general refusal otherwise."""
+    """Return the error for a database failure: "disk full" if a disk is full, and otherwise "database unavailable"."""
     node, os_error = getattr(request.app.state, "node", None), find_error_in_cause_chain(error, OSError)
     if (
         find_error_in_cause_chain(error, asyncpg.DiskFullError)

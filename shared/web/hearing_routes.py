@@ -204,7 +204,10 @@ def list_preliminary_decision_links(
 async def find_preliminary_decision_by_code(
     request: Request, work: UnitOfWork, number: int | None, application: str, step: str
 ) -> PdfDocument:
-    """Find the document for its verification code. Raise DocumentReplacedByNewerVersion after a new announcement."""
+    """Find a preliminary decision (the notice of an intended refusal) by the verification code printed on it.
+
+    Raise DocumentReplacedByNewerVersion after a new announcement.
+    """
     case = await load_case_anonymously(request, work, application)
     announcements = _list_refusals_announced_by_this_service(case, step)
     require_latest_document_version(number, [case.calendar.to_local_date(event.at) for event, _ in announcements])

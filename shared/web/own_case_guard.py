@@ -64,7 +64,7 @@ class OwnCaseGuard:
                 await require_caller_not_party_to_case(work, self.identity, case)
 
     def _may_caller_be_acting_as_applicant(self, work: UnitOfWork, case: Case) -> bool:
-        """Return whether a handler that stopped early might have gone on to accept the caller as the applicant."""
+        """Return whether the caller might be acting as the applicant, although the command stopped before it could check that."""
         return self.is_open_to_applicants and can_act_for_applicant(case, self.identity.caller, work.now)
 
     def _list_affected_cases(self, work: UnitOfWork) -> list[Case]:

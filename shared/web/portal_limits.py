@@ -24,7 +24,7 @@ class AccountClosedToPortals(Forbidden):
 
 
 class ProcedureClosedToPortal(Forbidden):
-    """The operator has not named this procedure for the portal through which the user acts."""
+    """The request is rejected, because it came through another agency's portal that is not allowed to use this procedure."""
 
 
 def require_route_open_to_portal(caller: Caller, route: str) -> None:
@@ -34,7 +34,7 @@ def require_route_open_to_portal(caller: Caller, route: str) -> None:
 
 
 def require_procedure_open_to_portal(caller: Caller, procedure: str) -> None:
-    """Raise ProcedureClosedToPortal if the caller came through a portal that does not have this procedure."""
+    """Raise ProcedureClosedToPortal if the caller came through another agency's portal that may not use this procedure."""
     if caller.portal and not caller.portal.covers_procedure(procedure):
         raise ProcedureClosedToPortal
 

@@ -15,7 +15,10 @@ from shared.web.commands import NonEmptyInputText
 
 
 class UnprintableSigns(Refused, ValueError):
-    """A text for a document has signs that no font can print. It is a ValueError, so that validation names the field."""
+    """A text is rejected, because it will be printed in a document and has characters that none of the fonts can print.
+
+    It is a ValueError, so that validation names the field.
+    """
 
     status = 422
     param_names = ("signs",)
@@ -29,7 +32,7 @@ def require_printable_text(text: str) -> str:
 
 
 def _require_visible_text(text: str) -> str:
-    """Refuse a text of invisible characters alone like an empty one, because its reader would see nothing."""
+    """Reject a text that consists only of invisible characters, as if it were empty."""
     if not remove_invisible_characters(text).strip():
         raise PydanticKnownError("string_too_short", {"min_length": 1})
     return text

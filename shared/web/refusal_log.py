@@ -1,4 +1,4 @@
-"""Record refusals of access in the security log, within limits that keep a client from filling the disk."""
+"""Record requests that were denied access in the security log, within limits that keep a client from filling the disk."""
 
 import hmac
 from collections import Counter
@@ -28,7 +28,7 @@ ACCESS_ERRORS_TO_LOG = (Forbidden, TokenInvalid, TokenRevoked)
 
 
 class DeniedAccessLogQuota:
-    """Limits how many refusals of access one process writes to the security log in each time window, and drops repeats."""
+    """Limits how many denied requests one process writes to the security log in each time window, and drops repeats."""
 
     def __init__(self) -> None:
         self._window_end = 0.0

@@ -29,7 +29,7 @@ def start_request_span(scope: Scope) -> AbstractContextManager[Span]:
 
 
 def add_route_and_status_to_span(span: Span, scope: Scope, status: int | None) -> None:
-    """Give the span the request's route and the response's status. `status` is None if no response was sent."""
+    """Add the request's route and the response's status to the tracing span. `status` is None if no response was sent."""
     route: str | None = getattr(scope.get("route"), "path", None)
     path = (route or "/{unknown}").replace("{application}", get_application_id_in_path(scope) or REDACTED)
     span.set_attribute("url.path", PATH_PARAMETER_PATTERN.sub(REDACTED, path))
@@ -44,7 +44,9 @@ def add_route_and_status_to_span(span: Span, scope: Scope, status: int | None) -
 
 
 async def add_application_from_path_to_span(span: Span, scope: Scope, status: int | None) -> None:
-    """Give the span the number of the application in the request's path. Call it after the response was sent.
+    """Add to the tracing span the number of the application whose id is in the request's URL path.
+
+    Call it after the response was sent.
 
     The number is known if the process has read that application's events. Otherwise it is looked up once, unless the
     request failed, because the database may be the cause.

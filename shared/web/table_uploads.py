@@ -46,7 +46,7 @@ class TableAcceptedResponse(CommandAcceptedResponse):
 
 
 def parse_confirmed_iins(text: str) -> set[str]:
-    """Return the IINs in the text, with any leading zeros that were lost in copying them from a spreadsheet."""
+    """Return the id numbers (IINs) in the text, restoring leading zeros that were lost in copying from a spreadsheet."""
     return {digits.zfill(12) for digits in re.findall("[0-9]+", normalize_pasted_text(text))}
 
 

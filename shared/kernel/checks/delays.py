@@ -1,4 +1,4 @@
-"""Find what a service is waiting for, and since when.
+"""Find delays in a service's delivery and processing of events, and how long each has lasted.
 
 This covers other services that have stopped sending, subscriptions that lag, missing versions in streams copied from
 other services, open database transactions, and events that were lost when a backup was restored.
@@ -88,7 +88,7 @@ async def find_oldest_transaction(store: EventStore) -> OldestOpenTransaction | 
 
 
 async def _find_events_lost_by_restore(store: EventStore) -> list[EventProcessingDelay]:
-    """Report how many of the service's own events exist only as copies in other services."""
+    """Report how many of this service's events were lost by a restore from backup and survive only in other services."""
     missing = await store.pool.fetchval(COUNT_MISSING_EVENTS_SQL)
     return [EventProcessingDelay("log", str(missing), None, None)] if missing else []
 

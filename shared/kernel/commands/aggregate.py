@@ -117,7 +117,7 @@ class EventRegistry:
 def replay_events(
     _: type[AggregateT], events: Iterable[DomainEvent], snapshot: Aggregate | None = None
 ) -> AggregateT | None:
-    """Apply the events to `snapshot`, or build the aggregate from them. Return None if there is neither."""
+    """Rebuild an aggregate from its events and an optional `snapshot`. Return None if there is neither."""
     aggregate: Any = snapshot
     for event in events:
         aggregate = event.mutate(aggregate)

@@ -1,4 +1,4 @@
-"""Connect to PostgreSQL without depending on a single attempt.
+"""Connect to PostgreSQL with overlapping attempts, so that one hanging attempt does not delay the connection.
 
 An attempt that begins while the server is unreachable may never be answered, even after the server is back.
 """

@@ -161,7 +161,7 @@ class _ConnectionLease(Generic[RecordT]):
 
 
 def find_error_in_cause_chain(error: BaseException | None, error_class: type[ErrorT]) -> ErrorT | None:
-    """Return the error itself or one that led to it, if it is of this class.
+    """Return the first exception of this class in an error's chain of causes, starting with the error itself.
 
     A server that stops for lack of space also drops the connection, and asyncpg then raises that as the error.
     """

@@ -105,7 +105,7 @@ class _Watchdog:
         ]
 
     async def _inspect_database(self, database: _WatchedDatabase) -> None:
-        """Close the database's dead connections, and end their sessions on the server, which frees their locks."""
+        """Close the dead connections to one database, and end their sessions on the server to release their locks."""
         inspector = None
         try:
             inspector = await connect_with_overlapping_attempts(partial(_open_inspection_connection, database.dsn))
@@ -136,7 +136,10 @@ _WATCHDOG_BY_LOOP: dict[asyncio.AbstractEventLoop, _Watchdog] = {}
 
 
 async def open_watched_connection(dsn: str, **options: Any) -> WatchedConnection:
-    """Open a connection whose requests fail soon if it goes silent. `options` go to `asyncpg.connect`."""
+    """Open a database connection that is monitored, so that its queries fail quickly if the server stops responding.
+
+    `options` go to `asyncpg.connect`.
+    """
 
     async def connect() -> WatchedConnection:
         connection: WatchedConnection = await asyncpg.connect(dsn, connection_class=WatchedConnection, **options)
@@ -168,7 +171,7 @@ async def _open_inspection_connection(dsn: str) -> "asyncpg.Connection[asyncpg.R
 async def _find_dead_connections(
     inspector: "asyncpg.Connection[asyncpg.Record]", overdue: list[WatchedConnection]
 ) -> list[WatchedConnection]:
-    """Return the overdue connections that are dead: the server is not working for them, and no bytes move in either direction.
+    """Return the connections with an overdue query that are dead: the server is not running it, and no data is moving.
 
     The state is observed twice, because a response may be in transit during a single observation.
     """

@@ -20,7 +20,10 @@ IDENTIFY_SESSION_SQL = "select pid, backend_start from pg_stat_get_activity(pg_b
 
 
 class ServerSession(NamedTuple):
-    """The server's side of a connection. The start time is needed because process ids are reused."""
+    """The PostgreSQL server session that belongs to a client connection.
+
+    The start time is needed because process ids are reused.
+    """
 
     pid: int
     started_at: datetime
@@ -154,7 +157,7 @@ class WatchedConnection(asyncpg.Connection):
             self.abandon()
 
     def measure_network_activity(self) -> tuple[object, ...]:
-        """Return a value that changes whenever a request ends, or bytes arrive or leave."""
+        """Return a value that changes whenever the database connection finishes a request, or sends or receives data."""
         unsent_in_kernel, transport = b"", self._watched_transport
         if self.is_closed():
             return ()

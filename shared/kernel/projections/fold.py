@@ -67,7 +67,9 @@ def _serialize_rows(rows: Sequence[dict[str, Any]]) -> JsonRows:
 
 
 def start_projection_worker_pool(count: int) -> ProcessPoolExecutor:
-    """Create a pool of worker processes that only compute. They have no database connection and write nothing.
+    """Create a pool of worker processes that compute read model rows.
+
+    They have no database connection and write nothing.
 
     The workers are spawned, not forked, because this process has threads and open connections.
     """

@@ -17,14 +17,17 @@ HOME_SUBFOLDERS_TO_CHECK = ("", "postgres", "postgres/data", "postgres/data/pg_w
 
 
 class HomeDiskMonitor:
-    """The disks of the home folder. A process that has no home, as in a container, never finds them full."""
+    """Detects when a disk that holds the installation's home folder is full.
+
+    A process that has no home, as in a container, never reports a full disk.
+    """
 
     def __init__(self) -> None:
         self._folders: list[Path] = []
         self._was_full = False
 
     def watch(self, home: Path) -> None:
-        """Watch this home from now on, in this process and in those that are forked from it."""
+        """Start monitoring the free space under this home folder, in this process and in those that are forked from it."""
         self._folders = [home.absolute() / name for name in HOME_SUBFOLDERS_TO_CHECK]
         DISK_FULL_GAUGE.labels("home").set_function(lambda: self.find_folder_on_full_disk() is not None)
 

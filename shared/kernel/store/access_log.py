@@ -43,7 +43,7 @@ class RecordedAgency(BaseModel):
 
 
 class AgencyReader(RecordedAgency):
-    """An agency that is reading now. `account` is the account id in its access token."""
+    """An outside agency that is reading personal data in the current request. `account` comes from its access token."""
 
     account: UUID = Field(exclude=True)
 

@@ -61,7 +61,7 @@ class UnsupportedDocumentFormat(Refused, code="unknown-format"):
 
 
 class TooManyFiles(Refused):
-    """A document would consist of more than `files` files."""
+    """The upload is rejected, because one document may not consist of more than `files` files."""
 
     status = 422
     field = "/documents"

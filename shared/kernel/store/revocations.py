@@ -40,7 +40,7 @@ SELECT_NEW_REVOCATIONS_SQL = """select pg_snapshot_xmin(pg_current_snapshot()) a
 
 
 class Revocation(BaseModel):
-    """Limits the access tokens of one account that were issued earlier.
+    """A record that invalidates an account's already issued access tokens, or removes a role from them.
 
     - `ended_session`: all tokens of this session are refused.
     - `account_version`: the other fields apply to tokens that were issued before the account reached this version.
@@ -71,12 +71,15 @@ class Revocation(BaseModel):
 
 
 def _list_revocable_ids_of_caller(caller: Caller) -> tuple[UUID, ...]:
-    """Return the values of `Revocation.account` that concern the caller."""
+    """Return the ids under which a revocation of the caller's token can be stored: the account, and a portal's session."""
     return (caller.account, caller.session) if caller.portal and caller.session else (caller.account,)
 
 
 class RevocationList:
-    """One process's copy of the revocation list. Without a database pool, the list is always empty."""
+    """One process's cached copy of the list of revoked access tokens and roles.
+
+    Without a database pool, the list is always empty.
+    """
 
     def __init__(self, pool: DatabaseConnectionPool[asyncpg.Record] | None) -> None:
         self._pool = pool
@@ -88,7 +91,9 @@ class RevocationList:
         self._poll_task: asyncio.Task[None] | None = None
 
     async def check_caller(self, caller: Caller) -> Caller:
-        """Return the caller without the roles that they have lost. Raises TokenRevoked if their session has ended.
+        """Check the caller's access token against the revocations, and return the caller without any revoked roles.
+
+        Raises TokenRevoked if their session has ended.
 
         Raises DatabaseUnavailable if the list is outdated and cannot be read. A token without a session, such as the
         command line's, is then checked against the outdated list, so that the operator can still look into the fault.
@@ -109,7 +114,7 @@ class RevocationList:
 
     @contextmanager
     def watch_revocations_for_caller(self, caller: Caller) -> Iterator[asyncio.Event]:
-        """Yield a signal that is set on each new revocation for the caller.
+        """Yield an asyncio event that is set whenever one of the caller's tokens or roles is revoked.
 
         One task polls the database for all watched callers.
         """
@@ -125,7 +130,10 @@ class RevocationList:
                 self._poll_task = None
 
     async def publish(self, revocations: Sequence[Revocation]) -> None:
-        """Add revocations to the shared list, and delete the expired ones. Only intake's database role may do this."""
+        """Add revocations of access tokens to the table that all services share, and delete the expired ones.
+
+        Only intake's database role may do this.
+        """
         if self._pool:
             texts = [revocation.model_dump_json(exclude_defaults=True) for revocation in revocations]
             await self._pool.execute(INSERT_REVOCATIONS_SQL, REVOCATION_LIFETIME, texts)

@@ -101,7 +101,7 @@ class SecurityEntry(NamedTuple):
 
 
 class SecurityLogFilter(NamedTuple):
-    """Which entries to list. `account` matches the actor or the subject, and `until` is exclusive."""
+    """A filter for security log entries. `account` matches the actor or the subject, and `until` is exclusive."""
 
     account: UUID | None
     kinds: Sequence[SecurityEntryKind] | None

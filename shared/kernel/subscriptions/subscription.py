@@ -335,7 +335,7 @@ def _register_wakeup_signal(wakeups: set[asyncio.Event], wakeup: asyncio.Event) 
 async def _poll_events(
     source: EventStore, after: EventStorePosition, event_filter: str, limit: int
 ) -> tuple[list[EventRow], bool, bool]:
-    """Return the next events and two flags.
+    """Return a subscription's next events from the event store, and two flags.
 
     The first flag says whether an open transaction hides more events. The second says whether any events are deferred
     or dead-lettered.

@@ -38,7 +38,10 @@ def detect_silent_connections() -> None:
 
 
 async def _connect_with_timeouts(connection: AIOKafkaConnection) -> tuple[StreamReader, StreamWriter]:
-    """aiokafka reads the timeout for the TCP connection before its first await. The login then has the usual timeout."""
+    """Connect to a Kafka broker with short timeouts.
+
+    aiokafka reads the timeout for the TCP connection before its first await. The login then has the usual timeout.
+    """
     request_timeout = connection._request_timeout
     connection._request_timeout = min(request_timeout, MAX_CONNECT_SECONDS)
     get_running_loop().call_soon(setattr, connection, "_request_timeout", request_timeout)

@@ -59,7 +59,7 @@ async def filter_available_commands(
 
 
 def _is_command_available(offer: CandidateCommand, result: DryRunSucceeded | Refused) -> bool:
-    """Return whether the dry run would have changed something, or failed only because of its example values."""
+    """Return whether to offer a command: its dry run would have changed something, or failed only on the example input."""
     if isinstance(result, DryRunSucceeded):
         return result.would_write
     return result.status == HTTP_STATUS_FOR_INVALID_EXAMPLE_INPUT or isinstance(result, offer.example_refusals)

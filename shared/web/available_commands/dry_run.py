@@ -52,7 +52,7 @@ class _RouteWithRoleGuards(NamedTuple):
 async def dry_run_candidate_commands(
     request: Request, offers: Iterable[CandidateCommand], language: Language
 ) -> list[CommandWithDryRunResult]:
-    """Dry-run the candidates, and leave out those whose routes are closed to the caller's roles.
+    """Dry-run the commands that might be offered to the caller, leaving out those that the caller's roles do not allow.
 
     The dry runs run concurrently, so that the event store answers their reads with one query.
     """

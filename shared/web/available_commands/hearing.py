@@ -23,7 +23,7 @@ MAX_OBJECTION_ANSWER_CHARACTERS = 8000
 
 
 class RefusalAnnouncementCommands(NamedTuple):
-    """The kind of step in which a service refuses, and its commands for announcing a refusal the first time and again."""
+    """A service's commands for announcing an intended refusal (first and repeated), and the kind of step that refuses."""
 
     step_kind: str
     first: CandidateCommand
@@ -38,7 +38,10 @@ async def adapt_commands_to_hearing(
     announcing: RefusalAnnouncementCommands,
     language: Language,
 ) -> list[CandidateCommand]:
-    """Return the candidate commands with each refusal adjusted to the case's hearing, plus the hearing's own commands."""
+    """Adjust the commands offered on a case to its hearing, in which the applicant can object to an intended refusal.
+
+    Each command that refuses is adapted, and the hearing's own commands are added.
+    """
     result = []
     for offer in offers:
         if offer.name in COMMANDS_THAT_REFUSE_APPLICATION:
@@ -61,7 +64,7 @@ async def _adapt_refusal_command_to_hearing(
     announcing: RefusalAnnouncementCommands,
     language: Language,
 ) -> list[CandidateCommand]:
-    """Return the commands to offer in place of a refusal: its announcement, the refusal with fields for the answers, or both.
+    """Return the commands that replace a plain "refuse": announce the refusal, refuse and answer objections, or both.
 
     The later dry run hides a refusal that was not announced. It shows one that has to wait as blocked, with the date.
     """
@@ -124,7 +127,10 @@ def _build_schema_for_one_objection(case: Case, objection: Objection, language: 
 
 
 def does_any_form_quote_hearing_texts(commands: Iterable[AvailableCommandResponse]) -> bool:
-    """Return whether a listed form quotes a refusal's announced reasons or an objection. Such a read must be logged."""
+    """Return whether any command's form shows the reasons for an intended refusal or the applicant's objection.
+
+    Such a read must be logged.
+    """
     return any(
         c.name in COMMANDS_THAT_REFUSE_APPLICATION and "default" in c.form["properties"]["reasons"] for c in commands
     )
