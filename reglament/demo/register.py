@@ -3,12 +3,12 @@
 from contextlib import suppress
 from datetime import UTC, datetime
 
-from services.intake.agency.commands import MAX_PROCEDURES
+from services.intake.agency.commands import MAX_PROCEDURES_PER_AGENCY
 from services.intake.agency.domain import Agency, AgencySettings
 from services.intake.agency.queries import find_agency, list_agencies
 from services.intake.question.commands import AnswerQuestion
 from services.intake.question.handlers import record_answer
-from services.intake.question.rules import select_answering_agencies
+from services.intake.question.rules import select_agencies_that_answer_question
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.questions import accepts_agency_answers
 from shared.contracts.questions import AnswerCode, QuestionAsked
@@ -43,7 +43,7 @@ async def _add_register(work: UnitOfWork) -> str:
         settings = AgencySettings(
             title=REGISTER_TITLE,
             ground=DEMO_REGISTER_LEGAL_GROUND,
-            procedures=procedures[:MAX_PROCEDURES],
+            procedures=procedures[:MAX_PROCEDURES_PER_AGENCY],
             rights=[AgencyRight.ANSWERS],
             questions=list(ANSWER_BY_QUESTION),
         )
@@ -60,7 +60,7 @@ async def when_question_is_asked_then_answer_as_demo_register(work: UnitOfWork, 
     case = await load_case(work, row.subject or "")
     question = work.parse_event(QuestionAsked, row).question
     asked = [a for a in await list_agencies(work, include_ended=True) if not a.ended_at or a.ended_at > row.at]
-    agencies = select_answering_agencies(asked, case, question)
+    agencies = select_agencies_that_answer_question(asked, case, question)
     if (
         question in ANSWER_BY_QUESTION
         and accepts_agency_answers(case)

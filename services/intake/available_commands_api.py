@@ -5,15 +5,15 @@ from zoneinfo import ZoneInfo
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
-from services.intake.act.available_commands import build_copy_example_command
+from services.intake.act.available_commands import build_copy_example_procedure_command
 from services.intake.act.available_commands import list_available_commands as list_act_commands
 from services.intake.application.available_commands import build_register_application_command
-from services.intake.application.fee import show_fee_in_forms
-from services.intake.application.sum_ceiling import show_sum_ceiling_in_forms
+from services.intake.application.fee import add_fee_to_filing_forms
+from services.intake.application.sum_ceiling import add_maximum_sum_hint_to_forms
 from services.intake.draft.available_commands import list_start_application_commands
 from services.intake.edition.editions import load_edition_in_force, load_regulation_editions
 from services.intake.edition.refusals import LegalActNotInForce
-from services.intake.incomplete.available_commands import list_turn_away_commands
+from services.intake.incomplete.available_commands import list_commands_to_record_missing_documents
 from shared.case.figures import load_entered_reference_amounts
 from shared.case.loading import load_regulation_edition_contents
 from shared.identity.roles import Role
@@ -37,7 +37,11 @@ async def list_procedure_commands(
 ) -> list[AvailableCommandResponse]:
     work, code = await get_service_node(request).begin_unit_of_work(), f"{act}/{procedure}"
     available, editions = list[CandidateCommand](), await load_regulation_editions(work.store, code)
-    if not editions and caller.has_role(Role.OPERATOR) and (example := build_copy_example_command(code, language)):
+    if (
+        not editions
+        and caller.has_role(Role.OPERATOR)
+        and (example := build_copy_example_procedure_command(code, language))
+    ):
         return await filter_available_commands(request, [example], zone=ZoneInfo("UTC"))
     if is_operator := caller.has_role(Role.OPERATOR) and editions:
         sibling_editions = [
@@ -51,13 +55,13 @@ async def list_procedure_commands(
     try:
         edition = (await load_edition_in_force(work.store, code, work.now)).edition
         now = work.now.astimezone(ZoneInfo(edition.act.zone)).isoformat(timespec="minutes")
-        register = await show_fee_in_forms(
+        register = await add_fee_to_filing_forms(
             work, edition, [build_register_application_command(edition, caller, now, language)]
         )
         available += [
-            *await show_sum_ceiling_in_forms(work, edition, work.now, register, language),
+            *await add_maximum_sum_hint_to_forms(work, edition, work.now, register, language),
             *list_start_application_commands(edition),
-            *list_turn_away_commands(edition, language),
+            *list_commands_to_record_missing_documents(edition, language),
         ]
     except LegalActNotInForce:
         if not is_operator:

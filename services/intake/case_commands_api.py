@@ -7,13 +7,13 @@ from fastapi import APIRouter, Depends, Request
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
 from services.intake.account.counter_api import list_counter_request_commands
 from services.intake.application.available_commands import list_available_commands
-from services.intake.application.sum_ceiling import show_sum_ceiling_in_forms
+from services.intake.application.sum_ceiling import add_maximum_sum_hint_to_forms
 from services.intake.complaint.available_commands import list_complaint_commands
 from services.intake.conversation.available_commands import list_conversation_commands
-from services.intake.hearing.available_commands import build_announcing_commands, list_hearing_reply_commands
-from services.intake.mistake.available_commands import list_mistake_commands
+from services.intake.hearing.available_commands import build_announce_refusal_commands, list_hearing_reply_commands
+from services.intake.mistake.available_commands import list_commands_that_undo_mistakes
 from services.intake.question.available_commands import list_question_commands
-from services.intake.successor.available_commands import list_successor_commands
+from services.intake.successor.available_commands import list_commands_to_cancel_refusal
 from shared.case.loading import load_case
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.hearing import adapt_commands_to_hearing, does_any_form_quote_hearing_texts
@@ -46,11 +46,13 @@ async def list_application_commands(
         *list_complaint_commands(case, caller, work.now, language),
         *list_conversation_commands(case, caller, work.now, language),
         *await list_question_commands(work, case, caller, language),
-        *await list_mistake_commands(work, case, caller, language),
-        *list_successor_commands(case, caller),
+        *await list_commands_that_undo_mistakes(work, case, caller, language),
+        *list_commands_to_cancel_refusal(case, caller),
     ]
-    offers = await show_sum_ceiling_in_forms(work, case.edition, case.applied_at, offers, language)
-    offers = await adapt_commands_to_hearing(work, case, caller, offers, build_announcing_commands(case), language)
+    offers = await add_maximum_sum_hint_to_forms(work, case.edition, case.applied_at, offers, language)
+    offers = await adapt_commands_to_hearing(
+        work, case, caller, offers, build_announce_refusal_commands(case), language
+    )
     commands = await filter_available_commands(request, offers, case)
     if any(
         command.name in COMMAND_NAMES_WITH_APPLICANT_DATA for command in commands

@@ -8,7 +8,7 @@ from services.intake.disclosure.reactions import (
 )
 from services.intake.mistake.annulment import remove_case_from_account_if_annulled
 from services.intake.mistake.removal import when_scan_is_removed_then_delete_unused_file
-from services.intake.successor.handlers import finish_awaited_cancellation
+from services.intake.successor.handlers import cancel_decision_if_complaint_succeeded
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
 from shared.contracts.complaints import ComplaintDecided
@@ -30,12 +30,12 @@ async def when_a_case_comes_back_then_answer_withdrawal(work: UnitOfWork, row: E
     case = await load_case(work, row.subject or "")
     await answer_withdrawal_requests(work, case)
     await remove_case_from_account_if_annulled(work, case)
-    await finish_awaited_cancellation(work, case)
+    await cancel_decision_if_complaint_succeeded(work, case)
 
 
 async def when_a_complaint_is_decided_then_finish_cancellation(work: UnitOfWork, row: EventRow) -> None:
     """Register the new case that a successful complaint requires, if the old case ended while the complaint was being decided."""
-    await finish_awaited_cancellation(work, await load_case(work, row.subject or ""))
+    await cancel_decision_if_complaint_succeeded(work, await load_case(work, row.subject or ""))
 
 
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {

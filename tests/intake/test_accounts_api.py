@@ -12,7 +12,7 @@ from services.intake.account import handlers
 from services.intake.account.commands import SetPassword
 from services.intake.account.domain import Account
 from services.intake.account.handlers import set_password
-from services.intake.main import app, publish_missing_names_of_officials
+from services.intake.main import app, emit_missing_official_named_events
 from shared.contracts.intake import ContactGiven, Office, OfficialNamed
 from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import AccountRoleGrant, Role
@@ -191,10 +191,10 @@ class TestPublishingOfficialNames:
             )  # type: ignore[arg-type]
 
         with monkeypatch.context() as earlier:
-            earlier.setattr(handlers, "publish_name_of_official", publish_without_offices)
+            earlier.setattr(handlers, "emit_official_named_event_if_changed", publish_without_offices)
             account = await self.open_named_account(counter, "Ерлан Ахметов", EXECUTOR_GRANT)
         for _ in range(2):
-            await publish_missing_names_of_officials(counter.node)
+            await emit_missing_official_named_events(counter.node)
         assert await self.published_names(counter, account) == ["Ерлан Ахметов"] * 2
 
     async def test_startup_publishes_the_name_of_an_official_from_an_old_release(
@@ -203,10 +203,10 @@ class TestPublishingOfficialNames:
         async def publish_nothing(*_: object) -> None: ...
 
         with monkeypatch.context() as earlier:
-            earlier.setattr(handlers, "publish_name_of_official", publish_nothing)
+            earlier.setattr(handlers, "emit_official_named_event_if_changed", publish_nothing)
             account = await self.open_named_account(counter, "Ерлан Ахметов", EXECUTOR_GRANT)
         for _ in range(2):
-            await publish_missing_names_of_officials(counter.node)
+            await emit_missing_official_named_events(counter.node)
         assert await self.published_names(counter, account) == ["Ерлан Ахметов"]
 
 

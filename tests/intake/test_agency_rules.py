@@ -12,7 +12,7 @@ from pydantic import ValidationError
 from services.intake.agency import refusals
 from services.intake.agency.commands import AddAgency, ChangeAgency
 from services.intake.agency.credentials import derive_client_secret, is_valid_client_secret
-from services.intake.agency.domain import Agency, validate_settings
+from services.intake.agency.domain import Agency, validate_agency_settings
 from tests.support.agencies import DEFAULT_SETTINGS
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
@@ -94,13 +94,13 @@ class TestChanges:
 )
 def test_incoherent_settings_are_refused(fields: dict[str, Any], refusal: type[Exception]) -> None:
     with pytest.raises(refusal):
-        validate_settings(parse_command(**fields).build_settings())
+        validate_agency_settings(parse_command(**fields).build_settings())
 
 
 def test_portal_needs_no_procedure_and_only_its_signing_keys_are_kept() -> None:
     published = [PUBLIC_JWK | {"x5c": ["AAAA"]}, {"kty": "RSA", "use": "enc", "alg": "RSA-OAEP"}]
     settings = parse_command(**PORTAL | {"procedures": [], "keys": {"keys": published}}).build_settings()
-    validate_settings(settings)
+    validate_agency_settings(settings)
     assert settings.keys == {"keys": [PUBLIC_JWK]}
 
 

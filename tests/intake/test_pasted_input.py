@@ -10,7 +10,7 @@ from pydantic import TypeAdapter, ValidationError
 from services.intake.account.commands import Email, IinOrBin
 from services.intake.application.commands import Phone
 from services.intake.draft.commands import SetDraftFormAnswers
-from services.intake.draft.content import DraftContent, documents_to_upload
+from services.intake.draft.content import DraftContent, list_documents_to_upload
 from services.intake.numbers import normalize_application_number
 from shared.identity.digests import normalize_one_time_code
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_procedure_file
@@ -61,7 +61,7 @@ def test_draft_that_was_stored_with_a_short_phone_can_still_be_filed() -> None:
     content = DraftContent(
         applicant={"kind": "citizen", "name": "Әлия", "phone": "+7701555012", "language": "kk", "household": []},
         project={"title": "Нан"},
-        documents={document.code: "0" * 64 for document in documents_to_upload(procedure)},
+        documents={document.code: "0" * 64 for document in list_documents_to_upload(procedure)},
     )
     command = content.to_registration_command(procedure, "a/b", "900101300017", datetime(2019, 12, 2, tzinfo=UTC))
     assert command.applicant.phone == "+7701555012"

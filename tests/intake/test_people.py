@@ -8,7 +8,7 @@ import pytest
 from openpyxl import Workbook, load_workbook
 from openpyxl.styles import Font
 
-from services.intake.people.check import check_people_table, read_validated_people
+from services.intake.people.check import read_validated_people, validate_recipient_spreadsheet
 from services.intake.people.rows import ImportedPersonRow
 from services.intake.people.template import build_recipient_xlsx_template
 from shared.tables.columns import normalize_heading
@@ -36,7 +36,7 @@ class CheckedFile:
 
     def __init__(self, file: Path) -> None:
         self.output_path = file.with_suffix(".kept")
-        self.checked = check_people_table(file, ACT_SUM, self.output_path, act_mci=Decimal(5))
+        self.checked = validate_recipient_spreadsheet(file, ACT_SUM, self.output_path, act_mci=Decimal(5))
 
     @property
     def errors(self) -> list[tuple[str | None, str]]:

@@ -6,7 +6,7 @@ import pytest
 from openpyxl import load_workbook
 
 from reglament.demo.people import make_valid_iin_or_bin
-from services.intake.people.check import check_people_table
+from services.intake.people.check import validate_recipient_spreadsheet
 from services.intake.people.settlements import choose_settlement_spellings
 from shared.identity.number import find_iin_or_bin_warning
 from shared.tables import people
@@ -182,5 +182,5 @@ class TestSums:
 
     def test_sums_are_refused_while_the_acts_sum_is_unknown(self, file: Path) -> None:
         assert check_lines(file, "ФИО;Сумма", "Ким;10605").people
-        [problem] = check_people_table(file, None, file.with_suffix(".kept")).problems
+        [problem] = validate_recipient_spreadsheet(file, None, file.with_suffix(".kept")).problems
         assert problem.code == "sum-cannot-be-compared"

@@ -9,7 +9,7 @@ from zipfile import ZipFile
 import pytest
 from httpx import Response
 
-from services.intake.act.values.changes import apply_values, drop_notes_on_original_act
+from services.intake.act.values.changes import apply_requested_values_to_procedure, drop_keys_specific_to_original_act
 from services.intake.act.values.commands import ProcedureValues
 from services.intake.act.values.current import read_procedure_values
 from services.intake.act.yaml_files import update_yaml_text
@@ -38,17 +38,19 @@ async def read_file(counter: IntakeClient, act: str, name: str) -> str:
 def test_confirming_every_value_of_a_bundled_procedure_changes_nothing(procedures: dict[str, PublishedEdition]) -> None:
     for published in procedures.values():
         data = json.loads(published.text)["procedure"]
-        apply_values(data, ProcedureValues(**read_procedure_values(published.edition.procedure, {})))
+        apply_requested_values_to_procedure(
+            data, ProcedureValues(**read_procedure_values(published.edition.procedure, {}))
+        )
         assert data == json.loads(published.text)["procedure"]
-        drop_notes_on_original_act(data)
-        assert apply_values(data, ProcedureValues()).contradictions == ()
+        drop_keys_specific_to_original_act(data)
+        assert apply_requested_values_to_procedure(data, ProcedureValues()).contradictions == ()
 
 
 def test_other_paragraphs_that_agreed_with_a_time_limit_follow_it(procedures: dict[str, PublishedEdition]) -> None:
     published = procedures[IDEAS_PROCEDURE]
     code = published.edition.procedure.actions[1].code
     values = ProcedureValues(terms={code: {"term": {"days": 4}}})
-    action = apply_values(json.loads(published.text)["procedure"], values).actions[1]
+    action = apply_requested_values_to_procedure(json.loads(published.text)["procedure"], values).actions[1]
     assert {place.term.days for place in action.legal_descriptions if place.term} == {4}
 
 

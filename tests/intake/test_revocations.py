@@ -6,7 +6,7 @@ import asyncpg
 import pytest
 
 from services.intake.account import sessions
-from services.intake.account.revocations import relay_pending_revocations
+from services.intake.account.revocations import relay_pending_token_revocations
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, TokenRevoked
 from shared.kernel.postgres.pool import DatabaseConnectionPool
@@ -23,7 +23,7 @@ async def account(counter: IntakeClient) -> str:
 
 async def get_roles(counter: IntakeClient, caller: Caller) -> list[Role] | None:
     """Return the roles that another process still allows the caller, or None if it refuses their token."""
-    await relay_pending_revocations(counter.node)
+    await relay_pending_token_revocations(counter.node)
     try:
         return [grant.role for grant in (await RevocationList(counter.node.vault.pool).check_caller(caller)).grants]
     except TokenRevoked:
@@ -55,7 +55,7 @@ async def test_new_password_revokes_the_tokens_of_all_other_sessions(counter: In
 async def test_login_that_overlaps_a_password_change_is_revoked(counter: IntakeClient, account: str) -> None:
     caller = (await log_in_new_device(counter)).caller
     await counter.post(f"/accounts/{account}/password", {"password": NEW_PASSWORD}, Role.OPERATOR)
-    await relay_pending_revocations(counter.node)
+    await relay_pending_token_revocations(counter.node)
     assert await get_roles(counter, caller.model_copy(update={"session": UUID(int=7)})) is None
 
 

@@ -8,7 +8,7 @@ import pytest
 from authlib.integrations.base_client import OAuthError
 
 from reglament.client.client import Client
-from services.intake.account.revocations import relay_pending_revocations
+from services.intake.account.revocations import relay_pending_token_revocations
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller, verify_token
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient
@@ -90,10 +90,10 @@ async def test_new_keys_and_the_end_revoke_the_users_tokens(counter: IntakeClien
     with pytest.raises(OAuthError, match="kid"):
         await portal.log_in(IIN)
     after = await rotated.log_in(IIN)
-    await relay_pending_revocations(counter.node)
+    await relay_pending_token_revocations(counter.node)
     assert (await get_refusal_code(before, DRAFTS), await after.get(DRAFTS)) == ("token-revoked", [])
     await portal.agency.end()
-    await relay_pending_revocations(counter.node)
+    await relay_pending_token_revocations(counter.node)
     assert (await get_refusal_code(after, DRAFTS), await bystander.get(DRAFTS)) == ("token-revoked", [])
     with pytest.raises(OAuthError, match="invalid_client"):
         await rotated.log_in(IIN)
@@ -135,7 +135,7 @@ async def test_erasure_revokes_the_token_and_the_next_exchange_starts_afresh(
     await user.command(DRAFTS, {"procedure": IDEAS_PROCEDURE})
     erased = read_token(counter, user).account
     await counter.operator.command(f"{PREFIX}/persons/{erased}/erasure")
-    await relay_pending_revocations(counter.node)
+    await relay_pending_token_revocations(counter.node)
     assert await get_refusal_code(user, DRAFTS) == "token-revoked"
     returned = await portal.log_in(IIN)
     assert read_token(counter, returned).account != erased

@@ -11,7 +11,7 @@ import pytest
 from cloudevents.core.bindings.http import HTTPMessage, from_http_event
 from standardwebhooks import Webhook, WebhookVerificationError
 
-from services.intake.agency.credentials import derive_hook_secret
+from services.intake.agency.credentials import derive_webhook_secret
 from services.intake.agency.domain import Agency, AgencySettings
 from services.intake.delivery import http_client, webhook
 from services.intake.delivery.progress import DeliveryProgress
@@ -71,7 +71,7 @@ async def test_standard_libraries_verify_and_parse_a_hook() -> None:
     async with run_receiver() as receiver:
         await send_events(receiver.url)
     [hook] = receiver.hooks
-    Webhook(derive_hook_secret(SECRET, "treasury", 1)).verify(hook.body, hook.headers)
+    Webhook(derive_webhook_secret(SECRET, "treasury", 1)).verify(hook.body, hook.headers)
     event = from_http_event(HTTPMessage(hook.headers, hook.body))
     assert (event.get_id(), event.get_data()) == (hook.headers["webhook-id"], EVENT.data)
     assert (hook.target, hook.headers["content-type"]) == ("/hook?key=hidden", "application/cloudevents+json")
@@ -85,10 +85,10 @@ async def test_former_secret_also_signs_for_a_day(hours_ago: int, valid_generati
         await send_events(receiver.url, agency=agency)
     [hook] = receiver.hooks
     for generation in valid_generations:
-        Webhook(derive_hook_secret(SECRET, "treasury", generation)).verify(hook.body, hook.headers)
+        Webhook(derive_webhook_secret(SECRET, "treasury", generation)).verify(hook.body, hook.headers)
     assert len(hook.headers["webhook-signature"].split()) == len(valid_generations)
     with pytest.raises(WebhookVerificationError):
-        Webhook(derive_hook_secret(SECRET, "another", 2)).verify(hook.body, hook.headers)
+        Webhook(derive_webhook_secret(SECRET, "another", 2)).verify(hook.body, hook.headers)
 
 
 async def test_one_connection_serves_every_kind_of_complete_response() -> None:
@@ -125,7 +125,7 @@ async def test_connection_that_the_receiver_closed_is_replaced_without_a_failure
 async def test_odd_response_ends_the_connection_and_does_not_affect_the_next_attempt(
     answer: Answer, outcome: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(http_client, "BODY_TIMEOUT_SECONDS", 0.02)
+    monkeypatch.setattr(http_client, "RESPONSE_BODY_TIMEOUT_SECONDS", 0.02)
     async with run_receiver(answer) as receiver:
         assert await send_events(receiver.url, 2) == [outcome, "delivered"]
     assert len(receiver.connections) == 2

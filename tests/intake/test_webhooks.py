@@ -43,7 +43,7 @@ def short_waits(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(feed, "PAUSE_BETWEEN_BATCHES_SECONDS", 0)
     monkeypatch.setattr(feed, "IDLE_POLL_SECONDS", 0.05)
     monkeypatch.setattr(progress, "RETRY_DELAYS_SECONDS", (0.01,))
-    monkeypatch.setattr(supervisor, "MIN_SAVE_INTERVAL_SECONDS", 0.01)
+    monkeypatch.setattr(supervisor, "MIN_SECONDS_BETWEEN_PROGRESS_SAVES", 0.01)
     monkeypatch.setattr(supervisor, "LOCK_RETRY_SECONDS", 0.01)
     monkeypatch.setattr(supervisor, "AGENCY_POLL_SECONDS", 3600)
     monkeypatch.setattr(webhook, "WEBHOOK_TIMEOUT_SECONDS", 3600)

@@ -95,7 +95,7 @@ async def test_typing_errors_are_cancelled_by_a_login(installation: Installation
 
 
 async def test_stored_failures_are_bounded(installation: Installation, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(attempt_limiter, "MAX_STORED_FAILURES", 3)
+    monkeypatch.setattr(attempt_limiter, "MAX_STORED_LOGIN_FAILURES", 3)
     await guess(await Official.create(installation), new_address(), 5)
     assert await installation.system.nodes["intake"].store.pool.fetchval("select count(*) from failed_attempts") == 3
 

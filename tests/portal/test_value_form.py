@@ -2,7 +2,7 @@
 
 import json
 
-from services.intake.act.values.changes import apply_values
+from services.intake.act.values.changes import apply_requested_values_to_procedure
 from services.intake.act.values.commands import ProcedureValues
 from services.intake.act.values.current import read_procedure_values
 from services.portal.region.value_form import (
@@ -22,7 +22,7 @@ def test_form_that_is_sent_back_untouched_changes_no_bundled_procedure() -> None
                 json.loads(published.text)["procedure"],
                 convert_values_to_inputs(read_procedure_values(published.edition.procedure, {}), language),
             )
-            apply_values(data, ProcedureValues(**convert_inputs_to_values(inputs)))
+            apply_requested_values_to_procedure(data, ProcedureValues(**convert_inputs_to_values(inputs)))
             assert data == json.loads(published.text)["procedure"]
 
 
@@ -32,7 +32,7 @@ def test_folded_row_keeps_its_details_and_unfolding_keeps_what_was_typed() -> No
         json.loads(published.text)["procedure"],
         convert_values_to_inputs(read_procedure_values(published.edition.procedure, {}), "ru"),
     )
-    apply_values(data, ProcedureValues(**convert_inputs_to_values(collapse_rows(original))))
+    apply_requested_values_to_procedure(data, ProcedureValues(**convert_inputs_to_values(collapse_rows(original))))
     assert data == json.loads(published.text)["procedure"]
     typed = collapse_rows(original) | {"gives/hardship/amount": "120"}
     gives = convert_inputs_to_values(expand_row(typed, original, "gives/hardship"))["gives"]

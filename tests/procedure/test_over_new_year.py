@@ -45,7 +45,7 @@ def test_beneficiary_list_is_for_this_years_date_unless_next_years_is_nearer(
     benefit_code: str, received: str, day: date
 ) -> None:
     edition = load_example_case("sozak-2015/memorial-days", "granted")[0].edition
-    benefit = list_benefit.find_benefit(benefit_code, edition.procedure)
+    benefit = list_benefit.find_benefit_for_recipient_list(benefit_code, edition.procedure)
     assert benefit
     assert (
         list_benefit.get_commemorative_day_start(

@@ -28,7 +28,7 @@ STAFFING_STATUS_SQL = (
     "select count(*) filter (where data::jsonb #>> '{grant,role}' = 'operator') > 0 as operator, count(*) > 0 as officials"
     " from events where type = 'account.granted' and data::jsonb #>> '{grant,role}' <> 'applicant'"
 )
-UNPUBLISHED_OFFICIALS_SQL = """
+OFFICIALS_MISSING_FROM_EVENTS_SQL = """
 select distinct opened.stream from events granted
   join events opened on opened.stream = granted.stream and opened.type in ('account.opened', 'account.opened-anew')
   where granted.type = 'account.granted' and granted.data::jsonb #>> '{grant,role}' <> 'applicant' and not exists(
@@ -96,14 +96,14 @@ async def fetch_staffing_status(pool: DbPool) -> tuple[bool, bool]:
     return row["operator"], row["officials"]
 
 
-async def list_unpublished_officials(work: UnitOfWork) -> list[Account]:
-    """Return the current and former officials whose roles or IIN were never published in an `OfficialNamed` event."""
-    streams = [row["stream"] for row in await work.store.pool.fetch(UNPUBLISHED_OFFICIALS_SQL)]
+async def list_officials_missing_from_events(work: UnitOfWork) -> list[Account]:
+    """Return the current and former officials whose roles or IIN no `OfficialNamed` event has yet told the other services."""
+    streams = [row["stream"] for row in await work.store.pool.fetch(OFFICIALS_MISSING_FROM_EVENTS_SQL)]
     await work.prefetch_events((), streams)
     return [await work.load_aggregate(Account, stream) for stream in streams]
 
 
-async def resolve_person_id(work: UnitOfWork, secret: bytes, number: str) -> UUID:
+async def find_or_generate_person_id(work: UnitOfWork, secret: bytes, number: str) -> UUID:
     """Return the person id for this IIN or BIN, or a new unused id if the person is unknown or erased."""
     account = await find_account_by_iin_or_bin(work, secret, number)
     return account.account if account and not account.erased else uuid4()
@@ -139,7 +139,7 @@ def _open_or_reopen_account(secret: bytes, number: str, person: UUID, existing: 
 async def get_or_open_account(work: UnitOfWork, secret: bytes, number: str, person: UUID | None = None) -> Account:
     """Return the account with this IIN or BIN, or open a new one with its own encryption key.
 
-    The caller must save the account. `person` is the id for a new account: pass the id that `resolve_person_id`
+    The caller must save the account. `person` is the id for a new account: pass the id that `find_or_generate_person_id`
     returned in this unit of work. The two calls agree, because a unit of work reads each stream only once. If another
     command opens the same account meanwhile, this command fails at commit.
 

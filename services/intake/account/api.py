@@ -16,7 +16,7 @@ from services.intake.access import (
     OperatorRequestWithoutDryRun,
 )
 from services.intake.account import accounts, certificate_login, commands, erasure, handlers, redeeming, sessions
-from services.intake.account.attempt_limiter import LoginAttempt, build_caller_attempt, limit_failed_attempts
+from services.intake.account.attempt_limiter import LoginAttempt, build_password_reentry_attempt, limit_failed_attempts
 from services.intake.account.login import get_authenticator, get_installation_secret, get_login_device
 from services.intake.account.password_codes import PASSWORD_CODE_LIFETIME
 from services.intake.account.schemas import (
@@ -49,7 +49,7 @@ LOGIN_CONCURRENCY_LIMIT = Depends(ConcurrencyLimit(16))
 
 Hashing a password takes tens of milliseconds of CPU time, so unlimited logins would crowd out all other requests.
 """
-ROLES_THAT_ASSIGN_PEOPLE = (
+ROLES_THAT_MAY_LIST_ROLE_HOLDERS = (
     Role.CHANCELLERY,
     Role.EXECUTOR,
     Role.HEAD,
@@ -287,7 +287,7 @@ async def set_my_contact_details(
 async def change_my_password(
     request: Request, by: AnyCallerCommandRequest, command: commands.ChangePassword
 ) -> CommandAcceptedResponse:
-    pool, attempt = get_service_node(request).store.pool, build_caller_attempt(by.actor_context.caller)
+    pool, attempt = get_service_node(request).store.pool, build_password_reentry_attempt(by.actor_context.caller)
     async with limit_failed_attempts(pool, get_installation_secret(request), attempt):
         return await by.execute(handlers.change_password, command)
 
@@ -387,7 +387,7 @@ async def list_role_holders(
     request: Request,
     role: Role,
     provider: str,
-    caller: Annotated[Caller, Depends(allow_roles(*ROLES_THAT_ASSIGN_PEOPLE))],
+    caller: Annotated[Caller, Depends(allow_roles(*ROLES_THAT_MAY_LIST_ROLE_HOLDERS))],
 ) -> list[AccountSelectOption]:
     return build_account_select_options(
         await accounts.list_role_holders(

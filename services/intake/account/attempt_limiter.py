@@ -37,30 +37,30 @@ from shared.kernel.store.security_log import LoginWay, SecurityEntryKind, write_
 from shared.refusal import Refused, TooManyRequests
 
 
-class FailureLimit(NamedTuple):
-    """At most `failures` failed attempts within `window`, among those that have the same `scope`."""
+class LoginFailureLimit(NamedTuple):
+    """A limit on failed logins: at most `failures` within `window`, counted together for attempts with the same `scope`."""
 
     scope: Literal["client", "target", "source"]
     failures: int
     window: timedelta
 
 
-FAILURE_LIMITS = (
-    FailureLimit("client", 10, timedelta(minutes=5)),
-    FailureLimit("client", 20, timedelta(hours=1)),  # so one address cannot use up the account's allowance
-    FailureLimit("target", 100, timedelta(hours=1)),
-    FailureLimit("source", 30, timedelta(minutes=5)),
-    FailureLimit("source", 150, timedelta(hours=1)),
+LOGIN_FAILURE_LIMITS = (
+    LoginFailureLimit("client", 10, timedelta(minutes=5)),
+    LoginFailureLimit("client", 20, timedelta(hours=1)),  # so one address cannot use up the account's allowance
+    LoginFailureLimit("target", 100, timedelta(hours=1)),
+    LoginFailureLimit("source", 30, timedelta(minutes=5)),
+    LoginFailureLimit("source", 150, timedelta(hours=1)),
 )
-SECOND_FACTOR_FAILURE_LIMITS = (*FAILURE_LIMITS, FailureLimit("target", 20, timedelta(days=1)))
+SECOND_FACTOR_FAILURE_LIMITS = (*LOGIN_FAILURE_LIMITS, LoginFailureLimit("target", 20, timedelta(days=1)))
 """The limits for a second factor add a daily limit, because six digits are easier to guess than a password.
 
 A stranger cannot use this limit to lock the holder out, because the correct password must be entered first.
 """
-MAX_STORED_FAILURES = 1_000_000
+MAX_STORED_LOGIN_FAILURES = 1_000_000
 KNOWN_IP_ADDRESS_LIFETIME = timedelta(days=90)
 MAX_KNOWN_IP_ADDRESSES_PER_ACCOUNT = 20
-WRONG_SECRET_REFUSALS = (
+WRONG_PASSWORD_OR_CODE_ERRORS = (
     LoginFailed,
     OldPasswordWrong,
     InvalidAccountActivationCode,
@@ -105,8 +105,8 @@ class LoginAttempt:
     known_device: str | None = None
 
 
-def build_caller_attempt(caller: Caller) -> LoginAttempt:
-    """Return the attempt of a logged-in user who enters their password again. Their session is a known device."""
+def build_password_reentry_attempt(caller: Caller) -> LoginAttempt:
+    """Describe a logged-in user's attempt to enter their password again, so that failures can be limited like failed logins."""
     return LoginAttempt(LoginWay.PASSWORD, str(caller.account), caller.account, f"session {caller.session}")
 
 
@@ -127,12 +127,12 @@ async def limit_failed_attempts(pool: DbPool, secret: bytes, attempt: LoginAttem
     colleagues who share one IP address do not add up.
     """
     keys = await _build_failure_count_keys(pool, secret, attempt)
-    limits = FAILURE_LIMITS if attempt.way in (LoginWay.PASSWORD, LoginWay.CODE) else SECOND_FACTOR_FAILURE_LIMITS
-    failure_id, reached_scope = await _store_attempt_within_limits(pool, keys, limits)
+    limits = LOGIN_FAILURE_LIMITS if attempt.way in (LoginWay.PASSWORD, LoginWay.CODE) else SECOND_FACTOR_FAILURE_LIMITS
+    failure_id, reached_scope = await _count_attempt_or_refuse_if_too_many(pool, keys, limits)
     try:
         yield
     except Refused as refusal:
-        if not _reveals_wrong_secret(refusal):
+        if not _reveals_wrong_password_or_code(refusal):
             await pool.execute(DELETE_FAILURE_SQL, failure_id)
             raise
         await write_security_entry(pool, SecurityEntryKind.LOGIN_FAILED, subject=attempt.account, way=attempt.way)
@@ -140,18 +140,18 @@ async def limit_failed_attempts(pool: DbPool, secret: bytes, attempt: LoginAttem
             await write_security_entry(
                 pool, SecurityEntryKind.LOCKED_OUT, subject=attempt.account, way=attempt.way, limit=reached_scope
             )
-        await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_FAILURES)
+        await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_LOGIN_FAILURES)
         raise
     await pool.execute(DELETE_CLIENT_FAILURES_SQL, keys.client)
 
 
-def _reveals_wrong_secret(refusal: Refused) -> bool:
+def _reveals_wrong_password_or_code(refusal: Refused) -> bool:
     """Return whether the error, or the error that caused it, tells the caller that a password or code was wrong.
 
     The cause matters when a clerk's valid one-time code comes with a wrong password. That request fails with a
     different error, but the caller still learns that the password was wrong.
     """
-    return any(isinstance(error, WRONG_SECRET_REFUSALS) for error in (refusal, refusal.__cause__))
+    return any(isinstance(error, WRONG_PASSWORD_OR_CODE_ERRORS) for error in (refusal, refusal.__cause__))
 
 
 async def record_failed_certificate_login(pool: DbPool, secret: bytes, account: UUID | None, refusal: Refused) -> None:
@@ -161,11 +161,13 @@ async def record_failed_certificate_login(pool: DbPool, secret: bytes, account: 
     """
     key = compute_keyed_digest(secret, "certificate-attempts", _compute_ip_address_digest(secret))
     with suppress(TooManyRequests):
-        failure_id, _ = await _store_attempt_within_limits(pool, _FailureCountKeys(key, key, key), FAILURE_LIMITS)
+        failure_id, _ = await _count_attempt_or_refuse_if_too_many(
+            pool, _FailureCountKeys(key, key, key), LOGIN_FAILURE_LIMITS
+        )
         await write_security_entry(
             pool, SecurityEntryKind.LOGIN_FAILED, subject=account, way=LoginWay.CERTIFICATE, reason=refusal.code()
         )
-        await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_FAILURES)
+        await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_LOGIN_FAILURES)
 
 
 async def record_failed_agency_login(pool: DbPool, secret: bytes, name: str, account: UUID | None) -> None:
@@ -176,8 +178,8 @@ async def record_failed_agency_login(pool: DbPool, secret: bytes, name: str, acc
     """
     source = compute_keyed_digest(secret, "client-attempts", _compute_ip_address_digest(secret))
     client, way = compute_keyed_digest(secret, source, name), LoginWay.CLIENT_SECRET
-    failure_id, reached_scope = await _store_attempt_within_limits(
-        pool, _FailureCountKeys(client, client, source), FAILURE_LIMITS
+    failure_id, reached_scope = await _count_attempt_or_refuse_if_too_many(
+        pool, _FailureCountKeys(client, client, source), LOGIN_FAILURE_LIMITS
     )
     agency = name if account else None  # an unknown name may be a secret in the wrong place
     await write_security_entry(pool, SecurityEntryKind.LOGIN_FAILED, subject=account, way=way, agency=agency)
@@ -185,17 +187,17 @@ async def record_failed_agency_login(pool: DbPool, secret: bytes, name: str, acc
         await write_security_entry(
             pool, SecurityEntryKind.LOCKED_OUT, subject=account, way=way, agency=agency, limit=reached_scope
         )
-    await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_FAILURES)
+    await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_LOGIN_FAILURES)
 
 
-async def remember_login_address(pool: DbPool, secret: bytes, account: UUID) -> None:
+async def remember_login_ip_address(pool: DbPool, secret: bytes, account: UUID) -> None:
     """Remember that the account's holder has logged in from the current request's IP address."""
     await pool.execute(
         REMEMBER_IP_ADDRESS_SQL, account, _compute_ip_address_digest(secret), MAX_KNOWN_IP_ADDRESSES_PER_ACCOUNT
     )
 
 
-async def forget_login_addresses(pool: DbPool, account: UUID) -> None:
+async def forget_login_ip_addresses(pool: DbPool, account: UUID) -> None:
     await pool.execute(DELETE_KNOWN_IP_ADDRESSES_SQL, account)
 
 
@@ -228,8 +230,8 @@ def _compute_ip_address_digest(secret: bytes) -> str:
     )
 
 
-async def _store_attempt_within_limits(
-    pool: DbPool, keys: _FailureCountKeys, limits: Sequence[FailureLimit]
+async def _count_attempt_or_refuse_if_too_many(
+    pool: DbPool, keys: _FailureCountKeys, limits: Sequence[LoginFailureLimit]
 ) -> tuple[int, str | None]:
     """Store a login attempt as a failure, or raise TooManyRequests if a limit has already been reached.
 
@@ -238,7 +240,7 @@ async def _store_attempt_within_limits(
     async with pool.acquire() as connection, connection.transaction():
         await connection.execute(LOCK_FAILURE_COUNTS_SQL, keys.target, keys.source)
         failures = await connection.fetch(RECENT_FAILURES_SQL, *keys, max(limit.window for limit in limits))
-        ages = {limit: _list_failure_ages(failures, limit) for limit in limits}
+        ages = {limit: _list_ages_of_failures_within_window(failures, limit) for limit in limits}
         waits = [
             limit.window - ages[limit][limit.failures - 1] for limit in limits if len(ages[limit]) >= limit.failures
         ]
@@ -248,5 +250,5 @@ async def _store_attempt_within_limits(
     return failure_id, next((limit.scope for limit in limits if len(ages[limit]) + 1 == limit.failures), None)
 
 
-def _list_failure_ages(failures: Sequence[Record], limit: FailureLimit) -> list[timedelta]:
+def _list_ages_of_failures_within_window(failures: Sequence[Record], limit: LoginFailureLimit) -> list[timedelta]:
     return [row["age"] for row in failures if row[limit.scope] and row["age"] < limit.window]

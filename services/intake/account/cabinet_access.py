@@ -23,8 +23,10 @@ select activated.stream from events activated
   ) order by activated.stream limit 200"""
 
 
-async def publish_cabinet_access(work: UnitOfWork, account: Account) -> None:
-    """Publish `CabinetAccessChanged` if the holder can log in to the cabinet and that access is new or has changed."""
+async def emit_cabinet_access_changed_event(work: UnitOfWork, account: Account) -> None:
+    """Emit the event `CabinetAccessChanged` if the account's holder has gained or changed access to their cabinet (personal
+    page).
+    """
     if not (account.is_in_use and APPLICANT_ROLE_GRANT in account.access_token_grants):
         return
     known = await load_account_online_access(work, account.account)
@@ -34,7 +36,7 @@ async def publish_cabinet_access(work: UnitOfWork, account: Account) -> None:
 
 
 async def backfill_cabinet_access_events(work: UnitOfWork, after_stream: str) -> str:
-    """Publish `CabinetAccessChanged` for one batch of the cabinets that were activated before that event type existed.
+    """Emit `CabinetAccessChanged` for one batch of the applicants' accounts that were activated before that event type existed.
 
     Return the last account stream of the batch, or an empty string if there was nothing left.
     """
@@ -44,5 +46,5 @@ async def backfill_cabinet_access_events(work: UnitOfWork, after_stream: str) ->
     holders = [await work.load_aggregate(Account, stream) for stream in streams]
     await work.prefetch_events(str(holder.account) for holder in holders)
     for holder in holders:
-        await publish_cabinet_access(work, holder)
+        await emit_cabinet_access_changed_event(work, holder)
     return streams[-1] if streams else ""

@@ -26,14 +26,14 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.web.commands import ActorContext
 
-ROLES_THAT_CONFIRM_REQUESTS = (Role.HEAD, Role.CHANCELLERY)
+ROLES_THAT_CONFIRM_CLERK_REQUESTS = (Role.HEAD, Role.CHANCELLERY)
 """The roles of the officials who confirm or decline a clerk's request."""
 ACCOUNTS_WITH_CLERK_REQUESTS_SQL = """select distinct stream from events
   where type = 'account.counter-asked' and data::jsonb ->> 'office' = any($1::text[])
     and (data::jsonb ->> 'until')::timestamptz >= $2"""
 
 
-def get_counter_office(case: Case) -> str:
+def get_office_that_registered_case(case: Case) -> str:
     """Return the office at whose counter the application was registered."""
     return case.registered.received_by or case.registered.provider
 
@@ -49,7 +49,7 @@ async def is_account_used_outside_office(work: UnitOfWork, account: Account, off
     await work.prefetch_events(map(str, account.related_application_ids))
     cases = [await load_case(work, application) for application in account.related_application_ids]
     vouching_offices = set(account.counter_scope.offices if account.counter_scope else ())
-    return bool(vouching_offices - {office, *map(get_counter_office, cases)}) or any(
+    return bool(vouching_offices - {office, *map(get_office_that_registered_case, cases)}) or any(
         office not in iter_offices_that_may_read_case(case) for case in cases
     )
 
@@ -80,7 +80,7 @@ async def correct_name_at_counter(work: UnitOfWork, acting: ActorContext, case: 
         return
     new_name = Personal(person=account.account, text=name)
     if await is_account_used_outside_office(work, account, office):
-        account.make_counter_request(_build_counter_request(work, acting, case)._replace(name=new_name))
+        account.make_counter_request(_build_request_to_change_account(work, acting, case)._replace(name=new_name))
     else:
         account.set_name(new_name, account.language)
     await save_account(work, account)
@@ -110,14 +110,14 @@ async def issue_password_code_at_counter(
     account = await accounts.load_account_by_id(
         work, representative.account if representative and representative.account else applicant
     )
-    request = _build_counter_request(work, acting, case)
+    request = _build_request_to_change_account(work, acting, case)
     if account.is_in_use and await is_account_used_outside_office(work, account, provider):
         account.make_counter_request(request)
         await save_account(work, account)
     else:
         account.issue_password_code(request.id, request.until, application, offices=(provider,))
         await save_account(work, account)
-        await _publish_password_code_given(work, case, acting.account, account)
+        await _emit_password_code_given_event(work, case, acting.account, account)
     return case.subject
 
 
@@ -132,7 +132,7 @@ async def confirm_request(
     request = account.confirm_counter_request(command.request, application, acting.account, work.now)
     await save_account(work, account)
     if request.name is None:
-        await _publish_password_code_given(work, case, request.clerk, account)
+        await _emit_password_code_given_event(work, case, request.clerk, account)
     return case.subject
 
 
@@ -146,13 +146,15 @@ async def decline_request(
     return case.subject
 
 
-async def list_open_requests(work: UnitOfWork, caller: Caller) -> list[tuple[Account, CounterRequest]]:
+async def list_open_requests_to_change_accounts(
+    work: UnitOfWork, caller: Caller
+) -> list[tuple[Account, CounterRequest]]:
     """Return the clerks' undecided requests to change accounts, at the providers where the caller may confirm them.
 
     The oldest request comes first.
     """
     offices = [
-        grant.provider for grant in caller.grants if grant.role in ROLES_THAT_CONFIRM_REQUESTS and grant.provider
+        grant.provider for grant in caller.grants if grant.role in ROLES_THAT_CONFIRM_CLERK_REQUESTS and grant.provider
     ]
     rows = await work.store.pool.fetch(ACCOUNTS_WITH_CLERK_REQUESTS_SQL, offices, work.now) if offices else []
     await work.prefetch_events((), [row["stream"] for row in rows])
@@ -161,7 +163,7 @@ async def list_open_requests(work: UnitOfWork, caller: Caller) -> list[tuple[Acc
     return sorted(found, key=lambda pair: pair[1].until)
 
 
-def _build_counter_request(work: UnitOfWork, acting: ActorContext, case: Case) -> CounterRequest:
+def _build_request_to_change_account(work: UnitOfWork, acting: ActorContext, case: Case) -> CounterRequest:
     until = work.now + PASSWORD_CODE_LIFETIME
     return CounterRequest(uuid4(), case.application, case.registered.provider, acting.account, until)
 
@@ -171,24 +173,24 @@ async def _load_case_and_account(
 ) -> tuple[Case, Account]:
     case = await load_case(work, application)
     provider, representative = case.registered.provider, get_representative(case)
-    if not any(acting.caller.has_role(role, provider=provider) for role in ROLES_THAT_CONFIRM_REQUESTS):
+    if not any(acting.caller.has_role(role, provider=provider) for role in ROLES_THAT_CONFIRM_CLERK_REQUESTS):
         raise CallerLacksRoleInGovernmentOffice(role=Role.HEAD)
-    acting.set_actor_role(work, *ROLES_THAT_CONFIRM_REQUESTS, provider=provider)
+    acting.set_actor_role(work, *ROLES_THAT_CONFIRM_CLERK_REQUESTS, provider=provider)
     holder = await accounts.load_account_by_id(work, case.person)
     if command.request not in holder.counter_requests and representative and representative.account:
         holder = await accounts.load_account_by_id(work, representative.account)
     return case, holder
 
 
-async def _publish_password_code_given(work: UnitOfWork, case: Case, clerk: UUID, account: Account) -> None:
-    """Tell the applicant, in the case, which clerk issued a code and who received it."""
-    names = await accounts.find_account_holder_name(work, clerk), get_holder_name_in_case(case, account)
+async def _emit_password_code_given_event(work: UnitOfWork, case: Case, clerk: UUID, account: Account) -> None:
+    """Emit an event in the case that tells the applicant which clerk issued a one-time password code, and who received it."""
+    names = await accounts.find_account_holder_name(work, clerk), get_account_holder_name_in_case(case, account)
     clerk_name, holder_name = (Personal(person=case.person, text=name or UNKNOWN_NAME_PLACEHOLDER) for name in names)
     event = PasswordCodeGiven(happened_at=work.now, clerk=clerk_name, holder=holder_name)
     work.record_integration_event(case.subject, event)
 
 
-def get_holder_name_in_case(case: Case, account: Account) -> str | None:
+def get_account_holder_name_in_case(case: Case, account: Account) -> str | None:
     """Return the name of the applicant or representative as this case states it.
 
     A clerk is not shown the name stored in the account, because that name may come from another provider's case.

@@ -25,8 +25,10 @@ from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import CommandRequest, begin_unit_of_work_for_reading, command_request_for_roles
 from shared.web.language import RequestLanguage
 
-ConfirmingCaller = Annotated[Caller, Depends(allow_roles(*counter.ROLES_THAT_CONFIRM_REQUESTS))]
-ConfirmingCommandRequest = Annotated[CommandRequest, command_request_for_roles(*counter.ROLES_THAT_CONFIRM_REQUESTS)]
+ConfirmingCaller = Annotated[Caller, Depends(allow_roles(*counter.ROLES_THAT_CONFIRM_CLERK_REQUESTS))]
+ConfirmingCommandRequest = Annotated[
+    CommandRequest, command_request_for_roles(*counter.ROLES_THAT_CONFIRM_CLERK_REQUESTS)
+]
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 
@@ -52,7 +54,7 @@ async def get_my_account_security(
                 official=notice.official.text if notice.official else None,
                 office=get_office_title(notice.office) if notice.office else None,
             )
-            for notice in await notices.list_notices(work, str(caller.account), scope)
+            for notice in await notices.list_account_change_notices(work, str(caller.account), scope)
         ],
     )
 
@@ -69,7 +71,7 @@ async def list_counter_requests(request: Request, caller: ConfirmingCaller) -> l
             clerk=await accounts.find_account_holder_name(work, asked.clerk),
             until=asked.until,
         )
-        for _, asked in await counter.list_open_requests(work, caller)
+        for _, asked in await counter.list_open_requests_to_change_accounts(work, caller)
         if asked.clerk != caller.account
     ]
 
@@ -97,7 +99,7 @@ async def decline_counter_request(
 async def list_counter_request_commands(work: UnitOfWork, case: Case, caller: Caller) -> list[CandidateCommand]:
     """Return the commands that confirm or decline the clerks' open requests to change an account in this case."""
     commands: list[CandidateCommand] = []
-    for account, asked in await counter.list_open_requests(work, caller):
+    for account, asked in await counter.list_open_requests_to_change_accounts(work, caller):
         if asked.application == case.application:
             clerk = await accounts.find_account_holder_name(work, asked.clerk)
             commands += _iter_confirm_and_decline_commands(case, account, asked, clerk)
@@ -107,7 +109,7 @@ async def list_counter_request_commands(work: UnitOfWork, case: Case, caller: Ca
 def _iter_confirm_and_decline_commands(
     case: Case, account: Account, asked: CounterRequest, clerk: str | None
 ) -> Iterator[CandidateCommand]:
-    holder = asked.name.text if asked.name else counter.get_holder_name_in_case(case, account)
+    holder = asked.name.text if asked.name else counter.get_account_holder_name_in_case(case, account)
     summary = {"holder": holder or UNKNOWN_NAME_PLACEHOLDER, "clerk": clerk or UNKNOWN_NAME_PLACEHOLDER}
     path_params, preset, item = {"application": case.application}, {"request": str(asked.id)}, str(asked.id)
     if asked.name:

@@ -243,7 +243,7 @@ class Account(Aggregate):
         self._apply_password_set(credential, identified_by, scope)
 
     def add_offices_to_password(self, offices: tuple[str, ...], application: UUID | None) -> None:
-        """Let the current password open the cases of more offices, because their clerk has also identified the holder.
+        """Let the account's password open the cases of more offices, because their clerk has also identified the holder.
 
         An email address that the holder entered with this password then applies to those offices' cases too.
         """
@@ -253,7 +253,7 @@ class Account(Aggregate):
             self.set_contact(email, self.contact_language or self.language, self.counter_scope)
 
     def cancel_credentials_from_counter(self) -> None:
-        """Cancel a one-time code from a clerk, and a password set with such a code, because the clerk may know them."""
+        """Cancel any one-time code from a clerk, and any password set with such a code, because the clerk may know them."""
         if self.credential and self.identified_by is IdentifiedBy.COUNTER:
             self._apply_counter_password_voided()
         if self.password_code and self.password_code.is_from_counter:
@@ -267,7 +267,7 @@ class Account(Aggregate):
             self._apply_password_code_cancelled()
 
     def make_counter_request(self, request: CounterRequest) -> None:
-        """Record a clerk's request. It replaces an earlier request of the same kind in the same case.
+        """Record a clerk's request to change this account. It replaces an earlier request of the same kind in the same case.
 
         Raise AccountErased or ClerkCannotIssueCodeToOfficial.
         """
@@ -277,8 +277,11 @@ class Account(Aggregate):
         self._apply_counter_request_made(*request)
 
     def confirm_counter_request(self, request: UUID, application: UUID, by: UUID, now: datetime) -> CounterRequest:
-        """Carry out a clerk's request and return it. Raise CounterRequestNotOpen or SecondOfficialMustConfirm."""
-        asked = self._get_open_request(request, application, now)
+        """Apply a clerk's request to change this account, and return the request.
+
+        Raise CounterRequestNotOpen or SecondOfficialMustConfirm.
+        """
+        asked = self._get_open_counter_request(request, application, now)
         if by == asked.clerk:
             raise SecondOfficialMustConfirm
         self._apply_counter_request_closed(request, confirmed=True)
@@ -289,9 +292,11 @@ class Account(Aggregate):
         return asked
 
     def decline_counter_request(self, request: UUID, application: UUID, now: datetime) -> None:
-        self._apply_counter_request_closed(self._get_open_request(request, application, now).id, confirmed=False)
+        self._apply_counter_request_closed(
+            self._get_open_counter_request(request, application, now).id, confirmed=False
+        )
 
-    def _get_open_request(self, request: UUID, application: UUID, now: datetime) -> CounterRequest:
+    def _get_open_counter_request(self, request: UUID, application: UUID, now: datetime) -> CounterRequest:
         for asked in self.list_open_requests(now):
             if (asked.id, asked.application) == (request, application):
                 return asked
@@ -457,13 +462,13 @@ class Account(Aggregate):
     def _apply_password_set(
         self, credential: UUID, identified_by: IdentifiedBy | None, counter_scope: CounterScope | None
     ) -> None:
-        if identified_by is None and self._is_old_password_from_counter():
+        if identified_by is None and self._was_password_set_with_clerk_code():
             identified_by = IdentifiedBy.COUNTER
         self.credential, self.identified_by, self.counter_scope = credential, identified_by, counter_scope
         self.password_code = None
         self.counter_requests = {key: asked for key, asked in self.counter_requests.items() if asked.name}
 
-    def _is_old_password_from_counter(self) -> bool:
+    def _was_password_set_with_clerk_code(self) -> bool:
         """Return whether the password that is being set was chosen with a clerk's code, judging by the preceding events.
 
         This is needed for `PasswordSet` events of earlier releases, which do not record it.

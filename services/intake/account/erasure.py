@@ -99,7 +99,7 @@ async def delete_personal_data(work: UnitOfWork, account: UUID) -> None:
     await documents.delete_documents(work.store.pool, account)
     await credentials.delete_account_password_hashes(work.store.pool, account)
     await sessions.delete_account_sessions(work.store.pool, account)
-    await attempt_limiter.forget_login_addresses(work.store.pool, account)
+    await attempt_limiter.forget_login_ip_addresses(work.store.pool, account)
     await draft_store.delete_account_drafts(work.store.pool, account)
 
 

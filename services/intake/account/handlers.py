@@ -69,7 +69,7 @@ async def open_account(
             await reject_weak_password(work, account, password, "/password")
         else:
             await store_password(work, account, password, IdentifiedBy.OPERATOR)
-    await publish_name_of_official(work, account)
+    await emit_official_named_event_if_changed(work, account)
     await save_account(work, account)
     return str(account.account)
 
@@ -98,7 +98,7 @@ async def grant_role(work: UnitOfWork, acting: ActorContext, account: UUID, gran
     aggregate = await accounts.load_account_by_id(work, account)
     await require_no_self_grant(work, acting.caller, aggregate, [grant])
     aggregate.grant_role(grant)
-    await publish_name_of_official(work, aggregate)
+    await emit_official_named_event_if_changed(work, aggregate)
     await save_account(work, aggregate)
     return str(account)
 
@@ -106,7 +106,7 @@ async def grant_role(work: UnitOfWork, acting: ActorContext, account: UUID, gran
 async def revoke_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: AccountRoleGrant) -> str:
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.revoke_role(grant)
-    await publish_name_of_official(work, aggregate)
+    await emit_official_named_event_if_changed(work, aggregate)
     await save_account(work, aggregate)
     return str(account)
 
@@ -186,7 +186,7 @@ async def create_first_operator(
         raise OldPasswordWrong().attach_to_field("/password")
     account.set_name(Personal(person=account.account, text=command.name), language)
     account.grant_role(AccountRoleGrant(role=Role.OPERATOR))
-    await publish_name_of_official(work, account)
+    await emit_official_named_event_if_changed(work, account)
     work.save_aggregate(FirstOperatorAppointment(account.account))
     await save_account(work, account)
     return str(account.account)
@@ -223,8 +223,10 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
     return str(aggregate.account)
 
 
-async def publish_name_of_official(work: UnitOfWork, account: Account, *, held_office: bool = False) -> None:
-    """Publish `OfficialNamed` if the official is new or their name or roles have changed.
+async def emit_official_named_event_if_changed(
+    work: UnitOfWork, account: Account, *, held_office: bool = False
+) -> None:
+    """Emit the event `OfficialNamed` if the official is new or their name or roles have changed.
 
     Other services need the name for documents, even after the official has left. They need the roles to notify
     officials of new work. Nothing is published for a person who was never an official.

@@ -13,25 +13,29 @@ from services.intake.account.domain import Account
 from shared.identity.digests import compute_keyed_digest
 
 MAX_ACCOUNTS_PER_DEVICE = 6
-DEVICE_ENTRY_PATTERN = re.compile("[0-9a-f]{48}")
-NONCE_CHARACTERS = 16
+DEVICE_TOKEN_ENTRY_PATTERN = re.compile("[0-9a-f]{48}")
+DEVICE_NONCE_LENGTH = 16
 
 
-def find_device_entry(secret: bytes, account: Account | None, token: str | None) -> str | None:
-    """Return the device token's entry for this account, or None if the token has no valid entry for it."""
-    for entry in DEVICE_ENTRY_PATTERN.findall(token or ""):
-        if account and hmac.compare_digest(entry, _sign_device_entry(secret, account, entry[:NONCE_CHARACTERS])):
+def find_account_entry_in_device_token(secret: bytes, account: Account | None, token: str | None) -> str | None:
+    """Return this account's entry in the token that marks a device as used for earlier logins, or None if it has no valid one."""
+    for entry in DEVICE_TOKEN_ENTRY_PATTERN.findall(token or ""):
+        if account and hmac.compare_digest(
+            entry, _sign_device_token_entry(secret, account, entry[:DEVICE_NONCE_LENGTH])
+        ):
             return str(entry)
     return None
 
 
 def add_account_to_device_token(secret: bytes, account: Account, token: str | None) -> str:
     """Return the device token with this account's entry first. If there are too many entries, drop the least recently used."""
-    entry = find_device_entry(secret, account, token) or _sign_device_entry(
-        secret, account, secrets.token_hex(NONCE_CHARACTERS // 2)
+    entry = find_account_entry_in_device_token(secret, account, token) or _sign_device_token_entry(
+        secret, account, secrets.token_hex(DEVICE_NONCE_LENGTH // 2)
     )
-    return ".".join([*dict.fromkeys([entry, *DEVICE_ENTRY_PATTERN.findall(token or "")])][:MAX_ACCOUNTS_PER_DEVICE])
+    return ".".join(
+        [*dict.fromkeys([entry, *DEVICE_TOKEN_ENTRY_PATTERN.findall(token or "")])][:MAX_ACCOUNTS_PER_DEVICE]
+    )
 
 
-def _sign_device_entry(secret: bytes, account: Account, nonce: str) -> str:
+def _sign_device_token_entry(secret: bytes, account: Account, nonce: str) -> str:
     return nonce + compute_keyed_digest(secret, "device", str(account.account), str(account.credential), nonce)[:32]

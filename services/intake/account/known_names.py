@@ -17,7 +17,7 @@ from shared.identity.number import is_bin
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import raise_combined_request_errors
 
-_DISCARDED_LIST_OUTCOMES = ("withdrawn", "refused")
+_CASE_OUTCOMES_THAT_DISCARD_LIST = ("withdrawn", "refused")
 """The names on a list of recipients are ignored if its case ended this way, because wrong names may have been the reason."""
 NAME_CONFIRMATION_FIELD_SCHEMA = {"type": "boolean", "required": [], "shown_after": NameDiffersInForm.code()}
 """The form schema of the checkbox `same_person`, which confirms that a differing name belongs to the same person.
@@ -26,7 +26,7 @@ A page hides the checkbox and sends false until the request fails with NameDiffe
 """
 
 
-class NameComparison:
+class SubmittedNameChecker:
     """Compares submitted names with the names already stored for the same IINs, in accounts and in lists of recipients.
 
     The work is split into steps that each fit into one unit of work. `differing` holds the result: the IINs that have a
@@ -55,10 +55,10 @@ class NameComparison:
                 if can_be_same_person(name, account.name.text):
                     continue
                 self.differing.add(number)
-            if batch := await self._find_latest_list_batch(work, account):
+            if batch := await self._find_latest_recipient_list_batch(work, account):
                 self.names_by_list_batch[batch][number] = name
 
-    async def compare_with_list_batch(self, work: UnitOfWork, batch: str) -> None:
+    async def compare_with_recipient_list_batch(self, work: UnitOfWork, batch: str) -> None:
         names_by_iin = self.names_by_list_batch[batch]
         rows = (row for row in await work.load_events(batch) if row.type == PeopleListed.name())
         for listed in (person for row in rows for person in work.parse_event(PeopleListed, row).people):
@@ -66,11 +66,11 @@ class NameComparison:
                 agrees = can_be_same_person(names_by_iin[number], listed.name.text or "")
                 (self.differing.discard if agrees else self.differing.add)(number)
 
-    async def _find_latest_list_batch(self, work: UnitOfWork, account: Account) -> str | None:
+    async def _find_latest_recipient_list_batch(self, work: UnitOfWork, account: Account) -> str | None:
         for application, part in reversed(account.list_part_by_application.items()):
             if application not in self._is_list_discarded:
                 ended = (await load_case(work, application)).progress.ended
-                self._is_list_discarded[application] = bool(ended and ended.outcome in _DISCARDED_LIST_OUTCOMES)
+                self._is_list_discarded[application] = bool(ended and ended.outcome in _CASE_OUTCOMES_THAT_DISCARD_LIST)
             if not self._is_list_discarded[application]:
                 return part_of(application, part)
         return None
@@ -78,10 +78,10 @@ class NameComparison:
 
 async def require_names_match_records(work: UnitOfWork, secret: bytes, people: Sequence[tuple[str, str, str]]) -> None:
     """Raise NameDiffersInForm for each person, given as (JSON pointer, IIN, name), who is known under another name."""
-    comparison = NameComparison(secret)
+    comparison = SubmittedNameChecker(secret)
     await comparison.compare_with_accounts(work, {number: name for _, number, name in people if not is_bin(number)})
     for batch in comparison.names_by_list_batch:
-        await comparison.compare_with_list_batch(work, batch)
+        await comparison.compare_with_recipient_list_batch(work, batch)
     raise_combined_request_errors(
         NameDiffersInForm().attach_to_field(pointer) for pointer, number, _ in people if number in comparison.differing
     )

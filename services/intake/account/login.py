@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from fastapi import Request
 
 from services.intake.account import accounts, credentials, known_devices, sessions
-from services.intake.account.attempt_limiter import LoginAttempt, limit_failed_attempts, remember_login_address
+from services.intake.account.attempt_limiter import LoginAttempt, limit_failed_attempts, remember_login_ip_address
 from services.intake.account.commands import LogIn, RefreshAccessToken
 from services.intake.account.devices import LoginDevice, parse_user_agent
 from services.intake.account.domain import Account
@@ -48,7 +48,7 @@ class Authenticator:
         """
         work = await node.begin_unit_of_work()
         account = await accounts.find_account_by_iin_or_bin(work, self.secret, command.number)
-        known_device = known_devices.find_device_entry(self.secret, account, command.device)
+        known_device = known_devices.find_account_entry_in_device_token(self.secret, account, command.device)
         holder = compute_iin_or_bin_digest(self.secret, command.number)
         attempt = LoginAttempt(LoginWay.PASSWORD, holder, account.account if account else None, known_device)
         async with limit_failed_attempts(work.store.pool, self.secret, attempt):
@@ -62,11 +62,11 @@ class Authenticator:
             factor = await load_second_factor(work, account.account)
             if not factor.is_enrolled:
                 raise SecondFactorNotSetUp().attach_ticket(
-                    tickets.issue_ticket(self.secret, TicketPurpose.ENROL, account, factor)
+                    tickets.issue_login_ticket(self.secret, TicketPurpose.ENROL, account, factor)
                 )
             if not command.code:
                 raise SecondFactorNeeded().attach_ticket(
-                    tickets.issue_ticket(self.secret, TicketPurpose.ENTER_CODE, account, factor)
+                    tickets.issue_login_ticket(self.secret, TicketPurpose.ENTER_CODE, account, factor)
                 )
             way = await self.verify_second_factor(node, account, command.code, known_device)
         return await self.start_session(work, account, device, way, command.device)
@@ -79,7 +79,8 @@ class Authenticator:
         attempt = LoginAttempt(way, account.holder, account.account, known_device)
         async with limit_failed_attempts(node.store.pool, self.secret, attempt):
             await node.execute_command(
-                partial(use_second_factor_code, account=account.account, code=code), build_holder_actor(account)
+                partial(use_second_factor_code, account=account.account, code=code),
+                build_event_author_for_account_holder(account),
             )
         return way
 
@@ -89,7 +90,7 @@ class Authenticator:
         """Start a session for a user who is already authenticated as the account's holder, and record the login."""
         pool = work.store.pool
         session = await sessions.create_session(pool, account, device, way)
-        await remember_login_address(pool, self.secret, account.account)
+        await remember_login_ip_address(pool, self.secret, account.account)
         await write_security_entry(
             pool, SecurityEntryKind.LOGIN, actor=account.account, subject=account.account, way=way, session=session
         )
@@ -107,11 +108,11 @@ class Authenticator:
         pool = work.store.pool
         session, renewal_count = sessions.parse_refresh_token(self.key, command.renewal)
         account = await accounts.load_account_by_current_or_former_id(
-            work, await sessions.fetch_account_id(pool, session)
+            work, await sessions.fetch_account_id_of_session(pool, session)
         )
         if (
             account.official_roles
-            and await sessions.is_opened_by_password_alone(pool, session)
+            and await sessions.is_session_opened_by_password_alone(pool, session)
             and await is_second_factor_needed(work, account)
         ):
             await sessions.revoke_sessions(pool, account.account, None, LoginWay.PASSWORD)
@@ -143,7 +144,7 @@ async def is_second_factor_needed(work: UnitOfWork, account: Account) -> bool:
     )
 
 
-def build_holder_actor(account: Account) -> EventActor:
+def build_event_author_for_account_holder(account: Account) -> EventActor:
     """Return the account's holder as the author of events, for requests that have no access token yet."""
     return EventActor(account.account, next(iter(account.official_roles), Role.APPLICANT))
 

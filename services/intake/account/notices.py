@@ -8,7 +8,7 @@ cannot redirect the warning.
 from collections.abc import Iterator, Sequence
 
 from services.intake.account import accounts
-from services.intake.account.cabinet_access import EVENTS_THAT_CHANGE_CABINET_ACCESS, publish_cabinet_access
+from services.intake.account.cabinet_access import EVENTS_THAT_CHANGE_CABINET_ACCESS, emit_cabinet_access_changed_event
 from services.intake.account.domain import Account
 from services.intake.account.password_codes import IdentifiedBy
 from shared.case.contacts import list_trusted_contact_details
@@ -19,25 +19,25 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 
-MAX_LISTED_NOTICES = 50
+MAX_LISTED_ACCOUNT_NOTICES = 50
 
 
 async def save_account(work: UnitOfWork, account: Account, office: str | None = None) -> None:
-    """Save the account and publish a notice of each change that its holder must know about.
+    """Save the account, and emit an event for each change that its holder must be notified of.
 
     `office` is the office that is responsible for the changes. The default is the office of the acting official.
     """
-    if kinds := list(_iter_change_kinds(account)):
-        await publish_account_change_notices(work, account, kinds, office)
+    if kinds := list(_iter_kinds_of_unsaved_account_changes(account)):
+        await emit_account_changed_events(work, account, kinds, office)
     if any(isinstance(event, EVENTS_THAT_CHANGE_CABINET_ACCESS) for event in account.pending_events):
-        await publish_cabinet_access(work, account)
+        await emit_cabinet_access_changed_event(work, account)
     work.save_aggregate(account)
 
 
-async def publish_account_change_notices(
+async def emit_account_changed_events(
     work: UnitOfWork, account: Account, kinds: Sequence[AccountChangeKind], office: str | None = None
 ) -> None:
-    """Publish one `AccountChanged` event for each kind of change, to notify the account's holder."""
+    """Emit one `AccountChanged` event for each kind of change, to notify the account's holder."""
     addresses = await _find_known_email_addresses(work, account, await work.load_events(str(account.account)))
     actor = None if work.actor.account == account.account else work.actor.account
     official = await accounts.find_account_holder_name(work, actor)
@@ -54,7 +54,9 @@ async def publish_account_change_notices(
         work.record_integration_event(str(account.account), notice)
 
 
-async def list_notices(work: UnitOfWork, account: str, scope: CounterScope | None) -> list[AccountChanged]:
+async def list_account_change_notices(
+    work: UnitOfWork, account: str, scope: CounterScope | None
+) -> list[AccountChanged]:
     """Return the latest notices about changes to an account, newest first.
 
     `scope` is set if the login's password was chosen with a clerk's code. Such a login sees only the notices about its
@@ -63,10 +65,10 @@ async def list_notices(work: UnitOfWork, account: str, scope: CounterScope | Non
     rows = [row for row in await work.load_events(account) if row.type == AccountChanged.name()]
     notices = (work.parse_event(AccountChanged, row) for row in sorted(rows, key=lambda row: -row.version))
     visible = [n for n in notices if scope is None or n.password == scope.key or n.office in scope.offices]
-    return visible[:MAX_LISTED_NOTICES]
+    return visible[:MAX_LISTED_ACCOUNT_NOTICES]
 
 
-def _iter_change_kinds(account: Account) -> Iterator[AccountChangeKind]:
+def _iter_kinds_of_unsaved_account_changes(account: Account) -> Iterator[AccountChangeKind]:
     is_new = any(isinstance(event, Account.AccountOpened) for event in account.pending_events)
     for event in account.pending_events:
         match event:

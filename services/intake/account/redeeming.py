@@ -9,7 +9,7 @@ from uuid import uuid4
 
 from services.intake.account import accounts
 from services.intake.account.commands import ActivateApplicantAccount, SetPasswordWithOneTimeCode
-from services.intake.account.counter import get_counter_office
+from services.intake.account.counter import get_office_that_registered_case
 from services.intake.account.domain import Account
 from services.intake.account.handlers import is_password_correct, store_password
 from services.intake.account.notices import save_account
@@ -33,12 +33,12 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def set_password_with_code(work: UnitOfWork, secret: bytes, command: SetPasswordWithOneTimeCode) -> str:
-    """Redeem a code that the operator or a clerk issued. Raise PasswordCodeNotAccepted or CodeNotConfirmed."""
+    """Set a password with a one-time code from the operator or a clerk. Raise PasswordCodeNotAccepted or CodeNotConfirmed."""
     account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
-    code = _find_issued_code(work, secret, account, command.code) if account else None
+    code = _find_password_code_matching_text(work, secret, account, command.code) if account else None
     if account is None or code is None:
         raise PasswordCodeNotAccepted
-    return await _redeem_issued_code(work, account, code, command.password)
+    return await _redeem_issued_password_code(work, account, code, command.password)
 
 
 async def activate_applicant_account(work: UnitOfWork, secret: bytes, command: ActivateApplicantAccount) -> str:
@@ -58,16 +58,18 @@ async def activate_applicant_account(work: UnitOfWork, secret: bytes, command: A
     application = await find_application_by_number(work, command.application)
     if account is None or application not in (*account.applications, *account.represented_applications):
         raise InvalidAccountActivationCode
-    if code := _find_issued_code(work, secret, account, command.code):
-        return await _redeem_issued_code(work, account, code, command.password)
+    if code := _find_password_code_matching_text(work, secret, account, command.code):
+        return await _redeem_issued_password_code(work, account, code, command.password)
     if application is None or application not in account.applications:
         raise InvalidAccountActivationCode
     if not is_same_one_time_code(command.code, derive_one_time_code(secret, application)):
         raise InvalidAccountActivationCode
-    return await _redeem_registration_code(work, account, await load_case(work, application), command.password)
+    return await _redeem_code_from_registration_receipt(
+        work, account, await load_case(work, application), command.password
+    )
 
 
-def is_registration_code_usable(account: Account, case: Case) -> bool:
+def is_code_on_registration_receipt_usable(account: Account, case: Case) -> bool:
     """Return whether the one-time code that was printed on this case's receipt at registration can still be used.
 
     The code either activates the cabinet, or lets the applicant's password open the cases of this case's office too.
@@ -82,7 +84,7 @@ def is_registration_code_usable(account: Account, case: Case) -> bool:
     return not (account.claimed and is_case_within_login_scope(case, account.counter_scope))
 
 
-def list_issued_codes(work: UnitOfWork, account: Account) -> list[OneTimePasswordSetupCode]:
+def list_issued_password_codes(work: UnitOfWork, account: Account) -> list[OneTimePasswordSetupCode]:
     """Return the account's valid one-time password code, and the codes that wait for a second official's confirmation."""
     code = account.password_code
     return [
@@ -95,17 +97,19 @@ def list_issued_codes(work: UnitOfWork, account: Account) -> list[OneTimePasswor
     ]
 
 
-def _find_issued_code(work: UnitOfWork, secret: bytes, account: Account, text: str) -> OneTimePasswordSetupCode | None:
-    codes = list_issued_codes(work, account)
+def _find_password_code_matching_text(
+    work: UnitOfWork, secret: bytes, account: Account, text: str
+) -> OneTimePasswordSetupCode | None:
+    codes = list_issued_password_codes(work, account)
     return next((code for code in codes if is_same_one_time_code(text, derive_one_time_code(secret, code.id))), None)
 
 
-async def _redeem_registration_code(work: UnitOfWork, account: Account, case: Case, password: str) -> str:
+async def _redeem_code_from_registration_receipt(work: UnitOfWork, account: Account, case: Case, password: str) -> str:
     if is_filed_by_representative(case) or is_annulment_pending_or_done(case):
         raise InvalidAccountActivationCode
-    office = get_counter_office(case)
+    office = get_office_that_registered_case(case)
     if account.claimed:
-        if not is_registration_code_usable(account, case):
+        if not is_code_on_registration_receipt_usable(account, case):
             raise AccountAlreadyActivated
         if not await is_password_correct(work, account, password):
             raise AccountAlreadyActivated from LoginFailed()  # the cause makes it count as a wrong guess
@@ -113,14 +117,16 @@ async def _redeem_registration_code(work: UnitOfWork, account: Account, case: Ca
     else:
         account.activate_applicant_account(case.application)
         if account.credential is None and not account.official_roles:
-            await _store_counter_password(work, account, password, (office,))
+            await _store_password_set_with_clerk_code(work, account, password, (office,))
         elif not await is_password_correct(work, account, password):
             raise InvalidAccountActivationCode
     await save_account(work, account, office)
     return str(account.account)
 
 
-async def _redeem_issued_code(work: UnitOfWork, account: Account, code: OneTimePasswordSetupCode, password: str) -> str:
+async def _redeem_issued_password_code(
+    work: UnitOfWork, account: Account, code: OneTimePasswordSetupCode, password: str
+) -> str:
     """Set a password with a one-time code, which ends all sessions. Activate the cabinet if the holder has a case.
 
     If a clerk's code comes with the account's current password, the password stays and only gains the code's offices.
@@ -138,7 +144,7 @@ async def _redeem_issued_code(work: UnitOfWork, account: Account, code: OneTimeP
     else:
         reject_guessable_password(password)
         if code.is_from_counter:
-            await _store_counter_password(work, account, password, offices)
+            await _store_password_set_with_clerk_code(work, account, password, offices)
         else:
             await store_password(work, account, password, IdentifiedBy.OPERATOR)
     if (cases := (*account.applications, *account.represented_applications)) and not account.claimed:
@@ -149,5 +155,7 @@ async def _redeem_issued_code(work: UnitOfWork, account: Account, code: OneTimeP
     return str(account.account)
 
 
-async def _store_counter_password(work: UnitOfWork, account: Account, password: str, offices: tuple[str, ...]) -> None:
+async def _store_password_set_with_clerk_code(
+    work: UnitOfWork, account: Account, password: str, offices: tuple[str, ...]
+) -> None:
     await store_password(work, account, password, IdentifiedBy.COUNTER, CounterScope(offices=offices, key=uuid4()))

@@ -4,7 +4,7 @@ from shared.refusal import Forbidden, NotFound, Refused, Unauthenticated
 
 
 class LoginFailed(Unauthenticated):
-    """The IIN or BIN and the password do not match. The response does not reveal which is wrong."""
+    """The login is refused, because the IIN or BIN and the password do not match. The response does not reveal which is wrong."""
 
 
 class LoginChallengeNoLongerValid(Unauthenticated, code="challenge-over"):
@@ -16,7 +16,7 @@ class LoginSessionNoLongerValid(Unauthenticated, code="session-over"):
 
 
 class OldPasswordWrong(Refused):
-    """The current password is wrong. It is required to change the password."""
+    """The password cannot be changed, because the current password in the request is wrong."""
 
     status = 422
     field = "/old"
@@ -55,7 +55,7 @@ class AccountAlreadyExists(Refused, code="account-there"):
 
 
 class InvalidAccountActivationCode(Refused, code="code-not-accepted"):
-    """The application number, IIN or BIN, and one-time code do not match.
+    """The account cannot be activated, because the application number, the IIN or BIN and the one-time code do not match.
 
     The response does not reveal which is wrong.
     """
@@ -64,7 +64,10 @@ class InvalidAccountActivationCode(Refused, code="code-not-accepted"):
 
 
 class PasswordCodeNotAccepted(Refused):
-    """The IIN or BIN and the code do not match, or the code is used or expired. The response does not reveal which."""
+    """The password cannot be set, because the one-time code is wrong for this IIN or BIN, used or expired.
+
+    The response does not reveal which.
+    """
 
     status = 422
 
@@ -74,7 +77,7 @@ class CodeNotConfirmed(Refused):
 
 
 class CounterRequestNotOpen(Refused):
-    """The clerk's request to change an account is not open: it is unknown in this case, decided, replaced or expired."""
+    """A clerk's request to change an account cannot be confirmed or declined: it is unknown, decided, replaced or expired."""
 
 
 class SecondOfficialMustConfirm(Forbidden):
@@ -88,7 +91,7 @@ class FirstOperatorAlreadyExists(Refused, code="operator-there"):
 
 
 class InstallationCodeNotAccepted(Refused):
-    """The setup code differs from the one that was printed when this installation was started."""
+    """The first operator cannot be created, because the setup code differs from the one printed when the installation started."""
 
     status = 422
     field = "/code"
@@ -126,7 +129,7 @@ class ApplicantAlreadyHasCase(Refused, code="no-newcomer"):
 
 
 class AccountInUse(Refused):
-    """The account is already in use: its holder has a password or has logged in by certificate."""
+    """A code for new applicants cannot be issued, because the account's holder has a password or has logged in by certificate."""
 
     status = 422
     field = "/number"
@@ -190,7 +193,7 @@ class AssigneeLacksExecutorRole(Refused, code="not-an-executor"):
 
 
 class NameDiffersInForm(Refused, code="name-not-confirmed"):
-    """The name in the form has no word in common with the name already stored for the same IIN."""
+    """The form cannot be accepted, because a name in it has no word in common with the name already stored for that IIN."""
 
     status = 422
     field = "/applicant/name"

@@ -21,28 +21,28 @@ SELECT_PENDING_REVOCATIONS_SQL = (
 DELETE_PENDING_REVOCATIONS_SQL = "delete from pending_revocations where id = any($1::bigint[])"
 
 
-async def relay_revocations_forever(node: ServiceNode) -> None:
+async def relay_token_revocations_forever(node: ServiceNode) -> None:
     while True:
         await asyncio.sleep(RELAY_INTERVAL_SECONDS)
-        await relay_pending_revocations(node)
+        await relay_pending_token_revocations(node)
 
 
-async def relay_pending_revocations(node: ServiceNode) -> None:
-    """Publish all revocations in the outbox, and then delete them from it."""
+async def relay_pending_token_revocations(node: ServiceNode) -> None:
+    """Send all revocations of access tokens from the outbox to the services, and then delete them from the outbox."""
     while rows := await node.store.pool.fetch(SELECT_PENDING_REVOCATIONS_SQL, RELAY_BATCH_SIZE):
         # Not `begin_unit_of_work`: tokens must be revoked even while an incomplete restore blocks all commands.
         work = UnitOfWork(node.store, node.service, node.vault, await node.clock.now())
         revocations = [
             Revocation(account=row["account"], ended_session=row["ended_session"])
             if row["ended_session"]
-            else await _build_account_revocation(work, row["account"], row["lost_grant"])
+            else await _build_access_token_revocation(work, row["account"], row["lost_grant"])
             for row in rows
         ]
         await node.vault.revocations.publish(revocations)
         await node.store.pool.execute(DELETE_PENDING_REVOCATIONS_SQL, [row["id"] for row in rows])
 
 
-async def _build_account_revocation(work: UnitOfWork, account_id: UUID, lost_grant: str | None) -> Revocation:
+async def _build_access_token_revocation(work: UnitOfWork, account_id: UUID, lost_grant: str | None) -> Revocation:
     """Build the revocation that limits the account's existing access tokens after a password change or the loss of a role.
 
     The revocation lists the sessions that stay valid, instead of those that ended. So it also ends a session whose

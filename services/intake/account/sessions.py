@@ -29,7 +29,7 @@ from shared.texts.languages import Language
 APPLICANT_SESSION_TIMEOUTS = timedelta(days=30), timedelta(days=7)
 OFFICIAL_SESSION_TIMEOUTS = timedelta(hours=12), timedelta(hours=12)
 """The maximum lifetime and the maximum idle time of an official's login session."""
-FRESH_LOGIN_PERIOD = timedelta(minutes=15)
+MAX_LOGIN_AGE_TO_SKIP_OLD_PASSWORD = timedelta(minutes=15)
 """How long after a login by certificate the user can replace a password without knowing it."""
 MAX_SESSIONS_PER_ACCOUNT = 50
 """The most login sessions that one account can have.
@@ -98,25 +98,26 @@ def parse_refresh_token(key: Ed25519PrivateKey, text: str) -> tuple[UUID, int]:
     raise LoginSessionNoLongerValid
 
 
-async def fetch_account_id(pool: DbPool, session: UUID | None) -> UUID:
+async def fetch_account_id_of_session(pool: DbPool, session: UUID | None) -> UUID:
     """Return the id of the session's account. Raise LoginSessionNoLongerValid if the session does not exist."""
     if account := await pool.fetchval(SELECT_SESSION_ACCOUNT_SQL, session):
         return UUID(str(account))
     raise LoginSessionNoLongerValid
 
 
-async def is_opened_by_password_alone(pool: DbPool, session: UUID) -> bool:
+async def is_session_opened_by_password_alone(pool: DbPool, session: UUID) -> bool:
     return bool(await pool.fetchval(SELECT_LOGIN_METHOD_SQL, session) == LoginWay.PASSWORD)
 
 
 async def can_skip_old_password(pool: DbPool, session: UUID | None) -> bool:
     """Return whether the session may set a new password without entering the old one.
 
-    It may if it was opened by certificate within `FRESH_LOGIN_PERIOD` and has not set a password since. An older
+    It may if it was opened by certificate within `MAX_LOGIN_AGE_TO_SKIP_OLD_PASSWORD` and has not set a password since. An older
     session may not, because its owner may have left it open on a computer that somebody else is now using.
     """
     return bool(
-        await pool.fetchval(SELECT_LOGIN_METHOD_IF_RECENT_SQL, session, FRESH_LOGIN_PERIOD) == LoginWay.CERTIFICATE
+        await pool.fetchval(SELECT_LOGIN_METHOD_IF_RECENT_SQL, session, MAX_LOGIN_AGE_TO_SKIP_OLD_PASSWORD)
+        == LoginWay.CERTIFICATE
     )
 
 

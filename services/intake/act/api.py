@@ -58,7 +58,7 @@ async def validate_act_archive(
     published edition. Nothing is stored.
     """
     act = await parse_act_archive(await file.read())
-    editions = await handlers.prepare_editions(await get_service_node(request).begin_unit_of_work(), act)
+    editions = await handlers.prepare_editions_for_publishing(await get_service_node(request).begin_unit_of_work(), act)
     previews = [
         await asyncio.to_thread(build_edition_preview, new.edition, previous[-1] if previous else None, language)
         for new, previous in editions

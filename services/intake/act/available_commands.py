@@ -50,7 +50,7 @@ def list_available_commands(
     yield _build_copy_act_for_region_command(edition, sibling_editions, language)
 
 
-def build_copy_example_command(code: str, language: Language) -> CandidateCommand | None:
+def build_copy_example_procedure_command(code: str, language: Language) -> CandidateCommand | None:
     """Return the command that copies an unpublished example procedure for a region, or None if `code` is not an example."""
     examples = {published.edition.code: published.edition for published in list_example_editions()}
     if (edition := examples.pop(code, None)) is None:
@@ -87,7 +87,7 @@ def _build_copy_act_for_region_command(
 ) -> CandidateCommand:
     act, _, procedure = edition.code.partition("/")
     others = {other.procedure.code: getattr(get_display_names(other).short, language) for other in sibling_editions}
-    schemas = _optional_field_schemas(edition.act, bool(others), language)
+    schemas = _build_optional_fields_for_copy_form(edition.act, bool(others), language)
     return CandidateCommand(
         "take-over-act",
         api.publish_regional_copy_of_act,
@@ -102,7 +102,7 @@ def _build_copy_act_for_region_command(
     )
 
 
-def _optional_field_schemas(act: LegalAct, has_others: bool, language: Language) -> dict[str, Any]:
+def _build_optional_fields_for_copy_form(act: LegalAct, has_others: bool, language: Language) -> dict[str, Any]:
     """Return the JSON Schemas of the optional fields that the form for copying this legal act to another region needs.
 
     These are the fields of the `CopyLegalActForRegion` request that apply only to some acts.

@@ -73,10 +73,13 @@ def check_call_codes_in_file(edition: RegulationEdition, earlier: Sequence[Regul
     for call in calls:
         last = known.get(call.code)
         is_new = last and call.opens >= last.closes and local_time_to_instant(last.closes, zone) <= now
-        if is_new and _has_budget_or_ranking(edition, call, last):
+        if is_new and _does_call_have_budget_or_ranking(edition, call, last):
             raise CallCodeAlreadyUsed(call=call.code)
         for replaced in (other for other in dropped if _do_application_periods_overlap(call, other)):
-            if _has_budget_or_ranking(edition, call, replaced) and local_time_to_instant(replaced.opens, zone) <= now:
+            if (
+                _does_call_have_budget_or_ranking(edition, call, replaced)
+                and local_time_to_instant(replaced.opens, zone) <= now
+            ):
                 raise OpenedCallKeepsItsCode(call=replaced.code)
 
 
@@ -89,7 +92,7 @@ def check_announced_call_code(
     opened is rescheduled under a new code.
     """
     known = _index_calls_by_code(editions)
-    if call.code == instead or not _has_budget_or_ranking(editions[-1], call, known.get(call.code)):
+    if call.code == instead or not _does_call_have_budget_or_ranking(editions[-1], call, known.get(call.code)):
         return
     if call.code in known:
         raise CallCodeAlreadyUsed(call=call.code).attach_to_field("/code")
@@ -102,7 +105,7 @@ def _index_calls_by_code(editions: Sequence[RegulationEdition]) -> dict[str, Cal
     return {call.code: call for edition in editions for call in list_calls_for_applications(edition)}
 
 
-def _has_budget_or_ranking(edition: RegulationEdition, call: Call, earlier: Call | None) -> bool:
+def _does_call_have_budget_or_ranking(edition: RegulationEdition, call: Call, earlier: Call | None) -> bool:
     return bool(edition.procedure.scores or call.tenge or (earlier and earlier.tenge))
 
 

@@ -34,7 +34,7 @@ from services.intake.act.refusals import (
 )
 from services.intake.act.regional_copy import write_regional_copy_of_act
 from services.intake.act.remark import LegalActFileProblem
-from services.intake.act.values.files import write_values_of_copy
+from services.intake.act.values.files import write_regional_values_into_copied_act
 from services.intake.edition.editions import (
     load_edition_in_force,
     load_regulation_editions,
@@ -93,7 +93,7 @@ async def adapt_act_for_region(
     with TemporaryDirectory(prefix="reglament-act-") as folder:
         source, target = await _locate_act_folder(work, act, Path(folder)), Path(folder) / "own"
         await asyncio.to_thread(write_regional_copy_of_act, source, procedure, command, target)
-        await asyncio.to_thread(write_values_of_copy, target, procedure, command)
+        await asyncio.to_thread(write_regional_values_into_copied_act, target, procedure, command)
         archive = pack_act_archive(target)
     try:
         return await publish_legal_act(work, acting, await parse_act_archive(archive), archive, command.policies)
@@ -102,7 +102,7 @@ async def adapt_act_for_region(
 
 
 async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Path:
-    """Return the folder with an act's files. Unpack its published archive if the act has no folder of its own.
+    """Return the folder with a legal act's YAML files. If the act was uploaded, unpack its ZIP archive first.
 
     Raise NotFound if it has neither.
     """
@@ -135,7 +135,7 @@ async def publish_legal_act(
     offices = [derive_provider_encryption_key_id(provider) for provider in providers]
     await work.vault.create_keys(offices)
     await work.load_person_keys(offices)
-    for published, previous in await prepare_editions(work, act):
+    for published, previous in await prepare_editions_for_publishing(work, act):
         if not previous or previous[-1].digest != published.digest:
             check_call_codes_in_file(published.edition, [p.edition for p in previous], work.now)
             await publish_edition_as_latest(work, published)
@@ -147,7 +147,7 @@ async def publish_legal_act(
     return act.code
 
 
-async def prepare_editions(
+async def prepare_editions_for_publishing(
     work: UnitOfWork, act: ParsedLegalAct
 ) -> list[tuple[PublishedEdition, Sequence[PublishedEdition]]]:
     """Return a pair for each procedure of the act: the edition that would be published, and the earlier editions, oldest first.
@@ -228,10 +228,10 @@ async def _require_unique_act_identifiers(work: UnitOfWork, act: ParsedLegalAct)
             raise ApplicationNumberPrefixTaken(
                 file=located.file, line=located.line, prefix=own.number_prefix, provider=other.title
             )
-    _require_unique_offices(act, editions)
+    _require_unique_office_codes(act, editions)
 
 
-def _require_unique_offices(act: ParsedLegalAct, known_editions: Sequence[RegulationEdition]) -> None:
+def _require_unique_office_codes(act: ParsedLegalAct, known_editions: Sequence[RegulationEdition]) -> None:
     """Raise OfficeCodeAlreadyInUse if a legal act adds an office code that another service provider's act uses.
 
     A role is granted for an office code, without naming the act. With a shared code, an official would hold the role at
@@ -241,17 +241,17 @@ def _require_unique_offices(act: ParsedLegalAct, known_editions: Sequence[Regula
     own_editions = [located.published.edition for located in act.editions]
     providers = {edition.procedure.provider.code for edition in own_editions}
     related = {e.act.code for e in known_editions if e.act.code == act.code or e.procedure.provider.code in providers}
-    new_scopes = _collect_role_scope_codes(own_editions) - _collect_role_scope_codes(
+    new_scopes = _collect_provider_and_office_codes(own_editions) - _collect_provider_and_office_codes(
         e for e in known_editions if e.act.code in related
     )
     for other in known_editions:
-        if shared := sorted(new_scopes & _collect_role_scope_codes([other])):
+        if shared := sorted(new_scopes & _collect_provider_and_office_codes([other])):
             raise OfficeCodeAlreadyInUse(
                 file=ACT_FILE_NAME, line=act.offices_line, office=shared[0], provider=other.procedure.provider.title
             )
 
 
-def _collect_role_scope_codes(editions: Iterable[RegulationEdition]) -> set[str]:
+def _collect_provider_and_office_codes(editions: Iterable[RegulationEdition]) -> set[str]:
     """Return the codes of all service providers and offices at which these editions of a regulation allow roles to be
     granted.
     """

@@ -4,28 +4,28 @@ from shared.refusal import Refused
 
 
 class FileIsNotZipArchive(Refused, code="no-archive"):
-    """The file is not a ZIP archive."""
+    """The uploaded legal act cannot be read, because the file is not a ZIP archive."""
 
     status = 422
     field = "/file"
 
 
 class ArchiveIsPasswordProtected(Refused, code="locked-archive"):
-    """The archive is protected by a password."""
+    """The uploaded legal act cannot be read, because its ZIP archive is protected by a password."""
 
     status = 422
     field = "/file"
 
 
 class BrokenArchive(Refused):
-    """The archive cannot be unpacked. It is truncated or uses an unsupported compression method."""
+    """The uploaded legal act's ZIP archive cannot be unpacked: it is truncated or uses an unsupported compression method."""
 
     status = 422
     field = "/file"
 
 
 class ArchiveTooLarge(Refused):
-    """The unpacked archive would have too many files or too many bytes."""
+    """The uploaded legal act is refused, because its ZIP archive would unpack to too many files or too many bytes."""
 
     status = 422
     field = "/file"
@@ -33,7 +33,7 @@ class ArchiveTooLarge(Refused):
 
 
 class LegalActFileMissingFromArchive(Refused, code="no-act-in-archive"):
-    """The archive lacks the file that identifies the legal act.
+    """The uploaded ZIP archive is refused, because it lacks `act.yaml`, the file that identifies the legal act.
 
     `file` is its name, and `found` lists files that the archive does contain.
     """
@@ -44,7 +44,7 @@ class LegalActFileMissingFromArchive(Refused, code="no-act-in-archive"):
 
 
 class ArchiveContainsSeveralLegalActs(Refused, code="several-acts"):
-    """The archive contains more than one act. `found` lists their folders."""
+    """The uploaded ZIP archive is refused, because it contains more than one legal act. `found` lists their folders."""
 
     status = 422
     field = "/file"
@@ -80,7 +80,7 @@ class ProblemAtLegalActFileLine(Refused, code="at-line"):
 
 
 class CodeReservedByBuiltInLegalAct(Refused, code="act-of-the-product"):
-    """The uploaded legal act has the same code as an act that is built into the product."""
+    """The uploaded legal act cannot be published, because an act that is built into the product has the same code."""
 
     status = 422
     field = "/file"
@@ -88,7 +88,7 @@ class CodeReservedByBuiltInLegalAct(Refused, code="act-of-the-product"):
 
 
 class ApplicationNumberPrefixTaken(Refused, code="prefix-taken"):
-    """Another provider uses this prefix for application numbers, so two applications could get the same number."""
+    """The legal act cannot be published, because another provider already uses its prefix for application numbers."""
 
     status = 422
     field = "/file"
@@ -96,7 +96,7 @@ class ApplicationNumberPrefixTaken(Refused, code="prefix-taken"):
 
 
 class OfficeCodeAlreadyInUse(Refused, code="office-taken"):
-    """A legal act of another service provider already uses this office code.
+    """The legal act cannot be published, because another service provider's act already uses one of its office codes.
 
     If the code were shared, that office's officials would see and decide the cases of both providers.
     """
@@ -107,7 +107,7 @@ class OfficeCodeAlreadyInUse(Refused, code="office-taken"):
 
 
 class RequestedNumberPrefixAlreadyInUse(Refused, code="letters-taken"):
-    """Another service provider already uses this prefix for application numbers.
+    """The act cannot be copied for the region, because another provider uses the requested prefix for application numbers.
 
     This error replaces ApplicationNumberPrefixTaken when the legal act is created from a web form and not from an archive.
     """
@@ -124,7 +124,7 @@ class UnknownTimeZone(Refused, ValueError, code="unknown-zone"):
 
 
 class LegalActAlreadyExists(Refused, code="act-there"):
-    """A legal act with this code already exists."""
+    """The act cannot be copied under this code, because a legal act with the code already exists."""
 
     status = 422
     field = "/code"
@@ -168,14 +168,14 @@ class ProcedureHasNoApplicationPeriods(Refused, code="takes-applications-always"
 
 
 class ApplicationPeriodEndsBeforeStart(Refused, code="closes-before-it-opens"):
-    """The closing time of the call for applications is not after its opening time."""
+    """The call for applications cannot be announced, because its closing time is not after its opening time."""
 
     status = 422
     field = "/closes"
 
 
 class CallForApplicationsAlreadyClosed(Refused, code="call-over"):
-    """The closing time of the call for applications is in the past."""
+    """The call for applications cannot be announced, because its closing time is in the past."""
 
     status = 422
     field = "/closes"
@@ -190,7 +190,7 @@ class UnknownCallForApplications(Refused, code="unknown-call"):
 
 
 class CallsForApplicationsOverlap(Refused, code="calls-overlap"):
-    """The dates of this call for applications overlap those of another call."""
+    """The call for applications cannot be announced, because its dates overlap those of another call."""
 
     status = 422
     field = "/opens"
@@ -205,7 +205,7 @@ class ActRegistrationIncomplete(Refused):
 
 
 class CallCodeAlreadyUsed(Refused):
-    """An earlier call for applications had the code `call`, so the two calls would share one budget and one ranking."""
+    """A call for applications cannot reuse an earlier call's code (`call`): the two would share a budget and a ranking."""
 
     status = 422
     param_names = ("call",)

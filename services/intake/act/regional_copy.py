@@ -42,7 +42,7 @@ PROCEDURE_KEYS_EXEMPT_FROM_REVIEW = ("code", "provider", "demonstration")
 
 Their values come from the request or are built in, so they need no comparison with the legal text.
 """
-REGISTER_OUTCOME_PREFIX = "register."
+REGISTRATION_STEP_OUTCOME_PREFIX = "register."
 TOP_LEVEL_KEY_PATTERN = re.compile(r"(\w+):")
 YAML_ACTION_LINE_PREFIX = "  - code: "
 
@@ -85,10 +85,10 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
         words = _replace_official_service_names(words)
     if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
         _write_yaml_with_review_marks(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
-    _copy_templates(source, target, codes)
+    _copy_document_templates(source, target, codes)
 
 
-def _copy_templates(source: Path, target: Path, codes: list[str]) -> None:
+def _copy_document_templates(source: Path, target: Path, codes: list[str]) -> None:
     for folder in (LEGAL_ACT_TEMPLATES_DIR, *(LEGAL_ACT_TEMPLATES_DIR / code for code in codes)):
         for template in (source / folder).glob("*.typ"):
             (target / folder).mkdir(parents=True, exist_ok=True)
@@ -166,9 +166,9 @@ def _replace_office_codes(offices: Mapping[str, str], data: Any, key: str = "") 
         return {name: _replace_office_codes(offices, value, name) for name, value in data.items()}
     if isinstance(data, list):
         return [_replace_office_codes(offices, value, key) for value in data]
-    if isinstance(data, str) and data.startswith(REGISTER_OUTCOME_PREFIX):
-        return REGISTER_OUTCOME_PREFIX + _replace_office_codes(
-            offices, data.removeprefix(REGISTER_OUTCOME_PREFIX), "office"
+    if isinstance(data, str) and data.startswith(REGISTRATION_STEP_OUTCOME_PREFIX):
+        return REGISTRATION_STEP_OUTCOME_PREFIX + _replace_office_codes(
+            offices, data.removeprefix(REGISTRATION_STEP_OUTCOME_PREFIX), "office"
         )
     return offices.get(data, data) if key in ("office", "actor") else data
 

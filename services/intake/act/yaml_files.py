@@ -68,7 +68,7 @@ def update_yaml_text(text: str, data: Any) -> str:
     edited = text if text.endswith("\n") else f"{text}\n"
     with suppress(yaml.YAMLError, LookupError, ValueError):
         root = yaml.compose(edited, yaml.SafeLoader)
-        edits = list(_iter_edits(edited, root, strict_yaml.load_yaml(text), data)) if root else []
+        edits = list(_iter_yaml_text_edits(edited, root, strict_yaml.load_yaml(text), data)) if root else []
         for edit in sorted(edits, key=lambda edit: edit.start)[::-1]:  # equal offsets are reversed too
             edited = edited[: edit.start] + edit.text + edited[edit.end :]
         if strict_yaml.load_yaml(edited) == data:
@@ -76,25 +76,25 @@ def update_yaml_text(text: str, data: Any) -> str:
     return format_yaml(data)
 
 
-def _iter_edits(text: str, node: yaml.Node, old: Any, new: Any) -> Iterator[_TextEdit]:
+def _iter_yaml_text_edits(text: str, node: yaml.Node, old: Any, new: Any) -> Iterator[_TextEdit]:
     if old == new:
         return
     old_entries, new_entries = _index_entries_by_key(old), _index_entries_by_key(new)
     is_comparable = type(old) is type(new) and old_entries and new_entries
     if not is_comparable or (getattr(node, "flow_style", True) and old_entries.keys() != new_entries.keys()):
-        yield _TextEdit(node.start_mark.index, _find_node_end_offset(node), _format_inline(new))
+        yield _TextEdit(node.start_mark.index, _find_node_end_offset(node), _format_as_inline_yaml(new))
         return
     pairs = node.value if isinstance(node, yaml.MappingNode) else [(item, item) for item in node.value]
     for key, (first, value) in zip(old_entries, pairs, strict=True):
         if key in new_entries:
-            yield from _iter_edits(text, value, old_entries[key], new_entries[key])
+            yield from _iter_yaml_text_edits(text, value, old_entries[key], new_entries[key])
         else:
             yield _TextEdit(text.rfind("\n", 0, first.start_mark.index) + 1, _find_next_line_offset(text, value), "")
     end, indent = _find_next_line_offset(text, node), " " * node.start_mark.column
     for key, entry in new_entries.items():
         if key not in old_entries:
-            label = f"{_format_inline(key)}:" if isinstance(new, dict) else "-"
-            yield _TextEdit(end, end, f"{indent}{label} {_format_inline(entry)}\n")
+            label = f"{_format_as_inline_yaml(key)}:" if isinstance(new, dict) else "-"
+            yield _TextEdit(end, end, f"{indent}{label} {_format_as_inline_yaml(entry)}\n")
 
 
 def _index_entries_by_key(value: Any) -> dict[Any, Any]:
@@ -118,7 +118,7 @@ def _find_next_line_offset(text: str, node: yaml.Node) -> int:
     return text.index("\n", _find_node_end_offset(node) - 1) + 1
 
 
-def _format_inline(value: Any) -> str:
+def _format_as_inline_yaml(value: Any) -> str:
     options: dict[str, Any] = {"allow_unicode": True, "sort_keys": False, "default_flow_style": True, "width": math.inf}
     return str(yaml.dump([value], Dumper=_ReadableYamlDumper, **options)).strip()[1:-1]
 

@@ -16,9 +16,9 @@ from shared.identity.agencies import AgencyRight, RegisterQuestion
 from shared.web.commands import JOIN_INTO_LINE, STORABLE_TEXT_PATTERN, Command
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
-RESERVED_NAMES = ("admin", *SERVICES)
+RESERVED_AGENCY_NAMES = ("admin", *SERVICES)
 """The names of Reglament's own Kafka users. An agency cannot have one of them, because its name is its Kafka user name."""
-MAX_PROCEDURES = 50
+MAX_PROCEDURES_PER_AGENCY = 50
 """The most procedures that one agency can have. Its access token lists them all, and must fit into an HTTP header."""
 EXAMPLE_PROCEDURE = "karaganda-2019/new-business-ideas"
 MAX_PORT = 65535
@@ -26,9 +26,9 @@ HOST_PATTERN = re.compile(rb"(?!https?$)(\w[\w-]{0,62}\.)*\w[\w-]{0,62}\.?|[0-9a
 """Matches a host name or an IP address, except `http` and `https`, which result from pasting a URL's scheme twice."""
 
 
-def _validate_name(name: str) -> str:
-    if not AGENCY_NAME_PATTERN.fullmatch(name) or name in RESERVED_NAMES:
-        raise InvalidAgencyName(reserved=RESERVED_NAMES)
+def _validate_agency_name(name: str) -> str:
+    if not AGENCY_NAME_PATTERN.fullmatch(name) or name in RESERVED_AGENCY_NAMES:
+        raise InvalidAgencyName(reserved=RESERVED_AGENCY_NAMES)
     return name
 
 
@@ -42,14 +42,14 @@ def _validate_url(text: str) -> str:
         host = url.host
     except (httpx.InvalidURL, ValueError):
         raise InvalidAgencyUrl from None
-    is_protected = url.scheme == "https" or (url.scheme == "http" and _is_loopback(host))
+    is_protected = url.scheme == "https" or (url.scheme == "http" and _is_loopback_host(host))
     is_well_formed = HOST_PATTERN.fullmatch(url.raw_host) and text.isprintable() and not {" ", "#"}.intersection(text)
     if not is_protected or not is_well_formed or url.userinfo or not (url.port is None or 0 < url.port <= MAX_PORT):
         raise InvalidAgencyUrl
     return text
 
 
-def _is_loopback(host: str) -> bool:
+def _is_loopback_host(host: str) -> bool:
     try:
         return ip_address(host).is_loopback
     except ValueError:
@@ -60,7 +60,7 @@ def _build_text_constraints(max_length: int) -> StringConstraints:
     return StringConstraints(min_length=1, max_length=max_length, pattern=STORABLE_TEXT_PATTERN)
 
 
-_DROP_REPEATS = AfterValidator(lambda values: tuple(dict.fromkeys(values)))
+_DROP_DUPLICATES_VALIDATOR = AfterValidator(lambda values: tuple(dict.fromkeys(values)))
 Title = Annotated[
     str,
     _build_text_constraints(200),
@@ -77,11 +77,13 @@ Ground = Annotated[
 ]
 Procedures = Annotated[
     tuple[Annotated[str, _build_text_constraints(200), JOIN_INTO_LINE], ...],
-    Field(max_length=MAX_PROCEDURES, examples=[[EXAMPLE_PROCEDURE]]),
-    _DROP_REPEATS,
+    Field(max_length=MAX_PROCEDURES_PER_AGENCY, examples=[[EXAMPLE_PROCEDURE]]),
+    _DROP_DUPLICATES_VALIDATOR,
 ]
-Rights = Annotated[tuple[AgencyRight, ...], Field(min_length=1, max_length=50, examples=[["cases"]]), _DROP_REPEATS]
-Questions = Annotated[tuple[RegisterQuestion, ...], Field(max_length=50, examples=[[]]), _DROP_REPEATS]
+Rights = Annotated[
+    tuple[AgencyRight, ...], Field(min_length=1, max_length=50, examples=[["cases"]]), _DROP_DUPLICATES_VALIDATOR
+]
+Questions = Annotated[tuple[RegisterQuestion, ...], Field(max_length=50, examples=[[]]), _DROP_DUPLICATES_VALIDATOR]
 Url = Annotated[str, _build_text_constraints(2000), JOIN_INTO_LINE, AfterValidator(_validate_url)]
 Audience = Annotated[str, _build_text_constraints(500), JOIN_INTO_LINE]
 PortalKeys = Annotated[dict[str, Any], AfterValidator(extract_public_signing_keys)]
@@ -99,7 +101,7 @@ class _AgencyConnection(Command):
 class AddAgency(_AgencyConnection):
     """Add an agency. Its name is its OAuth client id and can never be changed or used again."""
 
-    name: Annotated[str, Field(max_length=200, examples=["treasury"]), AfterValidator(_validate_name)]
+    name: Annotated[str, Field(max_length=200, examples=["treasury"]), AfterValidator(_validate_agency_name)]
     title: Title
     ground: Ground
     procedures: Procedures = ()

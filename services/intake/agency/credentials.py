@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 from services.intake.agency.domain import Agency
 from shared.identity.digests import compute_keyed_digest
 
-HOOK_SECRET_PREFIX = "whsec_"  # noqa: S105 - not a secret
+WEBHOOK_SECRET_PREFIX = "whsec_"  # noqa: S105 - not a secret
 
 
 def derive_client_secret(secret: bytes, name: str, generation: int) -> str:
@@ -18,10 +18,10 @@ def derive_client_secret(secret: bytes, name: str, generation: int) -> str:
     return compute_keyed_digest(secret, "agency-client-secret", name, str(generation))
 
 
-def derive_hook_secret(secret: bytes, name: str, generation: int) -> str:
+def derive_webhook_secret(secret: bytes, name: str, generation: int) -> str:
     """Return the secret that signs the agency's webhooks, in the format of Standard Webhooks."""
     digest = compute_keyed_digest(secret, "agency-hook-secret", name, str(generation))
-    return HOOK_SECRET_PREFIX + b64encode(bytes.fromhex(digest)).decode()
+    return WEBHOOK_SECRET_PREFIX + b64encode(bytes.fromhex(digest)).decode()
 
 
 def is_valid_client_secret(secret: bytes, agency: Agency, presented: str) -> bool:

@@ -14,7 +14,7 @@ FORMER_SECRETS_LIFETIME = timedelta(days=1)
 """How long an agency's old secrets stay valid after a renewal, so that it can switch to the new ones without an outage."""
 SECRETS_RESEND_PERIOD = timedelta(minutes=5)
 """How long after issuing an agency's secrets a retry of the same command returns them, in case the response was lost."""
-RIGHTS_WITHOUT_PROCEDURE = frozenset({AgencyRight.EVALUATIONS, AgencyRight.PORTAL})
+RIGHTS_THAT_NEED_NO_PROCEDURE = frozenset({AgencyRight.EVALUATIONS, AgencyRight.PORTAL})
 """The rights that an agency can hold without a list of procedures. A portal that has a list may act only in those."""
 PORTAL_SETTING_NAMES = ("issuer", "audience", "keys")
 _ACCOUNT_ID_NAMESPACE = UUID("0b9f6d0c-5a41-4d7e-8f0b-3c2a7e1d9a64")
@@ -95,7 +95,7 @@ class Agency(Aggregate):
 
     @property
     def account(self) -> UUID:
-        """The id that stands for the agency where a user's account id would: in tokens, events and logs."""
+        """The id that identifies the agency in tokens, events and logs, in the place where a user has an account id."""
         return uuid5(_ACCOUNT_ID_NAMESPACE, self.name)
 
     @property
@@ -139,7 +139,7 @@ class Agency(Aggregate):
     def change_settings(self, settings: AgencySettings) -> None:
         """Replace the agency's settings. A new webhook URL also resumes a webhook that the old URL had paused."""
         self._require_not_ended()
-        validate_settings(settings)
+        validate_agency_settings(settings)
         if settings.hook != self.settings.hook and self.is_hook_paused:
             self._apply_hook_resumed()
         if settings != self.settings:
@@ -151,7 +151,7 @@ class Agency(Aggregate):
         self._apply_secrets_renewed(now)
 
     def pause_hook(self, address: str, now: datetime) -> None:
-        """Pause the webhook because the URL `address` answered 410 Gone. Do nothing if the webhook's URL has changed since."""
+        """Pause the agency's webhook because its URL `address` answered 410 Gone. Do nothing if the URL has changed since."""
         if self.settings.hook == address and not self.is_hook_paused and not self.is_ended:
             self._apply_hook_paused(now)
 
@@ -182,7 +182,7 @@ class Agency(Aggregate):
 
     @event(Changed)
     def _apply_changed(self, settings: AgencySettings) -> None:
-        self._replace_portal_session()
+        self._replace_session_id_of_portal_tokens()
         self.settings = settings
 
     @event(SecretsRenewed)
@@ -199,10 +199,10 @@ class Agency(Aggregate):
 
     @event(Ended)
     def _apply_ended(self, at: datetime) -> None:
-        self._replace_portal_session()
+        self._replace_session_id_of_portal_tokens()
         self.ended_at = at
 
-    def _replace_portal_session(self) -> None:
+    def _replace_session_id_of_portal_tokens(self) -> None:
         """Replace the session id that all tokens issued to a portal's users share, so that the earlier tokens can be revoked.
 
         Otherwise those tokens would keep working after the agency was changed or ended.
@@ -211,13 +211,13 @@ class Agency(Aggregate):
         self.portal_session = uuid5(self.portal_session, "next")
 
 
-def validate_settings(settings: AgencySettings) -> None:
+def validate_agency_settings(settings: AgencySettings) -> None:
     """Check that an agency's rights and its other settings agree.
 
     Most rights need a procedure. The right `answers` needs questions, and the right `portal` needs an issuer, an
     audience and keys. A setting that only one right uses is refused if the agency lacks that right.
     """
-    if not settings.procedures and not RIGHTS_WITHOUT_PROCEDURE.issuperset(settings.rights):
+    if not settings.procedures and not RIGHTS_THAT_NEED_NO_PROCEDURE.issuperset(settings.rights):
         raise refusals.AgencyNeedsProcedure
     if (AgencyRight.ANSWERS in settings.rights) != bool(settings.questions):
         raise refusals.AnswersRightAndQuestionsGoTogether

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import UTC, datetime
 
 from services.intake.agency.commands import AddAgency, ChangeAgency
-from services.intake.agency.domain import Agency, validate_settings
+from services.intake.agency.domain import Agency, validate_agency_settings
 from services.intake.agency.queries import find_agency, load_agency
 from services.intake.agency.refusals import AgencyNameTaken, UnknownAgencyProcedure
 from shared.case.loading import load_regulation_edition_contents
@@ -21,7 +21,7 @@ async def add_agency(work: UnitOfWork, _: ActorContext, command: AddAgency) -> s
         raise AgencyNameTaken(name=command.name)
     settings = command.build_settings()
     await _require_known_procedures(work, settings.procedures)
-    validate_settings(settings)
+    validate_agency_settings(settings)
     agency = Agency(command.name, settings, datetime.now(UTC))
     work.save_aggregate(agency)
     return str(agency.generation)

@@ -9,7 +9,7 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPublicKey
 from services.intake.agency.domain import KeySet
 from services.intake.agency.refusals import InvalidPortalKeys
 
-MAX_KEYS = 20
+MAX_SIGNING_KEYS_PER_PORTAL = 20
 MIN_RSA_KEY_BITS = 2048
 PUBLIC_KEY_FIELDS = ("kty", "kid", "use", "alg", "crv", "n", "e", "x", "y")
 SECRET_KEY_FIELDS = frozenset({"d", "k"})
@@ -22,7 +22,7 @@ def extract_public_signing_keys(key_set: dict[str, Any]) -> KeySet:
     Identity providers also publish encryption keys and certificate chains, which are left out. Raise InvalidPortalKeys.
     """
     keys = key_set.get("keys")
-    if not isinstance(keys, list) or len(keys) > MAX_KEYS:
+    if not isinstance(keys, list) or len(keys) > MAX_SIGNING_KEYS_PER_PORTAL:
         raise InvalidPortalKeys
     if not all(isinstance(key, dict) and SECRET_KEY_FIELDS.isdisjoint(key) for key in keys):
         raise InvalidPortalKeys
@@ -31,12 +31,12 @@ def extract_public_signing_keys(key_set: dict[str, Any]) -> KeySet:
         for key in keys
         if key.get("use", "sig") == "sig"
     ]
-    if not signing_keys or not all(map(_is_usable_key, signing_keys)):
+    if not signing_keys or not all(map(_is_usable_signing_key, signing_keys)):
         raise InvalidPortalKeys
     return {"keys": signing_keys}
 
 
-def _is_usable_key(members: dict[str, Any]) -> bool:
+def _is_usable_signing_key(members: dict[str, Any]) -> bool:
     if not all(isinstance(value, str) and KEY_FIELD_VALUE_PATTERN.fullmatch(value) for value in members.values()):
         return False
     try:

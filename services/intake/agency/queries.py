@@ -32,6 +32,6 @@ async def list_agencies(work: UnitOfWork, *, include_ended: bool = False) -> lis
     return [agency for agency in agencies if include_ended or not agency.is_ended]
 
 
-def build_access_log_reader(agency: Agency) -> AgencyReader:
+def build_agency_identity_for_access_log(agency: Agency) -> AgencyReader:
     settings = agency.settings
     return AgencyReader(account=agency.account, name=agency.name, title=settings.title, ground=settings.ground)

@@ -11,7 +11,7 @@ class UnknownAgency(NotFound):
 
 
 class AgencyNameTaken(Refused):
-    """An agency already has this name, or had it before it was ended."""
+    """The agency cannot be added, because another agency, even one whose access has ended, has this name."""
 
     param_names = ("name",)
     field = "/name"
@@ -24,7 +24,7 @@ class AgencyEnded(Refused):
 
 
 class AgencySecretsAlreadyIssued(Refused):
-    """The request repeats an earlier one that issued an agency's secrets, and is too late to get them again.
+    """An agency's secrets cannot be returned again, because this repeated request comes too long after they were issued.
 
     This keeps somebody who replays a recorded request from reading the secrets.
     """
@@ -56,7 +56,7 @@ class InvalidPortalKeys(Refused, ValueError):
 
 
 class UnknownAgencyProcedure(Refused):
-    """No published procedure has this code."""
+    """The agency cannot be given access to this procedure, because no published procedure has this code."""
 
     status = 422
     param_names = ("procedure", "known")
@@ -64,14 +64,14 @@ class UnknownAgencyProcedure(Refused):
 
 
 class AgencyNeedsProcedure(Refused):
-    """The agency has a right that applies only to named procedures, but no procedure is named."""
+    """The agency's settings are refused, because they give a right that applies to specific procedures but name none."""
 
     status = 422
     field = "/procedures"
 
 
 class AnswersRightAndQuestionsGoTogether(Refused):
-    """The agency has the right `answers` but no questions, or the reverse."""
+    """The agency's settings are refused, because they give the right `answers` without questions to answer, or the reverse."""
 
     status = 422
     field = "/questions"

@@ -37,12 +37,12 @@ FORM_FIELD_DESCRIPTIONS = {
     "subject_token": "For a token exchange (RFC 8693): the ID token of the portal's user",
     "subject_token_type": "For a token exchange: `urn:ietf:params:oauth:token-type:id_token`",
 }
-_PROBLEM_CONTENT = {PROBLEM_MEDIA_TYPE: {"schema": {"$ref": "#/components/schemas/Problem"}}}
+_OPENAPI_PROBLEM_CONTENT = {PROBLEM_MEDIA_TYPE: {"schema": {"$ref": "#/components/schemas/Problem"}}}
 ERROR_RESPONSES: dict[int | str, dict[str, Any]] = {
     400: {
         "model": OAuthErrorResponse,
         "description": "The request or its grant is invalid",
-        "content": _PROBLEM_CONTENT,
+        "content": _OPENAPI_PROBLEM_CONTENT,
     },
     401: {"model": OAuthErrorResponse, "description": "The client id or secret is wrong, or the agency was ended"},
     429: {"model": OAuthErrorResponse, "description": "Too many wrong secrets came from this address"},
@@ -61,7 +61,7 @@ def build_token_router(handlers_by_grant_type: Mapping[str, GrantHandler]) -> AP
         dependencies=[Depends(allow_without_idempotency_key)],
         response_model=OAuthTokenResponse,
         responses=ERROR_RESPONSES,
-        openapi_extra=_describe_token_form(list(handlers_by_grant_type)),
+        openapi_extra=_describe_token_form_for_openapi(list(handlers_by_grant_type)),
     )
     async def create_token(request: Request) -> JSONResponse:
         """OAuth 2.0's token endpoint. Send the client id and secret by Basic authentication or in the form."""
@@ -82,7 +82,7 @@ def build_token_router(handlers_by_grant_type: Mapping[str, GrantHandler]) -> AP
     return router
 
 
-def _describe_token_form(grant_types: list[str]) -> dict[str, Any]:
+def _describe_token_form_for_openapi(grant_types: list[str]) -> dict[str, Any]:
     fields = {name: {"type": "string", "description": text} for name, text in FORM_FIELD_DESCRIPTIONS.items()}
     properties = {"grant_type": {"type": "string", "enum": grant_types}, **fields}
     schema = {"type": "object", "required": ["grant_type"], "properties": properties}
@@ -98,7 +98,7 @@ async def issue_agency_token(request: Request, agency: Agency, _: Mapping[str, s
     token = issue_token(
         get_authenticator(request).key,
         account=agency.account,
-        grants=(AccountRoleGrant(role=Role.AGENCY), *await _list_payer_grants(store, agency)),
+        grants=(AccountRoleGrant(role=Role.AGENCY), *await _list_payer_roles_of_agency(store, agency)),
         language="en",
         lifetime=AGENCY_TOKEN_LIFETIME,
         agency=agency.identity,
@@ -107,7 +107,7 @@ async def issue_agency_token(request: Request, agency: Agency, _: Mapping[str, s
     return OAuthTokenResponse(access_token=token, expires_in=int(AGENCY_TOKEN_LIFETIME.total_seconds()))
 
 
-async def _list_payer_grants(store: EventStore, agency: Agency) -> list[AccountRoleGrant]:
+async def _list_payer_roles_of_agency(store: EventStore, agency: Agency) -> list[AccountRoleGrant]:
     if not agency.has_right(AgencyRight.PAY):
         return []
     editions = await load_regulation_edition_contents(store)

@@ -10,7 +10,7 @@ from services.intake.application import api
 from services.intake.application.checklist import add_checklist_to_form
 from services.intake.application.consent import build_consent_schema
 from services.intake.application.counter import (
-    has_settlement_offices,
+    has_separate_office_per_settlement,
     list_registering_office_codes,
     list_role_scopes_for_office,
 )
@@ -60,7 +60,7 @@ def list_available_commands(
         yield CandidateCommand(
             "ask-for-corrections", api.request_document_corrections, path_params, choices={"documents": submitted}
         )
-    yield from _document_submission_commands(case, caller, language)
+    yield from _iter_submit_documents_commands(case, caller, language)
     executors = f"{INTAKE_API_PREFIX}/people?role=executor&provider={case.registered.provider}"
     example = {"executor": str(caller.account)}
     yield CandidateCommand(
@@ -71,14 +71,14 @@ def list_available_commands(
         example=example,
         step_kind="assign",
     )
-    scans = _build_missing_scans_schema(case, language)
+    scans = _build_field_for_scans_of_paper_documents(case, language)
     yield CandidateCommand(
         "send-materials", api.send_documents_to_institute, path_params, schema=scans, step_kind="send"
     )
     yield CandidateCommand(
         "withdraw", api.request_application_withdrawal, path_params, forbid_backdating_for_applicant(caller)
     )
-    yield from _iter_registration_commands(case, language)
+    yield from _iter_commands_on_registered_details(case, language)
     yield from list_recipient_list_commands(case, language)
     yield from list_time_limit_commands(case, language)
 
@@ -96,7 +96,7 @@ def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetim
     yield add_checklist_to_form(refuse, case, language, is_required=False)
 
 
-def _build_missing_scans_schema(case: Case, language: Language) -> dict[str, Any]:
+def _build_field_for_scans_of_paper_documents(case: Case, language: Language) -> dict[str, Any]:
     """Return the form's field for the scans of documents that exist only on paper, if there are any."""
     paper_only = [d.code for d in corrections.get_current_application_documents(case) if d.digest is None]
     if not paper_only:
@@ -104,7 +104,7 @@ def _build_missing_scans_schema(case: Case, language: Language) -> dict[str, Any
     return {"scans": {**build_documents_schema(case.edition, language, paper_only, paper_only, case), "type": "object"}}
 
 
-def _iter_registration_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
+def _iter_commands_on_registered_details(case: Case, language: Language) -> Iterator[CandidateCommand]:
     """Yield the commands that correct the registration, issue a one-time code and name a representative."""
     path_params = {"application": case.application}
     yield _build_registration_correction_command(case, language)
@@ -156,11 +156,11 @@ def _build_registration_correction_command(case: Case, language: Language) -> Ca
             "representative_name": fields.get("representative.name"),
             "project": get_corrected_form_answers(case),
         },
-        field_texts=select_applicant_field_texts(case.procedure),
+        field_texts=select_form_labels_for_applicant_kinds(case.procedure),
     )
 
 
-def _document_submission_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
+def _iter_submit_documents_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     """Yield the commands for submitting corrected documents, or documents that a later step requires."""
     path_params, preset = {"application": case.application}, forbid_backdating_for_applicant(caller)
 
@@ -203,13 +203,17 @@ def build_register_application_command(
     codes, required = [d.code for d in procedure.documents], [d.code for d in procedure.documents if d.required]
     unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
     household, pays = needs_household_data(procedure), pays_money_to_applicant(procedure)
-    optional_choices = {"unit": unit, "counter": counter, "what": _get_recipient_list_benefit_titles(edition, language)}
+    optional_choices = {
+        "unit": unit,
+        "counter": counter,
+        "what": _get_titles_of_benefits_granted_to_lists(edition, language),
+    }
     asked_choices = {name: choices for name, choices in optional_choices.items() if choices and name != "counter"}
     return CandidateCommand(
         "register",
         api.register_paper_application,
         {},
-        preset_fields=_build_registration_presets(edition, optional_choices),
+        preset_fields=_build_values_for_fields_not_on_form(edition, optional_choices),
         choices={"kind": get_choice_titles(procedure.applicants, language), **optional_choices},
         schema={
             "receipt": {"type": "string", "format": "date-time", "default": now},
@@ -230,11 +234,11 @@ def build_register_application_command(
         },
         example_refusals=(SameDocumentsAlreadyFiled,),
         step_kind="register",
-        field_texts=select_applicant_field_texts(procedure),
+        field_texts=select_form_labels_for_applicant_kinds(procedure),
     )
 
 
-def select_applicant_field_texts(procedure: Procedure) -> dict[str, str]:
+def select_form_labels_for_applicant_kinds(procedure: Procedure) -> dict[str, str]:
     """Return the form labels that fit the procedure's kinds of applicant.
 
     For example, a form that only citizens use asks for a person's IIN and does not mention a company's BIN.
@@ -243,8 +247,10 @@ def select_applicant_field_texts(procedure: Procedure) -> dict[str, str]:
     return texts | ({"number": "iin", "name": "full_name"} if procedure.applicants == ("citizen",) else {})
 
 
-def _build_registration_presets(edition: RegulationEdition, choices: dict[str, dict[str, str]]) -> dict[str, Any]:
-    """Return the values of the registration's fields that this procedure's form does not ask for."""
+def _build_values_for_fields_not_on_form(
+    edition: RegulationEdition, choices: dict[str, dict[str, str]]
+) -> dict[str, Any]:
+    """Return fixed values for the fields of the registration command that this procedure's form does not ask for."""
     procedure = edition.procedure
     asked_fields = {**choices, "payment": pays_money_to_applicant(procedure), "address": not procedure.people}
     return {
@@ -255,8 +261,8 @@ def _build_registration_presets(edition: RegulationEdition, choices: dict[str, d
     }
 
 
-def _get_recipient_list_benefit_titles(edition: RegulationEdition, language: Language) -> dict[str, str]:
-    """Return the titles of the benefits that a list of people can receive, by code."""
+def _get_titles_of_benefits_granted_to_lists(edition: RegulationEdition, language: Language) -> dict[str, str]:
+    """Return the title of each benefit that the procedure can grant to a whole list of recipients, by benefit code."""
     procedure = edition.procedure
     benefits = procedure.gives.what if procedure.people and procedure.gives else ()
     return {benefit.code: getattr(benefit.title, language) for benefit in benefits}
@@ -292,7 +298,7 @@ def get_settlement_names(edition: RegulationEdition, language: Language) -> dict
 
     The result is empty if no step of the procedure is done by a town's or village's own office.
     """
-    units = edition.act.units if has_settlement_offices(edition) else {}
+    units = edition.act.units if has_separate_office_per_settlement(edition) else {}
     return {code: getattr(title, language) for code, title in units.items()}
 
 

@@ -49,7 +49,10 @@ def add_correspondence_and_scan_links(
     if may_read and any(isinstance(event.body, CORRESPONDENCE_EVENT_TYPES) for event in case.events.values()):
         links.append(build_document_link("correspondence", f"{url}/correspondence/paper", language))
     unlisted = collect_case_scan_digests(case) - list_digests_of_removed_files(case)
-    for title, digests in (*_iter_titled_scans(case, language), (_get_title("other-scan", language), sorted(unlisted))):
+    for title, digests in (
+        *_iter_case_scans_with_titles(case, language),
+        (_get_title_of_document_kind("other-scan", language), sorted(unlisted)),
+    ):
         files = [digest for digest in dict.fromkeys(digests) if digest in unlisted]
         unlisted.difference_update(files)
         links += [
@@ -91,18 +94,24 @@ def _describe_correspondence_entry(body: MessagePosted | ApplicantObjected | Hea
             return {"kind": "waiver", "text": None, "files": len(body.scans)}
 
 
-def _iter_titled_scans(case: Case, language: Language) -> Iterator[tuple[str, Sequence[str]]]:
+def _iter_case_scans_with_titles(case: Case, language: Language) -> Iterator[tuple[str, Sequence[str]]]:
     for document in list_filed_application_documents(case):
         yield document["title"][language], (document["digest"], *document["more_digests"])
     for report in collect_reports(case).values():
         for file, code in list_report_attachments(case, report):
             yield get_attachment_title(code)[language], (file.digest,)
-    yield _get_title("hearing-scan", language), list_hearing_file_digests(case)
+    yield _get_title_of_document_kind("hearing-scan", language), list_hearing_file_digests(case)
     for complaint in list_complaints(case):
-        yield f"{_get_title('complaint-scan', language)} {complaint.number}", complaint.registered.scans
+        yield (
+            f"{_get_title_of_document_kind('complaint-scan', language)} {complaint.number}",
+            complaint.registered.scans,
+        )
         for decision in complaint.decisions:
-            yield f"{_get_title('complaint-decision-scan', language)} {complaint.number}", decision.scans
+            yield (
+                f"{_get_title_of_document_kind('complaint-decision-scan', language)} {complaint.number}",
+                decision.scans,
+            )
 
 
-def _get_title(kind: str, language: Language) -> str:
+def _get_title_of_document_kind(kind: str, language: Language) -> str:
     return get_display_name_for_code("papers", kind, language)

@@ -17,7 +17,7 @@ from shared.web.available_commands.offer import CandidateCommand
 
 
 def record_checklist_answers(work: UnitOfWork, case: Case, command: AnswersChecklist, at: datetime) -> None:
-    """Publish the command's answers to the checklist, if it has any. Raise UnknownChecklistQuestion."""
+    """Emit an event with the official's answers to the document checklist, if any were given. Raise UnknownChecklistQuestion."""
     if not (command.checklist or command.checklist_note):
         return
     known = [question.code for question in list_checklist_questions(case.edition)]
@@ -30,7 +30,7 @@ def record_checklist_answers(work: UnitOfWork, case: Case, command: AnswersCheck
 def add_checklist_to_form(
     offer: CandidateCommand, case: Case, language: Language, *, is_required: bool
 ) -> CandidateCommand:
-    """Return the command with the procedure's checklist questions added to its form.
+    """Return the command to admit or refuse an application, with the procedure's checklist questions added to its form.
 
     `is_required` makes the answers mandatory in the form only. The API route accepts a request without them.
     """

@@ -46,7 +46,7 @@ async def request_document_corrections(
     limit of requests is reached. Raise UnknownDocuments, or a refusal if the step is not open.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
-    at, rules = command.at or work.now, _require_correction_rules(case)
+    at, rules = command.at or work.now, _get_document_correction_rules_or_refuse(case)
     caller.require_service_provider_role(rules.role, provider=case.registered.provider)
     case.require_open_step(rules.during, None, at, work.now)
     if len(corrections.list_correction_requests(case)) >= rules.times:
@@ -69,7 +69,10 @@ async def accept_corrected_documents(
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     channel, at = authorize_applicant_request(work, caller, case, command.at)
     require_running_case(case, at, work.now)
-    pending, rules = corrections.find_unanswered_correction_request(case), _require_correction_rules(case)
+    pending, rules = (
+        corrections.find_unanswered_correction_request(case),
+        _get_document_correction_rules_or_refuse(case),
+    )
     if pending is None:
         raise NoOpenCorrectionRequest
     request, request_event = pending
@@ -105,7 +108,7 @@ async def validate_submitted_documents(
     return submission.build_filed_documents(submitted, stored_scans, case.edition)
 
 
-def _require_correction_rules(case: Case) -> DocumentCorrectionRule:
+def _get_document_correction_rules_or_refuse(case: Case) -> DocumentCorrectionRule:
     if case.procedure.corrections is None:
         raise OperationNotAllowedByProcedure(what="corrections")
     return case.procedure.corrections

@@ -11,15 +11,15 @@ from shared.refusal import Refused
 
 
 def check_applicant_settlement(unit: str | None, edition: RegulationEdition) -> Iterator[Refused]:
-    """Yield a ApplicantTownOrVillageMissing error if the application must name a known town or village but does not.
+    """Yield an ApplicantTownOrVillageMissing error if the application must name a known town or village but does not.
 
     This is required when each settlement has its own office.
     """
-    if has_settlement_offices(edition) and unit not in edition.act.units:
+    if has_separate_office_per_settlement(edition) and unit not in edition.act.units:
         yield ApplicantTownOrVillageMissing(units=list(edition.act.units.values()))
 
 
-def has_settlement_offices(edition: RegulationEdition) -> bool:
+def has_separate_office_per_settlement(edition: RegulationEdition) -> bool:
     """Return whether any step of the procedure is done by an office that exists separately in each settlement."""
     office_codes = {
         o
@@ -54,7 +54,7 @@ def list_role_scopes_for_office(edition: RegulationEdition, office: str, unit: s
     )
 
 
-def find_clerk_registering_office(
+def find_office_where_caller_may_register(
     caller: Caller, edition: RegulationEdition, role: Role, counter: str | None = None, unit: str | None = None
 ) -> str:
     """Return the provider or office at which the caller may register the application, or an empty string."""

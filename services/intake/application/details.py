@@ -35,7 +35,7 @@ def check_payment_details(payment: PaymentInput | None) -> Iterator[Refused]:
         yield InvalidBankAccountNumber().attach_to_field("/payment/iban")
 
 
-def publish_applicant_details(
+def emit_address_and_payment_details_event(
     work: UnitOfWork,
     case: Case,
     address: str | None,
@@ -43,7 +43,7 @@ def publish_applicant_details(
     at: datetime,
     corrected_by: UUID | None = None,
 ) -> None:
-    """Publish the applicant's address and payment details. Do nothing if neither was given.
+    """Emit an event with the applicant's address and payment details. Do nothing if neither was given.
 
     The caller must have validated `payment` with `check_payment_details`.
     """

@@ -48,7 +48,7 @@ def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | No
         if at_the_counter
         else None,
     }
-    return PdfDocument("receipt", case.edition, _local_date(case, registered.happened_at), values, specimen)
+    return PdfDocument("receipt", case.edition, _to_local_date(case, registered.happened_at), values, specimen)
 
 
 def build_application_form(case: Case, specimen: bool) -> PdfDocument:
@@ -77,7 +77,7 @@ def build_application_form(case: Case, specimen: bool) -> PdfDocument:
             if d.code != APPLICATION_FORM_DOCUMENT_CODE
         ],
     }
-    return PdfDocument("application", case.edition, _local_date(case, registered.happened_at), values, specimen)
+    return PdfDocument("application", case.edition, _to_local_date(case, registered.happened_at), values, specimen)
 
 
 def _build_form_answer_rows(case: Case) -> list[dict[str, Any]]:
@@ -146,5 +146,5 @@ def _build_receipt_deadline_rows(case: Case) -> list[dict[str, Any]]:
     ]
 
 
-def _local_date(case: Case, at: datetime) -> Any:
+def _to_local_date(case: Case, at: datetime) -> Any:
     return at.astimezone(case.calendar.zone).date()

@@ -18,7 +18,7 @@ from services.intake.application.queries_api import (
     find_one_time_code_for_receipt,
     is_counter_clerk,
     load_case_with_access_check,
-    read_case,
+    load_case_without_access_check,
 )
 from services.intake.application.receipt import OneTimeCodeOnReceipt
 from services.intake.application.submission import PORTAL_CHANNEL
@@ -86,7 +86,7 @@ async def list_printable_documents(
     language: RequestLanguage,
     scope: DocumentListScope = "printable",
 ) -> list[PrintableDocumentListItem]:
-    case, now = await read_case(request, application), await get_service_node(request).clock.now()
+    case, now = await load_case_without_access_check(request, application), await get_service_node(request).clock.now()
     await require_read_access(get_service_node(request).store, case, caller, now)
     links = _list_issued_documents(case, language)
     links += list_preliminary_decision_links(

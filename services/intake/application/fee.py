@@ -30,7 +30,7 @@ async def load_fee_in_tenge(work: UnitOfWork, edition: RegulationEdition, at: da
     return f"{tenge:.2f}" if tenge else None
 
 
-async def show_fee_in_forms(
+async def add_fee_to_filing_forms(
     work: UnitOfWork, edition: RegulationEdition, offers: Iterable[CandidateCommand]
 ) -> list[CandidateCommand]:
     """Return the commands, with today's fee added to the summary of those that file an application."""
@@ -57,7 +57,7 @@ async def build_fee_payment_question(work: UnitOfWork, case: Case) -> QuestionAs
     return QuestionAsked(happened_at=work.now, question=FEE_QUESTION, amount=amount)
 
 
-async def ask_about_fee_on_filing(work: UnitOfWork, case: Case) -> None:
+async def ask_payment_gateway_if_fee_is_paid(work: UnitOfWork, case: Case) -> None:
     """Ask the payment gateway whether a new application's fee is paid. The system is recorded as the event's author.
 
     The question is recorded even if no gateway is connected yet, because a gateway that is added later also receives

@@ -13,12 +13,12 @@ from shared.procedure.format import Procedure
 from shared.refusal import Refused
 
 
-def check_benefit_choice(command: RegisterApplication, procedure: Procedure) -> Iterator[Refused]:
-    if procedure.people and find_benefit(command.what, procedure) is None:
+def check_benefit_is_named_for_list(command: RegisterApplication, procedure: Procedure) -> Iterator[Refused]:
+    if procedure.people and find_benefit_for_recipient_list(command.what, procedure) is None:
         yield RequestedBenefitNotSpecified()
 
 
-def find_benefit(code: str | None, procedure: Procedure) -> BenefitDefinition | None:
+def find_benefit_for_recipient_list(code: str | None, procedure: Procedure) -> BenefitDefinition | None:
     """Return the benefit with this code, or None if the procedure does not accept lists of benefit recipients."""
     return procedure.gives.find_benefit(code) if procedure.people and procedure.gives else None
 

@@ -53,7 +53,7 @@ def application_event_to_integration_events(
         case Application.FollowUpDocumentsRecorded():
             step = case.build_step_completion_data(event.step, outcome=event.outcome, at=event.at)
             yield PapersBrought(
-                happened_at=event.at, step=step, documents=to_integration_event_documents(event.documents)
+                happened_at=event.at, step=step, documents=convert_documents_for_integration_event(event.documents)
             )
         case Application.ApplicantRepresentativeSet():
             yield build_representative_named_event(event)
@@ -69,10 +69,10 @@ def application_event_to_integration_events(
             step = case.build_step_completion_data(event.step, at=event.at, pins=digests)
             yield MaterialsSent(happened_at=event.at, step=step, digests=digests, scans=event.scans)
         case _:
-            yield from _translate_event_outside_steps(event)
+            yield from _translate_event_that_completes_no_step(event)
 
 
-def _translate_event_outside_steps(event: DomainEvent) -> Iterable[PublicFact]:
+def _translate_event_that_completes_no_step(event: DomainEvent) -> Iterable[PublicFact]:
     match event:
         case Application.RefusedForUnpaidFee():
             yield ApplicationRefused(
@@ -94,7 +94,7 @@ def _translate_event_outside_steps(event: DomainEvent) -> Iterable[PublicFact]:
             yield DocumentRemoved(happened_at=event.at, digest=event.digest, reason=event.reason)
 
 
-def to_integration_event_documents(filed: Iterable[StoredFiledDocument]) -> tuple[Document, ...]:
+def convert_documents_for_integration_event(filed: Iterable[StoredFiledDocument]) -> tuple[Document, ...]:
     return tuple(Document.model_validate(d, from_attributes=True) for d in filed)
 
 
@@ -103,7 +103,7 @@ def build_documents_corrected_event(event: Application.CorrectedDocumentsSubmitt
         happened_at=event.at,
         rests_on=case.handover_dependency_ids,
         stopped_by=event.request,
-        documents=to_integration_event_documents(event.documents),
+        documents=convert_documents_for_integration_event(event.documents),
         handed_in_through=event.through,
     )
 

@@ -9,9 +9,9 @@ from pydantic_core import from_json
 
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
 from services.intake.account import accounts
-from services.intake.account.counter import get_holder_name_in_case
+from services.intake.account.counter import get_account_holder_name_in_case
 from services.intake.account.login import get_installation_secret
-from services.intake.account.redeeming import is_registration_code_usable, list_issued_codes
+from services.intake.account.redeeming import is_code_on_registration_receipt_usable, list_issued_password_codes
 from services.intake.application.findings import load_remedies_response
 from services.intake.application.receipt import ApplicationReceiptResponse, OneTimeCodeOnReceipt, build_receipt_response
 from services.intake.application.refusals import ScanRemoved
@@ -106,7 +106,7 @@ async def list_application_events(
     request: Request, application: UUID, caller: CallerAllowedToReadEvents, language: RequestLanguage
 ) -> list[FactShown]:
     """List the case's events. An operator sees only each event's step and time."""
-    case = await read_case(request, application)
+    case = await load_case_without_access_check(request, application)
     scope = CaseScope(case.registered.provider)
     if not caller.has_role(Role.OPERATOR):
         require_may_read_case_part(caller, CasePart.EVENTS, scope)
@@ -155,7 +155,7 @@ async def _load_case_for_clerk(request: Request, application: UUID, caller: Call
 
     Raise CallerLacksRoleInGovernmentOffice if the user is not a clerk who registers applications of this kind.
     """
-    case = await read_case(request, application)
+    case = await load_case_without_access_check(request, application)
     if not is_counter_clerk(caller, case):
         raise CallerLacksRoleInGovernmentOffice(role=case.get_current_step("register").role)
     await log_data_access(request, caller, [application])
@@ -188,14 +188,14 @@ async def find_one_time_code_for_receipt(request: Request, case: Case, caller: C
     is_provider_clerk = caller.has_role(case.get_current_step("register").role, provider=case.registered.provider)
     for holder in filter(None, holders) if is_provider_clerk else ():
         account = await accounts.load_account_by_current_or_former_id(work, holder)
-        for code in list_issued_codes(work, account) if account.account == holder else ():
+        for code in list_issued_password_codes(work, account) if account.account == holder else ():
             if code.application == case.application:
-                text, name = derive_one_time_code(secret, code.id), get_holder_name_in_case(case, account)
+                text, name = derive_one_time_code(secret, code.id), get_account_holder_name_in_case(case, account)
                 issued.append((code.until, OneTimeCodeOnReceipt(text, name, code.id in account.counter_requests)))
     if issued:
         return max(reversed(issued), key=itemgetter(0))[1]
     account = await accounts.load_account_by_current_or_former_id(work, case.person)
-    usable = account.account == case.person and is_registration_code_usable(account, case)
+    usable = account.account == case.person and is_code_on_registration_receipt_usable(account, case)
     return OneTimeCodeOnReceipt(derive_one_time_code(secret, case.application)) if usable else None
 
 
@@ -204,7 +204,7 @@ async def load_case_with_access_check(request: Request, application: UUID, calle
 
     Log the access unless the caller is the applicant or their representative.
     """
-    case = await read_case(request, application)
+    case = await load_case_without_access_check(request, application)
     now = await get_service_node(request).clock.now()
     await require_read_access(get_service_node(request).store, case, caller, now)
     if not can_act_for_applicant(case, caller, now):
@@ -212,7 +212,7 @@ async def load_case_with_access_check(request: Request, application: UUID, calle
     return case
 
 
-async def read_case(request: Request, application: UUID) -> Case:
+async def load_case_without_access_check(request: Request, application: UUID) -> Case:
     try:
         return await load_case(await get_service_node(request).begin_unit_of_work(), application)
     except EventDependencyMissing as waiting:

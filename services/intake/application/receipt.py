@@ -72,7 +72,7 @@ def build_receipt_response(
         registered_by=clerk,
         documents=registered.documents,
         register_by=_build_step_deadline(case, registered.step, language) if registered.step else None,
-        total=_build_total_deadline(case, language) if registered.total_due else None,
+        total=_build_deadline_of_whole_service(case, language) if registered.total_due else None,
         code=code and code.code,
         code_for=code and code.holder,
         code_unconfirmed=bool(code and code.unconfirmed),
@@ -91,7 +91,7 @@ def _build_step_deadline(case: Case, step: StepDone, language: Language) -> Dead
     return DeadlineWithExplanation(action=step.action, paragraph=step.paragraph, due=step.due, because=because)
 
 
-def _build_total_deadline(case: Case, language: Language) -> DeadlineWithExplanation:
+def _build_deadline_of_whole_service(case: Case, language: Language) -> DeadlineWithExplanation:
     time_limit, registered = case.procedure.total, case.registered
     because = render_deadline_explanation(case, registered.total_because, language)
     paragraph = time_limit.paragraph if time_limit else None

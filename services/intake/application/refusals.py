@@ -6,7 +6,7 @@ from shared.refusal import Refused
 
 
 class NumberOfOtherApplicantKind(Refused):
-    """The applicant's IIN or BIN cannot belong to an applicant of the stated kind."""
+    """The application cannot be filed, because its IIN or BIN does not fit the stated kind of applicant, such as a citizen."""
 
     status = 422
     field = "/applicant/number"
@@ -14,7 +14,7 @@ class NumberOfOtherApplicantKind(Refused):
 
 
 class ApplicantNotEligible(Refused):
-    """The procedure isn't for this kind of applicant."""
+    """The application cannot be filed, because the procedure is not open to this kind of applicant, such as a company."""
 
     status = 422
     field = "/applicant/kind"
@@ -49,7 +49,7 @@ class InvalidApplicationFormAnswers(Refused, code="form-not-met"):
 
 
 class UnknownDocuments(Refused):
-    """The application includes documents that the procedure does not define."""
+    """The documents cannot be submitted, because some of them are not defined in the procedure."""
 
     status = 422
     field = "/documents"
@@ -57,7 +57,7 @@ class UnknownDocuments(Refused):
 
 
 class MissingDocuments(Refused):
-    """The application lacks some documents that the procedure requires."""
+    """The documents cannot be submitted, because some that the procedure requires are missing."""
 
     status = 422
     field = "/documents"
@@ -65,7 +65,7 @@ class MissingDocuments(Refused):
 
 
 class DocumentsNotUploaded(Refused):
-    """No scan with this digest was uploaded for this applicant."""
+    """A document cannot be attached, because no scan with its digest was uploaded for this applicant."""
 
     status = 422
     field = "/documents"
@@ -142,7 +142,7 @@ class PowerOfAttorneyMissing(Refused):
 
 
 class SameDocumentsAlreadyFiled(Refused, code="same-package"):
-    """The same package of documents was filed in an application that is still open."""
+    """The application cannot be registered, because the same documents were filed in another application that is still open."""
 
     param_names = ("number",)
 
@@ -155,7 +155,7 @@ class ApplicantCannotBeOwnRepresentative(Refused, code="represents-themselves"):
 
 
 class PowerOfAttorneyNoLongerValid(Refused, code="power-of-attorney-ended"):
-    """The power of attorney has expired."""
+    """The representative cannot be named, because their power of attorney has expired."""
 
     status = 422
     field = "/representative/until"
@@ -194,7 +194,7 @@ class NoOpenCallForApplications(Refused, code="no-call-open"):
 
 
 class CorrectionRequestLimitReached(Refused, code="asked-too-often"):
-    """Corrections were already requested as many times as the procedure allows."""
+    """The applicant cannot be asked to correct documents again, because the procedure's limit on such requests is reached."""
 
     param_names = ("times",)
 
@@ -204,14 +204,14 @@ class NoOpenCorrectionRequest(Refused, code="nothing-asked"):
 
 
 class ApplicantDeadlineNotYetPassed(Refused, code="still-their-turn"):
-    """The applicant's deadline for submitting the documents has not passed yet."""
+    """The documents cannot be recorded as not submitted, because the applicant's deadline for them has not passed yet."""
 
     is_temporary = True
     param_names = ("until",)
 
 
 class CorrectionDeadlinePassed(Refused, code="answer-too-late"):
-    """The applicant's deadline for the corrections has passed."""
+    """Corrected documents cannot be submitted, because the applicant's deadline for them has passed."""
 
     param_names = ("until",)
 
@@ -233,7 +233,7 @@ class AssigneeIsParty(Refused):
 
 
 class ScanRemoved(Refused):
-    """An official removed this file from the case, because it was attached by mistake."""
+    """The file is no longer available, because an official removed it from the case as attached by mistake."""
 
     status = 410
 

@@ -10,16 +10,16 @@ from datetime import datetime
 from uuid import UUID, uuid4
 
 from services.intake.account import accounts
-from services.intake.account.counter import get_counter_office, set_account_name_from_application
+from services.intake.account.counter import get_office_that_registered_case, set_account_name_from_application
 from services.intake.account.domain import Account
 from services.intake.account.known_names import require_names_match_records
 from services.intake.account.notices import save_account
 from services.intake.application import submission
 from services.intake.application.commands import RegisterApplication
-from services.intake.application.counter import find_clerk_registering_office
-from services.intake.application.details import publish_applicant_details
+from services.intake.application.counter import find_office_where_caller_may_register
+from services.intake.application.details import emit_address_and_payment_details_event
 from services.intake.application.domain import Application, SignedApplication
-from services.intake.application.fee import ask_about_fee_on_filing
+from services.intake.application.fee import ask_payment_gateway_if_fee_is_paid
 from services.intake.application.household import add_household_to_registration
 from services.intake.application.package import DocumentPackage, compute_document_package_digest
 from services.intake.application.publish import registration_to_integration_event
@@ -80,15 +80,15 @@ async def complete_registration(
 
     All checks that can refuse run before a number, an encryption key or an account is created.
     """
-    package_key = _compute_document_package_key(secret, command)
-    package_aggregate = await _load_reusable_document_package(work, package_key)
+    package_key = _hash_documents_to_detect_repeat_filing(secret, command)
+    package_aggregate = await _load_ended_filing_of_same_documents(work, package_key)
     day = draft.happened_at.astimezone(case.calendar.zone).date()
     number = await issue_next_application_number(work.store.pool, case.procedure.provider, day)
     filed_documents = _replace_form_with_rendered_pdf(draft.documents, signed.file) if signed else draft.documents
     registration = draft.model_copy(update={"number": number, "documents": filed_documents})
     case.registered = registration_to_integration_event(registration)
     account = await accounts.get_or_open_account(work, secret, command.applicant.number, case.person)
-    office = None if signed else get_counter_office(case)
+    office = None if signed else get_office_that_registered_case(case)
     await _set_applicant_account_name(work, account, command, office)
     account.record_filed_application(case.application)
     if package_aggregate:
@@ -104,8 +104,8 @@ async def complete_registration(
     await save_account(work, account)
     for aggregate in (package_aggregate, Application(case.application, registration, command.consent, signed)):
         work.save_aggregate(aggregate)
-    publish_applicant_details(work, case, command.address, command.payment, registration.happened_at)
-    await ask_about_fee_on_filing(work, case)
+    emit_address_and_payment_details_event(work, case, command.address, command.payment, registration.happened_at)
+    await ask_payment_gateway_if_fee_is_paid(work, case)
     return case.subject
 
 
@@ -155,14 +155,14 @@ async def prepare_registration(
     step = procedure.registration_step
     provider, channel = procedure.provider.code, submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
     place = command.counter, command.unit
-    office = find_clerk_registering_office(caller, published.edition, step.role, *place) if caller else provider
+    office = find_office_where_caller_may_register(caller, published.edition, step.role, *place) if caller else provider
     system_actor = replace(SYSTEM_ACTOR, provider=provider, via=work.actor.via)
     work.actor = build_event_actor(caller, step.role, provider=office) if caller else system_actor
     submission.validate_submission(command, published.edition, channel)
     await require_requested_sum_within_ceiling(work, published.edition, command.project, command.receipt)
-    package_stream = DocumentPackage.create_id(_compute_document_package_key(secret, command))
+    package_stream = DocumentPackage.create_id(_hash_documents_to_detect_repeat_filing(secret, command))
     await work.prefetch_events((), [accounts.account_stream_id(secret, number), package_stream])
-    person = await accounts.resolve_person_id(work, secret, number)
+    person = await accounts.find_or_generate_person_id(work, secret, number)
     scans = [digest for d in command.documents for digest in d.digests]
     stored_scans = await documents.find_stored_documents(work.store.pool, person, scans)
     representative = command.representative
@@ -171,13 +171,13 @@ async def prepare_registration(
     draft = draft.model_copy(update={"received_by": None if office == provider else office})
     draft = add_household_to_registration(draft, secret, command, procedure)
     case = build_provisional_case(work, application or uuid4(), registration_to_integration_event(draft), published)
-    _validate_receipt_time(case, command.receipt, work.now)
+    _validate_time_application_was_received(case, command.receipt, work.now)
     validate_representative(command.representative, number, case.calendar.to_local_date(at))
     case.require_open_step(step.code, caller, at, work.now)
     return case, draft
 
 
-def _validate_receipt_time(case: Case, receipt: datetime, now: datetime) -> None:
+def _validate_time_application_was_received(case: Case, receipt: datetime, now: datetime) -> None:
     """Refuse a time of receipt that is in the future or implausible."""
     if receipt > now:
         raise StatedTimeInFuture(
@@ -186,13 +186,13 @@ def _validate_receipt_time(case: Case, receipt: datetime, now: datetime) -> None
     require_plausible_date(receipt, now, "/receipt")
 
 
-def _compute_document_package_key(secret: bytes, command: RegisterApplication) -> str:
+def _hash_documents_to_detect_repeat_filing(secret: bytes, command: RegisterApplication) -> str:
     return compute_document_package_digest(
         secret, command.applicant.number, command.procedure, command.documents, command.what
     )
 
 
-async def _load_reusable_document_package(work: UnitOfWork, package_key: str) -> DocumentPackage | None:
+async def _load_ended_filing_of_same_documents(work: UnitOfWork, package_key: str) -> DocumentPackage | None:
     """Return the stored record of this set of documents, or None if the set was never filed before.
 
     Raise SameDocumentsAlreadyFiled if the case that last used these documents is still open. The same applies to a new

@@ -88,7 +88,7 @@ async def resolve_representative_account(
     Return None for a representative who acts only at the counter and has no account.
     """
     if representative.until:
-        return await accounts.resolve_person_id(work, secret, representative.number)
+        return await accounts.find_or_generate_person_id(work, secret, representative.number)
     existing = await accounts.find_account_by_iin_or_bin(work, secret, representative.number)
     return existing.account if existing and not existing.erased else None
 

@@ -19,7 +19,7 @@ class ScannedDocument(Protocol):
     def digests(self) -> tuple[str, ...]: ...
 
 
-def group_digests_by_code(documents: Iterable[ScannedDocument]) -> DigestsByCode:
+def group_scan_digests_by_document_code(documents: Iterable[ScannedDocument]) -> DigestsByCode:
     """Return the files of each scanned document. Entries with the same code are parts of one document.
 
     Raise TooManyFiles.
@@ -27,18 +27,18 @@ def group_digests_by_code(documents: Iterable[ScannedDocument]) -> DigestsByCode
     grouped: DigestsByCode = {}
     for document in documents:
         if document.digests:
-            grouped[document.code] = join_digests(grouped.get(document.code, ()), document.digests)
+            grouped[document.code] = merge_scan_digests_of_document(grouped.get(document.code, ()), document.digests)
     return grouped
 
 
-def join_digests(first: Iterable[str], then: Iterable[str]) -> tuple[str, ...]:
+def merge_scan_digests_of_document(first: Iterable[str], then: Iterable[str]) -> tuple[str, ...]:
     """Concatenate two lists of digests and drop duplicates. Raise TooManyFiles if there are too many for one document."""
     joined = tuple(dict.fromkeys((*first, *then)))
     require_allowed_file_count(len(joined))
     return joined
 
 
-def list_digests(files: Mapping[str, Iterable[str]]) -> list[str]:
+def list_scan_digests_of_all_documents(files: Mapping[str, Iterable[str]]) -> list[str]:
     return [digest for digests in files.values() for digest in digests]
 
 
@@ -47,5 +47,5 @@ def wrap_single_digests_in_tuples(files: Mapping[str, OneOrSeveralDigests]) -> D
 
 
 def unwrap_single_digests(files: DigestsByCode) -> dict[str, OneOrSeveralDigests]:
-    """Replace each tuple of one digest with a plain string, and leave out documents that have no files."""
+    """Return each document's scan digests, with a single digest as a plain string. Documents without files are left out."""
     return {code: digests[0] if len(digests) == 1 else digests for code, digests in files.items() if digests}

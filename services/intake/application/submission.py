@@ -32,7 +32,7 @@ from services.intake.application.registration import (
     StoredFiledDocument,
     StoredRepresentative,
 )
-from services.intake.application.scan_files import DigestsByCode, group_digests_by_code
+from services.intake.application.scan_files import DigestsByCode, group_scan_digests_by_document_code
 from shared.contracts.intake import Document
 from shared.contracts.personal import Personal
 from shared.identity.number import can_id_number_belong_to, get_kind_of_id_number_holder
@@ -74,12 +74,12 @@ def _iter_submission_errors(
     needs_originals = procedure.originals and channel == PAPER_CHANNEL
     if needs_originals and (not_compared := [d.code for d in command.documents if not d.compared]):
         yield DocumentsNotComparedWithOriginals(
-            codes=document_titles((c for c in not_compared if c in get_display_names(edition).documents), edition)
+            codes=get_document_titles((c for c in not_compared if c in get_display_names(edition).documents), edition)
         )
     yield from counter.check_applicant_settlement(command.unit, edition)
     yield from household.check_household(command.household, command.applicant.number, procedure)
     yield from details.check_payment_details(command.payment)
-    yield from list_benefit.check_benefit_choice(command, procedure)
+    yield from list_benefit.check_benefit_is_named_for_list(command, procedure)
     yield from [*check_form_answers(procedure, command.project)] or check_life_event_date(
         edition, command.project, command.receipt
     )
@@ -103,7 +103,7 @@ def check_unknown_documents(codes: Iterable[str], edition: RegulationEdition) ->
     """Yield UnknownDocuments if the application includes a document code that the procedure does not define."""
     known_codes = [d.code for d in edition.procedure.documents]
     if set(codes) - set(known_codes):
-        yield UnknownDocuments(known=document_titles(known_codes, edition))
+        yield UnknownDocuments(known=get_document_titles(known_codes, edition))
 
 
 def check_scans_uploaded(
@@ -111,7 +111,7 @@ def check_scans_uploaded(
 ) -> Iterator[DocumentsNotUploaded]:
     """Yield DocumentsNotUploaded if a document refers to a scan that was never uploaded."""
     if absent := [code for code, digests in files.items() if any(digest not in stored_scans for digest in digests)]:
-        yield DocumentsNotUploaded(codes=document_titles(absent, edition))
+        yield DocumentsNotUploaded(codes=get_document_titles(absent, edition))
 
 
 def check_missing_documents(
@@ -119,10 +119,10 @@ def check_missing_documents(
 ) -> Iterator[MissingDocuments]:
     """Yield MissingDocuments if the application lacks any of the required documents."""
     if absent := [code for code in required_codes if code not in submitted_codes]:
-        yield MissingDocuments(codes=document_titles(absent, edition))
+        yield MissingDocuments(codes=get_document_titles(absent, edition))
 
 
-def document_titles(codes: Iterable[str], edition: RegulationEdition) -> list[TrilingualName]:
+def get_document_titles(codes: Iterable[str], edition: RegulationEdition) -> list[TrilingualName]:
     """Return the titles of these documents, in all languages."""
     titles = get_display_names(edition).documents
     return [titles[code].title for code in codes]
@@ -144,7 +144,7 @@ def build_registration(
     edition, procedure, moments = published.edition, published.edition.procedure, {"receipt": command.receipt}
     if call := find_open_call_for_applications(published, command.receipt):
         moments["call-close"] = local_time_to_instant(call.closes, edition.act.zone)
-    if benefit := list_benefit.find_benefit(command.what, procedure):
+    if benefit := list_benefit.find_benefit_for_recipient_list(command.what, procedure):
         moments["day"] = list_benefit.get_commemorative_day_start(benefit, command.receipt, edition.provider_calendar)
     return StoredApplicationRegistration(
         happened_at=at,
@@ -154,11 +154,11 @@ def build_registration(
         procedure=edition.code,
         provider=procedure.provider.code,
         channel=channel,
-        applicant=_build_applicant(command.applicant, person),
+        applicant=_build_stored_applicant(command.applicant, person),
         representative=command.representative and build_representative(command.representative, person, represented_by),
         project=build_stored_form_answers(command.project),
         documents=build_filed_documents(command.documents, stored_scans, edition),
-        unit=command.unit if counter.has_settlement_offices(edition) else None,
+        unit=command.unit if counter.has_separate_office_per_settlement(edition) else None,
         what=benefit.code if benefit else None,
     )
 
@@ -170,10 +170,10 @@ def build_filed_documents(
 
     Raise DocumentsNotUploaded if a file is missing, or TooManyFiles.
     """
-    files = group_digests_by_code(submitted)
+    files = group_scan_digests_by_document_code(submitted)
     raise_combined_request_errors(check_scans_uploaded(files, stored_scans, edition))
     entries = {d.code if d.digest else index: d for index, d in enumerate(submitted)}
-    return tuple(_build_document(d, files.get(d.code, ()), stored_scans) for d in entries.values())
+    return tuple(_build_stored_document(d, files.get(d.code, ()), stored_scans) for d in entries.values())
 
 
 def collect_document_scan_digests(
@@ -189,10 +189,10 @@ def collect_document_scan_digests(
     """
     files = {d.code: d.digests or scans.get(d.code, ()) for d in package}
     if scans.keys() - files.keys():
-        raise UnknownDocuments(known=document_titles(files, edition))
+        raise UnknownDocuments(known=get_document_titles(files, edition))
     raise_combined_request_errors(check_scans_uploaded(scans, stored_scans, edition))
     if missing := [code for code, digests in files.items() if not digests]:
-        raise DocumentsWithoutScan(codes=document_titles(missing, edition))
+        raise DocumentsWithoutScan(codes=get_document_titles(missing, edition))
     further = [digest for digests in files.values() for digest in digests[1:]]
     return (*(digests[0] for digests in files.values()), *further)
 
@@ -215,7 +215,7 @@ def find_open_call_for_applications(published: PublishedEdition, receipt: dateti
     raise NoOpenCallForApplications(opens=opens, closes=closes, paragraph=calls.paragraph)
 
 
-def _build_document(
+def _build_stored_document(
     submitted: SubmittedDocumentInput, digests: tuple[str, ...], stored_scans: dict[str, StoredDocument]
 ) -> StoredFiledDocument:
     if submitted.digest is None:
@@ -227,7 +227,7 @@ def _build_document(
     )
 
 
-def _build_applicant(submitted: ApplicantInput, person: UUID) -> StoredApplicant:
+def _build_stored_applicant(submitted: ApplicantInput, person: UUID) -> StoredApplicant:
     return StoredApplicant(
         kind=submitted.kind,
         account=person,

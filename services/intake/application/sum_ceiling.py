@@ -24,13 +24,16 @@ from shared.web.available_commands.offer import CandidateCommand
 async def require_requested_sum_within_ceiling(
     work: UnitOfWork, edition: RegulationEdition, answers: Mapping[str, str], receipt: datetime
 ) -> None:
-    """Raise SumAboveCeiling if the form requests too much. An unreadable amount is left to the form's own check."""
+    """Raise SumAboveCeiling if the application requests more money than the procedure allows.
+
+    An unreadable amount is left to the form's own check.
+    """
     if edition.procedure.asks and answers.get("amount"):
         with suppress(InvalidAmount, ReferenceAmountNotSet):
             await require_sum_within_ceiling(work, edition, receipt, parse_tenge(answers["amount"]), "/project/amount")
 
 
-async def show_sum_ceiling_in_forms(
+async def add_maximum_sum_hint_to_forms(
     work: UnitOfWork, edition: RegulationEdition, at: datetime, offers: Iterable[CandidateCommand], language: Language
 ) -> list[CandidateCommand]:
     """Return the commands, with the maximum allowed sum added to the hint of each form's field for the requested sum."""
@@ -40,11 +43,11 @@ async def show_sum_ceiling_in_forms(
         most = await load_max_requestable_sum(work, edition, at)
     except ReferenceAmountNotSet:
         most = None
-    hint = _describe_ceiling(asks, most, language)
+    hint = _describe_maximum_requested_sum(asks, most, language)
     return [_add_hint_to_amount_field(offer, hint) if "project" in offer.schema else offer for offer in offers]
 
 
-def _describe_ceiling(asks: RequestedSumCeiling, most: Decimal | None, language: Language) -> str:
+def _describe_maximum_requested_sum(asks: RequestedSumCeiling, most: Decimal | None, language: Language) -> str:
     code = "ceiling-mci" if most is None else "ceiling-both" if asks.mci else "ceiling-tenge"
     params = {"count": f"{(asks.mci or Decimal()).normalize():f}", "most": format_money(str(most or 0))}
     if language != "en":

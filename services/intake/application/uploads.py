@@ -25,7 +25,7 @@ async def store_scan_by_iin_or_bin(
     Raise UnknownAccount if an applicant gives a number that is not their own.
     """
     is_official = any(acting.caller.has_role(role) for role in OFFICIAL_ROLES)
-    if not is_official and await accounts.resolve_person_id(work, secret, number) != acting.account:
+    if not is_official and await accounts.find_or_generate_person_id(work, secret, number) != acting.account:
         raise UnknownAccount
     account = await accounts.get_or_open_account(work, secret, number)
     digest = await store_scan(work, account.account, content)

@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Request, Response
 
 from services.intake.access import INTAKE_API_PREFIX, ChancelleryCommandRequest
 from services.intake.application.api import ApplicantOrChancelleryCommandRequest
-from services.intake.application.queries_api import read_case
+from services.intake.application.queries_api import load_case_without_access_check
 from services.intake.complaint import commands, documents, handlers
 from services.intake.complaint.schemas import ComplaintsResponse, build_complaints_response
 from shared.case.case import Case
@@ -104,7 +104,7 @@ async def download_complaint_receipt(
 ) -> Response:
     case = await _load_case_for_reader(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
-    receipt = await documents.load_receipt(work, case, complaint, is_demo_installation(request))
+    receipt = await documents.load_complaint_receipt(work, case, complaint, is_demo_installation(request))
     return await issue_and_serve_pdf(request, receipt.document, receipt.location)
 
 
@@ -123,7 +123,7 @@ async def download_complaint_answer(
 
 async def _load_case_for_reader(request: Request, application: UUID, caller: Caller) -> Case:
     """Load the case if the caller may read its complaints, and write an official's access to the access log."""
-    case = await read_case(request, application)
+    case = await load_case_without_access_check(request, application)
     if not can_act_for_applicant(case, caller, await get_service_node(request).clock.now()):
         require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
         await log_data_access(request, caller, [application])

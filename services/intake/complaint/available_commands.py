@@ -26,28 +26,34 @@ def list_complaint_commands(
     is_applicant, provider = can_act_for_applicant(case, caller, now), case.registered.provider
     is_clerk, is_head = (caller.has_role(role, provider=provider) for role in (Role.CHANCELLERY, Role.HEAD))
     if (is_applicant or is_clerk) and find_complaint_rule(case.calendar.to_local_date(now)):
-        yield from _iter_filing_command(case, now, language, is_applicant)
+        yield from _iter_file_complaint_command(case, now, language, is_applicant)
     for complaint in list_complaints(case):
         target = _build_common_command_arguments(case, complaint, language)
         if is_applicant and complaint.is_open:
             preset = {"at": None, "scans": ()}
             yield CandidateCommand("withdraw-complaint", api.withdraw_complaint, preset_fields=preset, **target)
         if is_head and complaint.is_open:
-            summary = target["summary_values"] | {"consequence": _get_text(f"effect-on-{complaint.about}", language)}
+            summary = target["summary_values"] | {
+                "consequence": _get_complaint_form_label(f"effect-on-{complaint.about}", language)
+            }
             arguments = target | {"summary_values": summary, "explain_any_refusal": True}
             yield CandidateCommand("satisfy-complaint", api.satisfy_complaint, **arguments)
         if is_clerk and not is_applicant and complaint.outcome != "cancelled":
             yield from _iter_clerk_commands(case, complaint, language)
 
 
-def _iter_filing_command(case: Case, now: datetime, language: Language, is_online: bool) -> Iterator[CandidateCommand]:
+def _iter_file_complaint_command(
+    case: Case, now: datetime, language: Language, is_online: bool
+) -> Iterator[CandidateCommand]:
     """Yield the command to complain. Its form asks what the complaint is about only if there is a choice."""
     grievances = list_available_grievances(case, now, is_online=is_online)
-    titles: dict[str, str] = {g.about: _get_text(f"about-{g.about}", language) for g in grievances}
+    titles: dict[str, str] = {g.about: _get_complaint_form_label(f"about-{g.about}", language) for g in grievances}
     if not titles:
         return
     only = next(iter(titles)) if len(titles) == 1 else None
-    scans = _build_scans_schema(case, "applicant" if is_online else "complaint", language, is_needed=not is_online)
+    scans = _build_scan_upload_field_schema(
+        case, "applicant" if is_online else "complaint", language, is_needed=not is_online
+    )
     form: dict[str, Any] = {
         "path_params": {"application": case.application},
         "preset_fields": ({"about": only} if only else {}) | ({"at": None} if is_online else {}),
@@ -79,7 +85,7 @@ def _iter_clerk_commands(case: Case, complaint: CaseComplaint, language: Languag
     yield CandidateCommand("record-complaint-decision", api.record_complaint_decision, **decision)
     if complaint.extended is None:
         yield CandidateCommand("extend-complaint", api.extend_complaint, **target)
-    schema = {"scans": _build_scans_schema(case, "withdrawal", language, is_needed=False)}
+    schema = {"scans": _build_scan_upload_field_schema(case, "withdrawal", language, is_needed=False)}
     yield CandidateCommand("record-complaint-withdrawal", api.withdraw_complaint, schema=schema, **target)
 
 
@@ -88,23 +94,30 @@ def _build_common_command_arguments(case: Case, complaint: CaseComplaint, langua
     return {
         "path_params": {"application": case.application, "complaint": complaint.id},
         "item": str(complaint.id),
-        "summary_values": {"complaint": complaint.number, "about": _get_text(f"about-{complaint.about}", language)},
+        "summary_values": {
+            "complaint": complaint.number,
+            "about": _get_complaint_form_label(f"about-{complaint.about}", language),
+        },
     }
 
 
 def _build_decision_form_arguments(case: Case, language: Language) -> dict[str, Any]:
     return {
         "choices": {
-            "decided_by": {decider: _get_text(f"by-{decider}", language) for decider in ("higher-body", "court")},
-            "outcome": {outcome: _get_text(outcome, language) for outcome in get_args(ComplaintOutcome)},
+            "decided_by": {
+                decider: _get_complaint_form_label(f"by-{decider}", language) for decider in ("higher-body", "court")
+            },
+            "outcome": {
+                outcome: _get_complaint_form_label(outcome, language) for outcome in get_args(ComplaintOutcome)
+            },
         },
-        "schema": {"scans": _build_scans_schema(case, "decision", language, is_needed=True)},
+        "schema": {"scans": _build_scan_upload_field_schema(case, "decision", language, is_needed=True)},
         "example": {"scans": ["0" * 64]},
     }
 
 
-def _build_scans_schema(case: Case, of: str, language: Language, *, is_needed: bool) -> dict[str, Any]:
-    option = {"const": "scan", "title": _get_text(f"scans-of-{of}", language), "needed": is_needed}
+def _build_scan_upload_field_schema(case: Case, of: str, language: Language, *, is_needed: bool) -> dict[str, Any]:
+    option = {"const": "scan", "title": _get_complaint_form_label(f"scans-of-{of}", language), "needed": is_needed}
     return {
         "type": "array",
         "format": "documents",
@@ -116,5 +129,5 @@ def _build_scans_schema(case: Case, of: str, language: Language, *, is_needed: b
     }
 
 
-def _get_text(code: str, language: Language) -> str:
+def _get_complaint_form_label(code: str, language: Language) -> str:
     return get_display_name_for_code("complaints", code, language)

@@ -33,20 +33,20 @@ from shared.web.documents import is_demo_installation
 from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
 
 
-async def load_receipt(work: UnitOfWork, case: Case, complaint_id: UUID, specimen: bool) -> DocumentToStore:
+async def load_complaint_receipt(work: UnitOfWork, case: Case, complaint_id: UUID, specimen: bool) -> DocumentToStore:
     complaint = _get_complaint(case, complaint_id)
     registered = complaint.registered
     is_online = registered.handed_in_through == "cabinet"
     values = _build_common_template_values(case, complaint) | {
         "registered": format_datetime_in_case_time_zone(case, registered.happened_at),
-        "representative": _find_filing_representative(work, case, registered),
+        "representative": _find_representative_who_filed_complaint(work, case, registered),
         "text": registered.text and registered.text.text,
         "files": len(registered.scans),
         "late": registered.late,
         "halts_debt": complaint.about == "stop",
         "pass_on_by": format_datetime_in_case_time_zone(case, registered.pass_on_by),
         "answer_by": format_datetime_in_case_time_zone(case, registered.answer_by),
-        "signers": [] if is_online else [await _load_author_as_signer(work, case, registered, Role.CHANCELLERY)],
+        "signers": [] if is_online else [await _load_event_author_as_signer(work, case, registered, Role.CHANCELLERY)],
     }
     day = case.calendar.to_local_date(registered.happened_at)
     location = build_document_location(COMPLAINT_RECEIPT_KIND, case.application, complaint_id)
@@ -68,7 +68,7 @@ async def load_decision_notice(
         **describe_complaint_decision(case, decision),
         "day": format_date_in_case_time_zone(case, decision.happened_at),
         "reasons": decision.reasons and decision.reasons.text,
-        "signers": [] if is_withdrawal else [await _load_author_as_signer(work, case, decision, role)],
+        "signers": [] if is_withdrawal else [await _load_event_author_as_signer(work, case, decision, role)],
     }
     day = case.calendar.to_local_date(decision.happened_at)
     location = build_document_location(COMPLAINT_ANSWER_KIND, case.application, complaint_id, ordinal)
@@ -96,16 +96,18 @@ def _build_common_template_values(case: Case, complaint: CaseComplaint) -> dict[
     }
 
 
-def _find_filing_representative(work: UnitOfWork, case: Case, registered: ComplaintRegistered) -> str | None:
+def _find_representative_who_filed_complaint(
+    work: UnitOfWork, case: Case, registered: ComplaintRegistered
+) -> str | None:
     """Return the name of the representative who sent the complaint from their own cabinet, if one did."""
     representative = get_representative(case)
     if representative is None or registered.handed_in_through != "cabinet":
         return None
-    is_author = representative.account == _get_author(work, case, registered)
+    is_author = representative.account == _get_event_author(work, case, registered)
     return get_representative_name(case, representative) if is_author else None
 
 
-def _get_author(work: UnitOfWork, case: Case, body: ComplaintRegistered | ComplaintDecided) -> UUID | None:
+def _get_event_author(work: UnitOfWork, case: Case, body: ComplaintRegistered | ComplaintDecided) -> UUID | None:
     """Return the account that caused the event.
 
     An event that the current command has just added has no author yet, so the command's own actor is returned for it.
@@ -113,10 +115,10 @@ def _get_author(work: UnitOfWork, case: Case, body: ComplaintRegistered | Compla
     return next(event.author for event in case.events.values() if event.body is body) or work.actor.account
 
 
-async def _load_author_as_signer(
+async def _load_event_author_as_signer(
     work: UnitOfWork, case: Case, body: ComplaintRegistered | ComplaintDecided, role: Role
 ) -> dict[str, Any]:
-    name = await find_account_holder_name(work, _get_author(work, case, body))
+    name = await find_account_holder_name(work, _get_event_author(work, case, body))
     return {"name": name, "role": to_bilingual_text(get_participant_title(case.edition, role))}
 
 
@@ -124,7 +126,7 @@ async def _find_receipt_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
-    return (await load_receipt(work, case, UUID(complaint), is_demo_installation(request))).document
+    return (await load_complaint_receipt(work, case, UUID(complaint), is_demo_installation(request))).document
 
 
 async def _find_decision_notice_by_verification_code(

@@ -168,7 +168,7 @@ class Complaint(Aggregate):
         self._apply_answer_time_extended(reason, deadline.at, encode_deadline_reasons(deadline), at)
 
     def decide(self, decision: ComplaintDecision, at: datetime, calendar: Calendar) -> None:
-        """Record the decision that ends the complaint. A court may also overrule an earlier decision that went against it."""
+        """Record the decision that ends the complaint. A court may also overrule an earlier rejection of the complaint."""
         if not (decision.decided_by == "court" and self.decision and self.decision.outcome != "cancelled"):
             self.require_open()
         self._require_time_not_before_last_action(at, calendar)

@@ -40,11 +40,11 @@ async def file_complaint(
 
     The id is derived from the number of complaints in the case, so two concurrent filings cause a version conflict.
     """
-    case = await _load_case(work, acting, application)
+    case = await _load_case_at_expected_version(work, acting, application)
     channel, received_at = authorize_applicant_request(work, acting.caller, case, command.at)
-    _require_case_takes_complaints(case)
+    _require_case_accepts_complaints(case)
     case.require_time_not_in_future(received_at, work.now)
-    rule = _get_complaint_rule(case, received_at)
+    rule = _get_complaint_law_in_force(case, received_at)
     grievance = choose_grievance(case, command.about, received_at, is_online=channel == "cabinet")
     if not (command.text or command.scans):
         raise refusals.EmptyComplaint
@@ -60,7 +60,7 @@ async def file_complaint(
     complaint = uuid5(application, f"complaint-{ordinal}")
     deadlines = calculate_complaint_deadlines(received_at, rule, case.calendar)
     work.save_aggregate(Complaint(application, complaint, filing, deadlines, work.now))
-    await issuer.store_document(work, *await documents.load_receipt(work, case, complaint, issuer.specimens))
+    await issuer.store_document(work, *await documents.load_complaint_receipt(work, case, complaint, issuer.specimens))
     return str(complaint)
 
 
@@ -78,7 +78,10 @@ async def extend_complaint(
     work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, command: commands.ExtendComplaint
 ) -> str:
     case, aggregate = await _load_complaint_as_official(work, acting, application, complaint, Role.CHANCELLERY)
-    reason, rule = Personal(person=case.person, text=command.reason), _get_complaint_rule(case, aggregate.received_at)
+    reason, rule = (
+        Personal(person=case.person, text=command.reason),
+        _get_complaint_law_in_force(case, aggregate.received_at),
+    )
     aggregate.extend(reason, command.until, rule, command.resolve_action_time(work), case.calendar)
     work.save_aggregate(aggregate)
     return str(complaint)
@@ -141,7 +144,7 @@ async def withdraw_complaint(
     command: commands.WithdrawComplaint,
     issuer: DocumentIssuer,
 ) -> str:
-    case = await _load_case(work, acting, application)
+    case = await _load_case_at_expected_version(work, acting, application)
     channel, _ = authorize_applicant_request(work, acting.caller, case, command.at)
     aggregate, scans = (
         await _load_complaint(work, case, complaint),
@@ -177,7 +180,7 @@ async def _record_decision_and_store_notice(
     return str(complaint.complaint)
 
 
-async def _load_case(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
+async def _load_case_at_expected_version(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
     case = await load_case(work, application)
     require_expected_version(acting.expected_versions, get_case_version(case))
     return case
@@ -186,7 +189,7 @@ async def _load_case(work: UnitOfWork, acting: ActorContext, application: UUID) 
 async def _load_complaint_as_official(
     work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, role: Role
 ) -> tuple[Case, Complaint]:
-    case = await _load_case(work, acting, application)
+    case = await _load_case_at_expected_version(work, acting, application)
     work.actor = build_event_actor(acting.caller, role, provider=case.registered.provider)
     return case, await _load_complaint(work, case, complaint)
 
@@ -210,13 +213,13 @@ async def _find_higher_body_name(work: UnitOfWork, case: Case) -> str | None:
     return str(getattr(name, language)) if name else None
 
 
-def _require_case_takes_complaints(case: Case) -> None:
+def _require_case_accepts_complaints(case: Case) -> None:
     if case.is_erased:
         raise refusals.ComplaintInErasedCase
     require_no_annulment_request(case)
 
 
-def _get_complaint_rule(case: Case, received_at: datetime) -> ComplaintRule:
+def _get_complaint_law_in_force(case: Case, received_at: datetime) -> ComplaintRule:
     if (rule := find_complaint_rule(case.calendar.to_local_date(received_at))) is None:
         raise refusals.ComplaintLawUnknown
     return rule

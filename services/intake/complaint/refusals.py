@@ -8,22 +8,22 @@ class UnknownComplaint(NotFound):
 
 
 class ComplaintLawUnknown(Refused):
-    """The complaint's time limits are unknown, because it was received before the current law on complaints took effect."""
+    """The complaint cannot be handled: it predates the current law on complaints, so its time limits are unknown."""
 
 
 class ComplaintInErasedCase(Refused):
-    """The applicant's data was erased, so there is no file to review and no key to store the complaint under."""
+    """A complaint cannot be handled in this case, because the applicant's data and encryption key were erased."""
 
 
 class NothingToComplainOf(Refused):
-    """The case has nothing to complain about, or not the thing that the request names.
+    """The complaint cannot be filed, because the case has nothing to complain about, or not the thing that the request names.
 
     A complaint can be about a decision in force, a stopped benefit or an overdue decision.
     """
 
 
 class ComplaintSubjectRequired(Refused):
-    """Several things can be complained of, and the command names none."""
+    """The complaint cannot be filed until it says which of several possible things it is about."""
 
     status = 422
     field = "/about"
@@ -37,14 +37,14 @@ class EmptyComplaint(Refused):
 
 
 class ComplaintScanNotUploaded(Refused):
-    """No file with this digest was uploaded for the case."""
+    """A scan cannot be attached to the complaint, because no file with its digest was uploaded for the case."""
 
     status = 422
     field = "/scans"
 
 
 class ComplaintAlreadyOpen(Refused):
-    """The complaint `number` is about the same thing, and has no answer yet."""
+    """The complaint cannot be filed, because the unanswered complaint `number` is about the same thing."""
 
     param_names = ("number",)
 
@@ -57,7 +57,7 @@ class ComplainAtCounter(Refused):
 
 
 class ComplaintAlreadyDecided(Refused):
-    """The complaint has ended. Only a court's decision can follow, and only if the complaint was not satisfied."""
+    """The complaint has ended and cannot be changed. Only a court's decision can follow, and only if it was not satisfied."""
 
 
 class ComplaintDecisionNotRetractable(Refused):
@@ -71,11 +71,11 @@ class ComplaintNoticeRetracted(Refused):
 
 
 class ComplaintAlreadyPassedOn(Refused):
-    """The complaint is with the higher body already."""
+    """The complaint cannot be sent to the higher body again, because it was already sent."""
 
 
 class ComplaintAlreadyExtended(Refused):
-    """The time to answer a complaint can be extended once."""
+    """The time limit for answering the complaint cannot be extended a second time."""
 
 
 class ComplaintExtendedTooLate(Refused):
@@ -95,7 +95,7 @@ class ComplaintExtensionOutOfRange(Refused):
 
 
 class TimeBeforeComplaint(Refused):
-    """The stated time is before `earliest`, the time of the last action on the complaint."""
+    """An action on a complaint cannot be dated before `earliest`, the time of the previous action on it."""
 
     status = 422
     field = "/at"

@@ -64,10 +64,10 @@ class ComplaintsResponse(BaseModel):
 
 
 def build_complaints_response(case: Case, language: Language) -> ComplaintsResponse:
-    return ComplaintsResponse(items=[_build_complaint(case, c, language) for c in list_complaints(case)])
+    return ComplaintsResponse(items=[_build_complaint_response(case, c, language) for c in list_complaints(case)])
 
 
-def _build_complaint(case: Case, complaint: CaseComplaint, language: Language) -> ComplaintResponse:
+def _build_complaint_response(case: Case, complaint: CaseComplaint, language: Language) -> ComplaintResponse:
     registered, passed_on, local = complaint.registered, complaint.passed_on, case.format_local_time
     answer = complaint.answer_deadline
     return ComplaintResponse(
@@ -90,7 +90,7 @@ def _build_complaint(case: Case, complaint: CaseComplaint, language: Language) -
         extension_reason=complaint.extended.reason.text if complaint.extended else None,
         outcome=complaint.outcome,
         decisions=[
-            _build_decision(
+            _build_complaint_decision_response(
                 case,
                 decision,
                 None if case.is_erased else build_complaint_answer_url(case, complaint, ordinal),
@@ -103,7 +103,7 @@ def _build_complaint(case: Case, complaint: CaseComplaint, language: Language) -
     )
 
 
-def _build_decision(
+def _build_complaint_decision_response(
     case: Case, decision: ComplaintDecided, paper: str | None, language: Language
 ) -> ComplaintDecisionResponse:
     return ComplaintDecisionResponse(

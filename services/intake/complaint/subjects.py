@@ -22,7 +22,7 @@ MAX_ONLINE_COMPLAINTS_PER_CASE = 10
 def list_grievances(case: Case, at: datetime) -> list[Grievance]:
     """Return what a complaint that was received at this time can be about."""
     acts = [act for act in list_contestable_decisions(case) if act.contested and case.events[act.contested].at <= at]
-    return acts or ([Grievance("silence")] if _is_answer_overdue(case, at) else [])
+    return acts or ([Grievance("silence")] if _is_decision_on_application_overdue(case, at) else [])
 
 
 def list_available_grievances(case: Case, at: datetime, *, is_online: bool) -> list[Grievance]:
@@ -74,7 +74,7 @@ def _find_reason_to_refuse_complaint(case: Case, grievance: Grievance, is_online
     return None
 
 
-def _is_answer_overdue(case: Case, at: datetime) -> bool:
+def _is_decision_on_application_overdue(case: Case, at: datetime) -> bool:
     """Return whether the time limit of the whole service, or of the decision, had passed without an answer.
 
     If the procedure has neither of these time limits, any missed time limit of the case counts.

@@ -15,7 +15,7 @@ from services.intake.register.filters import (
     PeriodAndServiceFilters,
     RegisterPredicate,
     apply_period_and_service_filters,
-    format_late_sql,
+    format_case_missed_time_limit_sql,
     format_readable_cases_sql,
 )
 from services.intake.register.projections import JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL, RegisterRows
@@ -71,10 +71,10 @@ def is_complaint_event(row: EventRow) -> bool:
 
 def build_complaint_rows(subject: str, rows: list[EventRow], context: RegisterContext) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
-    return [_build_row(case, complaint) for complaint in list_complaints(case)]
+    return [_build_complaint_row(case, complaint) for complaint in list_complaints(case)]
 
 
-def _build_row(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
+def _build_complaint_row(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
     registered, received_at, ended_at = case.registered, complaint.registered.received_at, complaint.ended_at
     due_by_state = {"registered": complaint.pass_on_deadline.at, "passed-on": complaint.answer_deadline.at}
     return {
@@ -82,7 +82,7 @@ def _build_row(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
         "subject": case.subject,
         "complaint_number": complaint.number,
         "complaint_about": complaint.about,
-        "state": _get_state(complaint),
+        "state": _get_complaint_state(complaint),
         "filed_late": complaint.registered.late,
         "is_passed_on": complaint.passed_on is not None,
         "received_at": received_at,
@@ -99,7 +99,7 @@ def _build_row(case: Case, complaint: CaseComplaint) -> dict[str, Any]:
     }
 
 
-def _get_state(complaint: CaseComplaint) -> ComplaintRegisterState:
+def _get_complaint_state(complaint: CaseComplaint) -> ComplaintRegisterState:
     outcome = complaint.outcome
     return "satisfied" if outcome == "cancelled" else outcome or "open"
 
@@ -127,12 +127,12 @@ COMPLAINTS_PROJECTION = Projection(
 
 async def fetch_complaints(work: UnitOfWork, caller: Caller, asked: ComplaintRegisterParameters) -> RegisterRows:
     """Fetch one page of complaints, newest first, and count all that match. Raises InvalidPaginationCursor."""
-    predicate, after = await _build_predicate(work, caller, asked), "true"
+    predicate, after = await _build_complaint_filter_predicate(work, caller, asked), "true"
     if asked.state:
         predicate.conditions.append(f"state = {predicate.bind(asked.state)}")
     if asked.late is not None:
         predicate.conditions.append(
-            f"({format_late_sql(predicate.bind(work.now))}) is {'' if asked.late else 'not'} true"
+            f"({format_case_missed_time_limit_sql(predicate.bind(work.now))}) is {'' if asked.late else 'not'} true"
         )
     if asked.cursor:
         instant, complaint = decode_cursor(asked.cursor, tuple[AwareDatetime, UUID])
@@ -147,12 +147,16 @@ async def fetch_complaints(work: UnitOfWork, caller: Caller, asked: ComplaintReg
 
 async def count_complaints(work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters) -> list[EventRow]:
     """Count the matching complaints of each edition by their state."""
-    predicate = await _build_predicate(work, caller, filters)
-    statement = COUNT_SQL.format(late=format_late_sql(predicate.bind(work.now)), matches=predicate.sql)
+    predicate = await _build_complaint_filter_predicate(work, caller, filters)
+    statement = COUNT_SQL.format(
+        late=format_case_missed_time_limit_sql(predicate.bind(work.now)), matches=predicate.sql
+    )
     return await work.store.pool.fetch(statement, *predicate.params)
 
 
-async def _build_predicate(work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters) -> RegisterPredicate:
+async def _build_complaint_filter_predicate(
+    work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters
+) -> RegisterPredicate:
     predicate = RegisterPredicate()
     predicate.scope_sql = await format_readable_cases_sql(work, caller, CasePart.PROGRESS, predicate)
     apply_period_and_service_filters(predicate, filters)

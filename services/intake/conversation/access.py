@@ -16,8 +16,8 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
 
 
-def authorize_sender(work: UnitOfWork, caller: Caller, case: Case, roles: Collection[Role]) -> MessageSender:
-    """Check that the caller may write in the case, set them as the event's actor, and return `applicant` or `office`.
+def authorize_message_sender(work: UnitOfWork, caller: Caller, case: Case, roles: Collection[Role]) -> MessageSender:
+    """Check that the caller may send messages in the case, make them the event's author, and return `applicant` or `office`.
 
     An official needs one of `roles`. Raise UnknownApplication if an applicant writes in another person's case.
     """

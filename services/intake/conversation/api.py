@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, OfficialCommandRequest
 from services.intake.application.api import ApplicantOrChancelleryCommandRequest
-from services.intake.application.queries_api import read_case
+from services.intake.application.queries_api import load_case_without_access_check
 from services.intake.conversation import commands, handlers
 from services.intake.conversation.domain import Conversation
 from services.intake.conversation.schemas import (
@@ -69,7 +69,10 @@ async def add_note(application: UUID, by: OfficialCommandRequest, command: comma
 async def list_case_messages(
     request: Request, application: UUID, caller: MessageReader, language: RequestLanguage
 ) -> ConversationResponse:
-    case, work = await read_case(request, application), await begin_unit_of_work_for_reading(request, caller)
+    case, work = (
+        await load_case_without_access_check(request, application),
+        await begin_unit_of_work_for_reading(request, caller),
+    )
     if can_act_for_applicant(case, caller, work.now):
         return ConversationPresenter(case, None, language).build_response()
     require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
@@ -83,7 +86,10 @@ async def list_case_messages(
 @router.get("/{application}/notes", summary="List the officials' notes on the case")
 async def list_case_notes(request: Request, application: UUID, caller: NoteReader) -> CaseNotesResponse:
     """List the officials' private notes on a case. An official who is a party to the case is refused."""
-    case, work = await read_case(request, application), await begin_unit_of_work_for_reading(request, caller)
+    case, work = (
+        await load_case_without_access_check(request, application),
+        await begin_unit_of_work_for_reading(request, caller),
+    )
     require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
     await require_caller_not_party_to_case(work, CallerIdentity(caller, request.app.state.secret), case)
     conversation = await work.find_aggregate(Conversation, Conversation.create_id(application))

@@ -7,7 +7,7 @@ from services.intake.application.correction_requests import validate_submitted_d
 from services.intake.application.refusals import DocumentsNotUploaded, UnknownDocuments
 from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE
 from services.intake.application.schemas import get_case_version
-from services.intake.conversation.access import authorize_involved_official, authorize_sender
+from services.intake.conversation.access import authorize_involved_official, authorize_message_sender
 from services.intake.conversation.commands import AddNote, PostMessage, ReplaceDocuments
 from services.intake.conversation.domain import Conversation
 from shared.case.annulment import require_no_annulment_request
@@ -23,12 +23,12 @@ from shared.web.etag import require_expected_version
 
 async def post_message(work: UnitOfWork, acting: ActorContext, application: UUID, command: PostMessage) -> str:
     case, conversation = await _load_case_and_conversation(work, acting, application)
-    sender = authorize_sender(work, acting.caller, case, OFFICIAL_ROLES)
+    sender = authorize_message_sender(work, acting.caller, case, OFFICIAL_ROLES)
     case.require_not_erased()
     require_no_annulment_request(case)
     conversation.post_message(sender, Personal(person=case.person, text=command.text), command.document, work.now)
     if command.document and command.document not in (codes := list_replaceable_documents(case)):
-        raise UnknownDocuments(known=submission.document_titles(codes, case.edition)).attach_to_field("/document")
+        raise UnknownDocuments(known=submission.get_document_titles(codes, case.edition)).attach_to_field("/document")
     work.save_aggregate(conversation)
     return case.subject
 
@@ -38,12 +38,12 @@ async def replace_documents(
 ) -> str:
     """Accept requested documents from the applicant, or from a clerk, who may also take them on paper."""
     case, conversation = await _load_case_and_conversation(work, acting, application)
-    is_online = authorize_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
+    is_online = authorize_message_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
     case.require_not_erased()
     require_no_annulment_request(case)
     conversation.require_documents_requested([d.code for d in command.documents], list_requested_documents(case))
     if is_online and (on_paper := [d.code for d in command.documents if not d.digest]):
-        raise DocumentsNotUploaded(codes=submission.document_titles(on_paper, case.edition))
+        raise DocumentsNotUploaded(codes=submission.get_document_titles(on_paper, case.edition))
     filed = await validate_submitted_documents(work, case, (), command.documents)
     conversation.receive_documents(filed, "cabinet" if is_online else "chancellery", work.now)
     work.save_aggregate(conversation)
@@ -60,7 +60,7 @@ async def add_note(work: UnitOfWork, acting: ActorContext, application: UUID, co
 
 
 def list_replaceable_documents(case: Case) -> list[str]:
-    """Return the codes of the documents that the office may ask to have sent again: all but a form signed online."""
+    """Return the codes of the documents that the office may ask the applicant to send again: all but a form signed online."""
     is_signed_online = case.registered.channel == submission.PORTAL_CHANNEL
     codes = (document.code for document in case.procedure.documents)
     return [code for code in codes if not (is_signed_online and code == APPLICATION_FORM_DOCUMENT_CODE)]

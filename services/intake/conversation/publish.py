@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from services.intake.application.publish import to_integration_event_documents
+from services.intake.application.publish import convert_documents_for_integration_event
 from services.intake.conversation.domain import Conversation
 from shared.contracts.common import PublicFact
 from shared.contracts.conversation import DocumentReplaced, MessagePosted
@@ -14,5 +14,5 @@ def conversation_event_to_integration_events(event: DomainEvent) -> Iterator[Pub
         case Conversation.MessageAdded():
             yield MessagePosted(happened_at=event.at, sender=event.sender, text=event.text, document=event.document)
         case Conversation.RequestedDocumentsReceived():
-            documents = to_integration_event_documents(event.documents)
+            documents = convert_documents_for_integration_event(event.documents)
             yield DocumentReplaced(happened_at=event.at, documents=documents, handed_in_through=event.through)

@@ -4,7 +4,7 @@ from shared.refusal import Forbidden, Refused
 
 
 class OnlyOfficeRequestsDocuments(Forbidden):
-    """Only the office can ask for a document to be sent again, but an applicant's message tried to."""
+    """An applicant's message cannot ask for a document to be sent again. Only the office can ask for that."""
 
     field = "/document"
 
@@ -16,7 +16,7 @@ class DocumentNotRequested(Refused):
 
 
 class TooManyUnansweredMessages(Refused):
-    """The applicant has written `messages` messages in a row, and must wait for an answer."""
+    """The applicant cannot send another message until the office answers, having sent `messages` in a row."""
 
     param_names = ("messages",)
     is_temporary = True

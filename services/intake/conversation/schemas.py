@@ -81,9 +81,9 @@ class ConversationPresenter:
     def build_response(self) -> ConversationResponse:
         case, fields = self._case, get_corrected_registration_fields(self._case)
         return ConversationResponse(
-            items=[self._build_message(event, body) for event, body in list_case_messages(case)],
+            items=[self._build_message_response(event, body) for event, body in list_case_messages(case)],
             changes=[
-                self._build_change(event, before.get(code), after[code])
+                self._build_document_change_response(event, before.get(code), after[code])
                 for event, before, after in iter_document_versions(case)
                 for code in _list_changed_documents(event, before)
             ],
@@ -92,12 +92,14 @@ class ConversationPresenter:
             language=fields["applicant.language"] or None,
         )
 
-    def _build_message(self, event: CaseEvent, body: MessagePosted) -> CaseMessageResponse:
+    def _build_message_response(self, event: CaseEvent, body: MessagePosted) -> CaseMessageResponse:
         title = body.document and self._get_document_title(body.document)
         content = {"text": body.text.text, "document": body.document, "document_title": title}
-        return CaseMessageResponse.model_validate(self._describe_entry(event, body.sender) | content)
+        return CaseMessageResponse.model_validate(self._describe_sender_and_time(event, body.sender) | content)
 
-    def _build_change(self, event: CaseEvent, before: Document | None, after: Document) -> DocumentChangeResponse:
+    def _build_document_change_response(
+        self, event: CaseEvent, before: Document | None, after: Document
+    ) -> DocumentChangeResponse:
         body = event.body
         is_online = isinstance(body, DocumentReplaced) and body.handed_in_through == "cabinet"
         removal = body if isinstance(body, DocumentRemoved) else None
@@ -109,10 +111,10 @@ class ConversationPresenter:
             "digests": self._list_openable_files(None if removal else after),
             "earlier_digests": self._list_openable_files(None if removal else before),
         }
-        entry = self._describe_entry(event, "applicant" if is_online else "office")
+        entry = self._describe_sender_and_time(event, "applicant" if is_online else "office")
         return DocumentChangeResponse.model_validate(entry | content)
 
-    def _describe_entry(self, event: CaseEvent, sender: MessageSender) -> dict[str, object]:
+    def _describe_sender_and_time(self, event: CaseEvent, sender: MessageSender) -> dict[str, object]:
         author = ((self._authors or {}) if sender == "office" else self._representatives).get(event.author)
         at = event.at.astimezone(self._case.calendar.zone)
         return {"id": event.id, "sender": sender, "author": author, "at": at, "position": event.version}

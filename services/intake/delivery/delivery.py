@@ -13,8 +13,8 @@ from services.intake.agency.domain import Agency
 from services.intake.delivery.feed_tail import FeedTail
 from services.intake.delivery.progress import DeliveryProgress
 from services.intake.delivery.sender import DeliveryFailed, Sender, Transport
-from services.intake.feed.access import list_channels
-from services.intake.feed.reading import FeedPage, PlacedEvent
+from services.intake.feed.access import list_feed_channels_of_agency
+from services.intake.feed.reading import EventAtFeedPosition, FeedPage
 from shared.contracts.agency_events import AgencyEvent
 from shared.kernel.runtime import failpoints
 from shared.kernel.runtime.cancellation import raise_if_cancelled
@@ -28,7 +28,7 @@ INTERNAL_ERROR_REASON = "internal-error"
 CHECKPOINT_SAVED_POLL_SECONDS = 0.05
 
 
-class Delivery:
+class AgencyEventDelivery:
     """Sends one agency's events by one transport (webhook or Kafka).
 
     It holds no database connection while it sends or waits. It updates `progress` only in memory, and sets
@@ -45,18 +45,23 @@ class Delivery:
         is_saved: Callable[[DeliveryProgress], bool],
     ) -> None:
         self.agency, self.transport, self.progress = agency, transport, progress
-        self.address, self.channels = transport.find_address(agency) or "", frozenset(list_channels(agency))
+        self.address, self.channels = (
+            transport.find_address(agency) or "",
+            frozenset(list_feed_channels_of_agency(agency)),
+        )
         self._tail, self._needs_saving, self._agency_changed = tail, needs_saving, asyncio.Event()
         self._delivered_counter = AGENCY_DELIVERY_ATTEMPTS.labels(agency.name, transport.name, "delivered")
         self._failed_counter = AGENCY_DELIVERY_ATTEMPTS.labels(agency.name, transport.name, "failed")
-        self._is_saved = is_saved
+        self._is_progress_saved = is_saved
         self._reported_reason: str | None = None
         self._sent_version = self._paused_version = 0  # versions of the agency
-        progress.switch_to_channels(self.channels)
+        progress.set_feed_channels(self.channels)
 
-    def can_continue_for(self, agency: Agency) -> bool:
+    def is_still_valid_for_agency(self, agency: Agency) -> bool:
         """Return False if this delivery must stop, because the agency's address or permitted events have changed."""
-        return self.address == self.transport.find_address(agency) and self.channels == set(list_channels(agency))
+        return self.address == self.transport.find_address(agency) and self.channels == set(
+            list_feed_channels_of_agency(agency)
+        )
 
     def update_agency(self, agency: Agency) -> None:
         """Use the agency's new state, such as renewed secrets or a resumed webhook, without interrupting a running attempt."""
@@ -68,13 +73,13 @@ class Delivery:
         try:
             self._update_failure_gauge(self.progress.reason)
             while True:
-                await self._wait_until_due()
-                await self._try_next_page(sender)
+                await self._wait_until_next_attempt_is_due()
+                await self._try_to_send_next_page(sender)
         finally:
             self._update_failure_gauge(None)
             await sender.close()
 
-    async def _wait_until_due(self) -> None:
+    async def _wait_until_next_attempt_is_due(self) -> None:
         while True:
             self._agency_changed.clear()
             if self.transport.is_paused(self.agency) or self.agency.version == self._paused_version:
@@ -84,7 +89,7 @@ class Delivery:
             else:
                 return
 
-    async def _try_next_page(self, sender: Sender) -> None:
+    async def _try_to_send_next_page(self, sender: Sender) -> None:
         """Send the agency's next page of events, or record why sending failed.
 
         All errors are caught, because an error in one agency's delivery must not stop the others.
@@ -92,7 +97,7 @@ class Delivery:
         try:
             if await sender.connect():
                 await self._start_from_first_event()
-            if self.progress.failing_since and await self._tail.ends_at(self.progress.checkpoint):
+            if self.progress.failing_since and await self._tail.is_end_of_feed(self.progress.checkpoint):
                 self._clear_failure()  # only connecting had failed
             await self._send_page(
                 sender, await self._tail.wait_for_page(self.agency, self.channels, self.progress.checkpoint)
@@ -117,7 +122,7 @@ class Delivery:
         """
         self.progress.rewind()
         self._needs_saving.set()
-        while not self._is_saved(self.progress):  # noqa: ASYNC110 - this happens once per topic
+        while not self._is_progress_saved(self.progress):  # noqa: ASYNC110 - this happens once per topic
             await asyncio.sleep(CHECKPOINT_SAVED_POLL_SECONDS)
 
     async def _send_page(self, sender: Sender, page: FeedPage) -> None:
@@ -181,7 +186,7 @@ class Delivery:
         self._reported_reason = reason
 
 
-def _drop_confirmed_events(events: list[PlacedEvent], last_event: UUID | None) -> list[PlacedEvent]:
+def _drop_confirmed_events(events: list[EventAtFeedPosition], last_event: UUID | None) -> list[EventAtFeedPosition]:
     """Return a page's events without those that the receiver has already confirmed.
 
     Several events can share the page's first position in the event store. `last_event` is the last of them that was

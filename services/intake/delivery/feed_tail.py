@@ -12,10 +12,10 @@ from shared.kernel.store.event_store import EventStorePosition
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 
 PAGE_SIZE = 500
-MAX_SHARED_ROWS_AGE_SECONDS = 2.0
+MAX_AGE_OF_CACHED_FEED_ROWS_SECONDS = 2.0
 """How long deliveries may share rows that were read once. Older rows could show the sums of a person who was erased since."""
 NEW_EVENTS_TIMEOUT_SECONDS = 60.0
-REBUILD_POLL_SECONDS = 1.0
+FEED_REBUILD_POLL_SECONDS = 1.0
 
 
 class FeedTail:
@@ -33,7 +33,7 @@ class FeedTail:
         self._advanced = asyncio.Event()
 
     async def run(self) -> None:
-        end, is_full = await projections.find_checkpoint(self._node.store), False
+        end, is_full = await projections.find_feed_checkpoint(self._node.store), False
         while True:
             self._end, advanced, self._advanced = end, self._advanced, asyncio.Event()
             advanced.set()
@@ -42,7 +42,7 @@ class FeedTail:
             self._newest = await read_feed_rows(self._node, self.channels, end, PAGE_SIZE, with_sums=True)
             end, is_full, self._read_at = self._newest.end, self._newest.is_full, monotonic()
 
-    async def ends_at(self, position: EventStorePosition) -> bool:
+    async def is_end_of_feed(self, position: EventStorePosition) -> bool:
         while self._end is None:
             await self._advanced.wait()
         return self._end == position
@@ -54,9 +54,9 @@ class FeedTail:
         """
         while self._end is None or self._end <= after:
             await self._advanced.wait()
-        rows, is_fresh = self._newest, monotonic() - self._read_at < MAX_SHARED_ROWS_AGE_SECONDS
+        rows, is_fresh = self._newest, monotonic() - self._read_at < MAX_AGE_OF_CACHED_FEED_ROWS_SECONDS
         if rows and is_fresh and rows.start <= after and channels.issubset(rows.channels):
             return rows.build_page(agency, channels, after)
         while (page := await read_feed_page(self._node, agency, after, PAGE_SIZE)).end == after:
-            await wait_for_wakeup(self._advanced, REBUILD_POLL_SECONDS)
+            await wait_for_wakeup(self._advanced, FEED_REBUILD_POLL_SECONDS)
         return page

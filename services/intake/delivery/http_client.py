@@ -18,9 +18,9 @@ import httpx
 from shared.tls import allow_self_made_certificate_authority
 
 MAX_RESPONSE_BYTES = 64 * 1024
-BODY_TIMEOUT_SECONDS = 1.0
+RESPONSE_BODY_TIMEOUT_SECONDS = 1.0
 """How long to wait for a response's body after its headers. The body is read only so that the connection can be reused."""
-MAX_IDLE_SECONDS = 60.0
+MAX_CONNECTION_IDLE_SECONDS = 60.0
 """A connection that was idle for longer than this is replaced, because a firewall may have dropped it silently."""
 
 
@@ -83,7 +83,7 @@ class _Connection(asyncio.Protocol):
         self._used_at = monotonic()
 
     def is_reusable(self) -> bool:
-        return not self.transport.is_closing() and monotonic() - self._used_at < MAX_IDLE_SECONDS
+        return not self.transport.is_closing() and monotonic() - self._used_at < MAX_CONNECTION_IDLE_SECONDS
 
     async def exchange(self, request: bytes, deadline: float) -> int:
         """Send the request and return the status. Close the connection unless the response ended properly."""
@@ -114,7 +114,7 @@ class _Connection(asyncio.Protocol):
         self.transport = transport
 
     def connection_lost(self, _: Exception | None) -> None:
-        self._finish()
+        self._mark_response_finished()
 
     def data_received(self, data: bytes) -> None:
         if self._finished is None or self._finished.done():  # unrequested data must not pass for the next response
@@ -130,9 +130,11 @@ class _Connection(asyncio.Protocol):
             self._is_invalid = True
             self.transport.abort()
         elif self._is_complete:
-            self._finish()
+            self._mark_response_finished()
         elif self._status and not self._body_timer:
-            self._body_timer = asyncio.get_running_loop().call_later(BODY_TIMEOUT_SECONDS, self._finish)
+            self._body_timer = asyncio.get_running_loop().call_later(
+                RESPONSE_BODY_TIMEOUT_SECONDS, self._mark_response_finished
+            )
 
     def on_message_begin(self) -> None:
         self._is_invalid |= self._is_complete  # a second response to one request
@@ -148,7 +150,7 @@ class _Connection(asyncio.Protocol):
     def on_message_complete(self) -> None:
         self._is_complete = bool(self._status)
 
-    def _finish(self) -> None:
+    def _mark_response_finished(self) -> None:
         if self._finished and not self._finished.done():
             self._finished.set_result(None)
 

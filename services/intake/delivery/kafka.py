@@ -12,7 +12,7 @@ from shared.contracts.agency_events import AgencyEvent
 from shared.transport.cluster import KafkaCluster
 from shared.transport.feed_topic import FeedTopic, open_feed_topic
 
-UNAVAILABLE_RETRY_SECONDS = 1.0
+KAFKA_UNAVAILABLE_RETRY_SECONDS = 1.0
 """An outage ends without the operator's help, and the feed must then resume as soon as the cases do."""
 
 
@@ -84,5 +84,7 @@ class KafkaSender:
             if isinstance(error, UnknownTopicOrPartitionError | TopicAuthorizationFailedError):
                 raise DeliveryFailed("topic-missing") from error
             if isinstance(error, KafkaError | OSError):
-                raise DeliveryFailed("kafka-unavailable", max_retry_delay_seconds=UNAVAILABLE_RETRY_SECONDS) from error
+                raise DeliveryFailed(
+                    "kafka-unavailable", max_retry_delay_seconds=KAFKA_UNAVAILABLE_RETRY_SECONDS
+                ) from error
             raise

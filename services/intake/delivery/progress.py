@@ -51,8 +51,8 @@ class DeliveryProgress:
     retry_at: datetime | None = None
     agency_version: int = 0
 
-    def switch_to_channels(self, channels: frozenset[str]) -> None:
-        """Set the channels (event types per procedure) that the agency reads.
+    def set_feed_channels(self, channels: frozenset[str]) -> None:
+        """Set the feed channels (event types per procedure) whose events are delivered to the agency.
 
         If one of them is new, start again from the first event, because that channel's earlier events were never sent.
         """
@@ -79,7 +79,7 @@ class DeliveryProgress:
         return max(0, (self.retry_at - now).total_seconds())
 
 
-async def load_progress(store: EventStore, name: str) -> DeliveryProgress:
+async def load_delivery_progress(store: EventStore, name: str) -> DeliveryProgress:
     row = await store.pool.fetchrow(SELECT_PROGRESS_SQL, name)
     if row is None:
         return DeliveryProgress(name)
@@ -89,7 +89,7 @@ async def load_progress(store: EventStore, name: str) -> DeliveryProgress:
     return DeliveryProgress(**columns, checkpoint=row.global_position)
 
 
-async def save_progress(connection: DbConnection, deliveries: Sequence[DeliveryProgress]) -> None:
+async def save_delivery_progress(connection: DbConnection, deliveries: Sequence[DeliveryProgress]) -> None:
     """Save the progress of several deliveries in one statement."""
     rows = [vars(progress) | progress.checkpoint._asdict() for progress in deliveries]
     await connection.execute(SAVE_PROGRESS_SQL, to_json(rows, fallback=str).decode())

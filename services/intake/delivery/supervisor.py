@@ -12,9 +12,9 @@ from dataclasses import replace
 
 from services.intake.agency.domain import Agency
 from services.intake.agency.queries import list_agencies
-from services.intake.delivery.delivery import Delivery
+from services.intake.delivery.delivery import AgencyEventDelivery
 from services.intake.delivery.feed_tail import FeedTail
-from services.intake.delivery.progress import DeliveryProgress, load_progress, save_progress
+from services.intake.delivery.progress import DeliveryProgress, load_delivery_progress, save_delivery_progress
 from services.intake.delivery.sender import Transport
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
@@ -30,9 +30,9 @@ LOCK_RETRY_SECONDS = 1.0
 LOCK_SESSION_TIMEOUT = "30s"
 """PostgreSQL frees the lock of a worker that has been frozen or cut off for this long."""
 HEARTBEAT_SECONDS = 10.0
-MIN_SAVE_INTERVAL_SECONDS = 1.0
+MIN_SECONDS_BETWEEN_PROGRESS_SAVES = 1.0
 """Delivery progress is saved at most this often. After a crash, the events confirmed since the last save are sent again."""
-FINAL_SAVE_TIMEOUT_SECONDS = 2.0
+FINAL_PROGRESS_SAVE_TIMEOUT_SECONDS = 2.0
 AGENCY_POLL_SECONDS = 30.0
 """How often the agencies are reloaded without a change notification, because a notification can be lost."""
 
@@ -45,7 +45,7 @@ async def run_deliveries(node: ServiceNode, transports: Sequence[Transport]) -> 
     changed = node.store.change_signals[Agency.change_signal]
     while True:
         changed.clear()
-        if not await _find_destinations(node, transports):
+        if not await _find_agencies_and_their_transports(node, transports):
             await wait_for_wakeup(changed, AGENCY_POLL_SECONDS)
             continue
         connection = await connections.connect(
@@ -59,7 +59,7 @@ async def run_deliveries(node: ServiceNode, transports: Sequence[Transport]) -> 
             connection.terminate()
 
 
-async def _find_destinations(node: ServiceNode, transports: Sequence[Transport]) -> Destinations:
+async def _find_agencies_and_their_transports(node: ServiceNode, transports: Sequence[Transport]) -> Destinations:
     # Not `begin_unit_of_work`, which refuses to start while an incomplete restore blocks all commands.
     agencies = await list_agencies(UnitOfWork(node.store, node.service, node.vault, await node.clock.now()))
     return {
@@ -76,7 +76,7 @@ class _DeliverySupervisor:
     def __init__(self, node: ServiceNode, transports: Sequence[Transport], connection: DbConnection) -> None:
         self._node, self._transports, self._connection = node, transports, connection
         self._tail, self._needs_saving = FeedTail(node), asyncio.Event()
-        self._running: dict[str, tuple[Delivery, asyncio.Task[None]]] = {}
+        self._running: dict[str, tuple[AgencyEventDelivery, asyncio.Task[None]]] = {}
         self._progress: dict[str, DeliveryProgress] = {}
         self._saved: dict[str, DeliveryProgress] = {}
 
@@ -86,13 +86,13 @@ class _DeliverySupervisor:
             await run_until_first_exits(
                 self._keep_deliveries_in_sync_with_agencies(),
                 self._tail.run(),
-                self._save_forever(),
+                self._save_progress_forever(),
                 self._raise_when_lock_is_lost(),
             )
         finally:
             await cancel_and_wait(*(task for _, task in self._running.values()))
             with suppress(*TRANSIENT_ERRORS):
-                async with asyncio.timeout(FINAL_SAVE_TIMEOUT_SECONDS):
+                async with asyncio.timeout(FINAL_PROGRESS_SAVE_TIMEOUT_SECONDS):
                     await self._save_changed_progress()
 
     async def _raise_when_lock_is_lost(self) -> None:
@@ -105,7 +105,7 @@ class _DeliverySupervisor:
         changed = self._node.store.change_signals[Agency.change_signal]
         while True:
             changed.clear()
-            if not (destinations := await _find_destinations(self._node, self._transports)):
+            if not (destinations := await _find_agencies_and_their_transports(self._node, self._transports)):
                 return
             await self._stop_outdated_deliveries(destinations)
             for name, (agency, transport) in destinations.items():
@@ -120,7 +120,7 @@ class _DeliverySupervisor:
         outdated = [
             name
             for name, (delivery, task) in self._running.items()
-            if name not in destinations or task.done() or not delivery.can_continue_for(destinations[name][0])
+            if name not in destinations or task.done() or not delivery.is_still_valid_for_agency(destinations[name][0])
         ]
         outcomes = await cancel_and_wait(*(self._running[name][1] for name in outdated))
         for name, outcome in zip(outdated, outcomes, strict=True):
@@ -130,19 +130,21 @@ class _DeliverySupervisor:
 
     async def _start_delivery(self, name: str, agency: Agency, transport: Transport) -> None:
         if name not in self._progress:
-            self._progress[name] = await load_progress(self._node.store, name)
-        delivery = Delivery(agency, transport, self._progress[name], self._tail, self._needs_saving, self._is_saved)
+            self._progress[name] = await load_delivery_progress(self._node.store, name)
+        delivery = AgencyEventDelivery(
+            agency, transport, self._progress[name], self._tail, self._needs_saving, self._is_progress_saved
+        )
         self._running[name] = delivery, asyncio.create_task(delivery.run(), name=name)
 
-    def _is_saved(self, progress: DeliveryProgress) -> bool:
+    def _is_progress_saved(self, progress: DeliveryProgress) -> bool:
         return progress == self._saved.get(progress.name)
 
-    async def _save_forever(self) -> None:
+    async def _save_progress_forever(self) -> None:
         while True:
             await wait_for_wakeup(self._needs_saving, HEARTBEAT_SECONDS)
             self._needs_saving.clear()
             await self._save_changed_progress()
-            await asyncio.sleep(MIN_SAVE_INTERVAL_SECONDS)
+            await asyncio.sleep(MIN_SECONDS_BETWEEN_PROGRESS_SAVES)
 
     async def _save_changed_progress(self) -> None:
         """Save the progress of the deliveries that have changed.
@@ -150,6 +152,6 @@ class _DeliverySupervisor:
         The SQL statement runs even if none has, because PostgreSQL would close an idle session and release the delivery
         lock.
         """
-        changed = {name: replace(p) for name, p in self._progress.items() if not self._is_saved(p)}
-        await save_progress(self._connection, list(changed.values()))
+        changed = {name: replace(p) for name, p in self._progress.items() if not self._is_progress_saved(p)}
+        await save_delivery_progress(self._connection, list(changed.values()))
         self._saved |= changed

@@ -11,7 +11,7 @@ from ssl import SSLCertVerificationError, SSLError
 
 from standardwebhooks import Webhook
 
-from services.intake.agency.credentials import derive_hook_secret
+from services.intake.agency.credentials import derive_webhook_secret
 from services.intake.agency.domain import Agency
 from services.intake.agency.handlers import pause_hook
 from services.intake.delivery.http_client import ConnectionClosed, InvalidResponse, KeepAliveClient
@@ -22,7 +22,7 @@ from shared.kernel.node import ServiceNode
 from shared.refusal import Refused
 
 WEBHOOK_TIMEOUT_SECONDS = 15.0
-REASON_BY_ERROR_CLASS: dict[type[Exception], str] = {
+FAILURE_REASON_BY_ERROR_CLASS: dict[type[Exception], str] = {
     TimeoutError: "timeout",
     SSLCertVerificationError: "untrusted-certificate",
     SSLError: "tls-failed",
@@ -69,8 +69,8 @@ class WebhookSender:
             headers = self._build_headers(agency, str(event.id), body)
             try:
                 status = await self._client.post(headers, body, WEBHOOK_TIMEOUT_SECONDS)
-            except tuple(REASON_BY_ERROR_CLASS) as error:
-                reasons = (reason for cls, reason in REASON_BY_ERROR_CLASS.items() if isinstance(error, cls))
+            except tuple(FAILURE_REASON_BY_ERROR_CLASS) as error:
+                reasons = (reason for cls, reason in FAILURE_REASON_BY_ERROR_CLASS.items() if isinstance(error, cls))
                 raise DeliveryFailed(next(reasons)) from None
             if status >= HTTPStatus.MULTIPLE_CHOICES:
                 is_paused = status == HTTPStatus.GONE and await self._pause_hook(agency)
@@ -86,7 +86,8 @@ class WebhookSender:
         """
         now = datetime.now(UTC)
         signers = (
-            self._get_signer(agency.name, generation) for generation in agency.list_valid_secret_generations(now)
+            self._get_webhook_signer(agency.name, generation)
+            for generation in agency.list_valid_secret_generations(now)
         )
         return {
             "user-agent": "Reglament",
@@ -96,9 +97,9 @@ class WebhookSender:
             "webhook-signature": " ".join(signer.sign(event_id, now, body) for signer in signers),
         }
 
-    def _get_signer(self, name: str, generation: int) -> Webhook:
+    def _get_webhook_signer(self, name: str, generation: int) -> Webhook:
         if generation not in self._signers_by_generation:
-            self._signers_by_generation[generation] = Webhook(derive_hook_secret(self._secret, name, generation))
+            self._signers_by_generation[generation] = Webhook(derive_webhook_secret(self._secret, name, generation))
         return self._signers_by_generation[generation]
 
     async def _pause_hook(self, agency: Agency) -> bool:

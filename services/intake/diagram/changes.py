@@ -26,7 +26,7 @@ def build_edition_preview(
         previous=previous.digest if previous else None,
         diagrams=list_diagram_responses(edition, language),
         changes=[*comparison.compare_steps(), *comparison.compare_portal_steps()] if comparison else [],
-        other_changes=comparison.list_other_changes() if comparison else [],
+        other_changes=comparison.list_changes_not_shown_in_diagrams() if comparison else [],
     )
 
 
@@ -49,7 +49,7 @@ class EditionComparison:
     def compare_steps(self) -> Iterator[StepChange]:
         old, new = self.old.procedure, self.new.procedure
         for code in new.steps:
-            title = self._format(get_step_title(new, code))
+            title = self._format_display_value(get_step_title(new, code))
             if code not in old.steps:
                 yield StepChange(diagram="directory", step=code, change="added", title=title, notes=[])
             elif notes := list(dict.fromkeys((*self._compare_action_of_step(code), *self._compare_step(code)))):
@@ -60,14 +60,14 @@ class EditionComparison:
     def compare_portal_steps(self) -> Iterator[StepChange]:
         old = {step.code: step for step in self.old.procedure.portal}
         for step in self.new.procedure.portal:
-            title = self._format(step.title)
+            title = self._format_display_value(step.title)
             if (earlier := old.pop(step.code, None)) is None:
                 yield StepChange(diagram="interaction", step=step.code, change="added", title=title, notes=[])
             elif notes := list(self._compare_portal_step(earlier, step)):
                 yield StepChange(diagram="interaction", step=step.code, change="changed", title=title, notes=notes)
         yield from self._list_removed_steps("interaction", {code: step.title for code, step in old.items()})
 
-    def list_other_changes(self) -> list[str]:
+    def list_changes_not_shown_in_diagrams(self) -> list[str]:
         """Name the changed parts of the edition that the diagrams do not show, such as the required documents.
 
         Without this list, a diagram with no marked changes would suggest that nothing has changed.
@@ -86,7 +86,9 @@ class EditionComparison:
 
     def _list_removed_steps(self, diagram: DiagramKind, titles: Mapping[str, object]) -> Iterator[StepChange]:
         for code, title in titles.items():
-            yield StepChange(diagram=diagram, step=code, change="removed", title=self._format(title), notes=[])
+            yield StepChange(
+                diagram=diagram, step=code, change="removed", title=self._format_display_value(title), notes=[]
+            )
 
     def _compare_action_of_step(self, code: str) -> Iterator[str]:
         """Describe the changes to the action that the step `code` belongs to.
@@ -145,7 +147,7 @@ class EditionComparison:
     def _compare_title_and_source(
         self, old: PrescribedAction | PortalStep, new: PrescribedAction | PortalStep
     ) -> Iterator[str]:
-        if self._format(old.title) != self._format(new.title):
+        if self._format_display_value(old.title) != self._format_display_value(new.title):
             yield self._render_change_note("title", old=old.title)
         elif old.title != new.title:
             yield self._render_change_note("translation")
@@ -153,7 +155,7 @@ class EditionComparison:
             source = old.paragraph and format_paragraph_reference(old.paragraph, self.language)
             yield self._render_change_note("source", old=source or load_display_names("diagrams")["assumed"])
 
-    def _format(self, name: object) -> str:
+    def _format_display_value(self, name: object) -> str:
         return format_value_in_language(name, self.language)
 
     def _render_change_note(self, key: str, **params: object) -> str:

@@ -8,7 +8,7 @@ from shared.diagrams.model import DiagramKind
 from shared.procedure.editions import PublishedEdition
 from shared.texts.languages import Language
 
-MAX_CACHED_FILES = 512
+MAX_CACHED_DIAGRAM_FILES = 512
 
 
 @dataclass
@@ -28,5 +28,5 @@ class DiagramFileCache:
                     content = await asyncio.to_thread(
                         render_diagram_file, published.edition, kind, file_format, language
                     )
-                    self._files = dict([*self._files.items(), (key, content)][-MAX_CACHED_FILES:])
+                    self._files = dict([*self._files.items(), (key, content)][-MAX_CACHED_DIAGRAM_FILES:])
         return self._files[key]

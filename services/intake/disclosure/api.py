@@ -8,21 +8,21 @@ from fastapi import APIRouter, Depends, Request, Response
 
 from services.intake.account.accounts import find_account_by_iin_or_bin
 from services.intake.account.login import get_installation_secret
-from services.intake.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_right
+from services.intake.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_agency_right
 from services.intake.agency.domain import Agency
-from services.intake.agency.queries import build_access_log_reader
+from services.intake.agency.queries import build_agency_identity_for_access_log
 from services.intake.application.documents_api import load_application_form
 from services.intake.application.queries_api import build_scan_response
-from services.intake.disclosure.benefits import load_benefits
+from services.intake.disclosure.benefits import load_benefits_granted_in_case
 from services.intake.disclosure.commands import LookUpPerson
 from services.intake.disclosure.filing import (
-    build_filing_response,
+    build_filed_application_response,
+    get_access_log_id_of_person,
     identify_household_and_representative,
-    identify_person,
-    is_filed_scan,
+    is_scan_part_of_application,
 )
 from services.intake.disclosure.lookup import find_benefit_periods
-from services.intake.disclosure.people import load_people_page
+from services.intake.disclosure.people import load_page_of_people_in_case
 from services.intake.disclosure.schemas import FilingResponse, GivenBenefitResponse, LookupResponse, NamedPersonResponse
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
@@ -57,11 +57,11 @@ async def list_case_people(
     Erased people are left out, so a page may have fewer items than `limit`. The agency needs the right `people`. The
     right `answers` is enough while the case has a question that the agency has not answered yet.
     """
-    require_right(agency, AgencyRight.PEOPLE, AgencyRight.ANSWERS)
-    work, case = await _load_agency_case(request, agency, application)
+    require_agency_right(agency, AgencyRight.PEOPLE, AgencyRight.ANSWERS)
+    work, case = await _load_case_readable_by_agency(request, agency, application)
     if not has_open_question_for_agency(case, agency.name, agency.settings.questions):
-        require_right(agency, AgencyRight.PEOPLE)
-    people, next_cursor = await load_people_page(work, case, cursor, limit)
+        require_agency_right(agency, AgencyRight.PEOPLE)
+    people, next_cursor = await load_page_of_people_in_case(work, case, cursor, limit)
     await _record_access_to_case_people(request, agency, case, [person.id for person in people])
     return Page(items=[person.named for person in people], next=next_cursor)
 
@@ -74,16 +74,16 @@ async def look_up_person(request: Request, agency: CurrentAgency, command: LookU
 
     The agency needs the right `lookup`. The person can see that they were looked up, even if nothing was found.
     """
-    require_right(agency, AgencyRight.LOOKUP)
+    require_agency_right(agency, AgencyRight.LOOKUP)
     work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
     account = await find_account_by_iin_or_bin(work, secret, command.number)
-    person = await identify_person(work, secret, command.number)
+    person = await get_access_log_id_of_person(work, secret, command.number)
     found = await find_benefit_periods(work, account, agency.settings.procedures, command.year) if account else []
     if found:
         disclosed = [DisclosedPerson(application=period.case, person=person) for period in found]
         await _record_access_to_people(request, agency, disclosed)
     else:
-        await _log_access(request, agency, {person: None})
+        await _write_agency_access_to_log(request, agency, {person: None})
     return LookupResponse(items=found)
 
 
@@ -100,10 +100,10 @@ async def list_case_benefits(
 
     People who received nothing or were erased are left out, so a page may have fewer items than `limit`.
     """
-    require_right(agency, AgencyRight.BENEFITS)
-    work, case = await _load_agency_case(request, agency, application)
-    people, next_cursor = await load_people_page(work, case, cursor, limit)
-    benefits = await load_benefits(work, case, people, language)
+    require_agency_right(agency, AgencyRight.BENEFITS)
+    work, case = await _load_case_readable_by_agency(request, agency, application)
+    people, next_cursor = await load_page_of_people_in_case(work, case, cursor, limit)
+    benefits = await load_benefits_granted_in_case(work, case, people, language)
     await _record_access_to_case_people(request, agency, case, benefits.keys())
     return Page(items=[*benefits.values()], next=next_cursor)
 
@@ -116,9 +116,11 @@ async def get_filed_application(
 
     The response is 404 if the applicant's data was erased or the application was annulled.
     """
-    work, case = await _load_disclosable_application(request, agency, application)
+    work, case = await _load_application_readable_by_agency(request, agency, application)
     others = await _record_application_access(request, agency, work, case)
-    return build_filing_response(case, others, f"{AGENCIES_API_PREFIX}/cases/{application}/application", language)
+    return build_filed_application_response(
+        case, others, f"{AGENCIES_API_PREFIX}/cases/{application}/application", language
+    )
 
 
 @router.get(
@@ -127,7 +129,7 @@ async def get_filed_application(
     **PDF_ROUTE_OPTIONS,
 )
 async def download_filed_form(request: Request, application: UUID, agency: CurrentAgency) -> Response:
-    work, case = await _load_disclosable_application(request, agency, application)
+    work, case = await _load_application_readable_by_agency(request, agency, application)
     form = await load_application_form(request, case)
     await _record_application_access(request, agency, work, case)
     return await issue_and_serve_pdf(request, form, build_document_location("application", application))
@@ -140,14 +142,14 @@ async def download_filed_form(request: Request, application: UUID, agency: Curre
     responses=describe_file_response(*MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
 async def download_filed_scan(request: Request, application: UUID, digest: str, agency: CurrentAgency) -> Response:
-    work, case = await _load_disclosable_application(request, agency, application)
-    if not is_filed_scan(case, digest):
+    work, case = await _load_application_readable_by_agency(request, agency, application)
+    if not is_scan_part_of_application(case, digest):
         raise NotFound
     await _record_application_access(request, agency, work, case)
     return await build_scan_response(request, case.person, digest)
 
 
-async def _load_agency_case(request: Request, agency: Agency, application: UUID) -> tuple[UnitOfWork, Case]:
+async def _load_case_readable_by_agency(request: Request, agency: Agency, application: UUID) -> tuple[UnitOfWork, Case]:
     """Load a case that belongs to one of the agency's procedures.
 
     Raise NotFound both for an unknown id and for another procedure's case, so the agency cannot tell which cases exist.
@@ -162,9 +164,11 @@ async def _load_agency_case(request: Request, agency: Agency, application: UUID)
     return work, case
 
 
-async def _load_disclosable_application(request: Request, agency: Agency, application: UUID) -> tuple[UnitOfWork, Case]:
-    require_right(agency, AgencyRight.APPLICATIONS)
-    work, case = await _load_agency_case(request, agency, application)
+async def _load_application_readable_by_agency(
+    request: Request, agency: Agency, application: UUID
+) -> tuple[UnitOfWork, Case]:
+    require_agency_right(agency, AgencyRight.APPLICATIONS)
+    work, case = await _load_case_readable_by_agency(request, agency, application)
     if case.is_erased or is_annulment_pending_or_done(case):
         raise NotFound
     return work, case
@@ -181,9 +185,11 @@ async def _record_application_access(request: Request, agency: Agency, work: Uni
     """
     secret = get_installation_secret(request)
     others = await identify_household_and_representative(work, secret, case)
-    await _publish_disclosure(request, agency, [DisclosedPerson(application=case.application, person=case.person)])
+    await _emit_names_disclosed_event(
+        request, agency, [DisclosedPerson(application=case.application, person=case.person)]
+    )
     entries = {case.application: [case.person, *others.values()], **dict.fromkeys(others.values())}
-    await _log_access(request, agency, entries)
+    await _write_agency_access_to_log(request, agency, entries)
     return await identify_household_and_representative(work, secret, case)
 
 
@@ -195,17 +201,19 @@ async def _record_access_to_case_people(request: Request, agency: Agency, case: 
 
 async def _record_access_to_people(request: Request, agency: Agency, people: Collection[DisclosedPerson]) -> None:
     if people:
-        await _publish_disclosure(request, agency, people)
-        await _log_access(request, agency, group_people_by_case(people))
+        await _emit_names_disclosed_event(request, agency, people)
+        await _write_agency_access_to_log(request, agency, group_people_by_case(people))
 
 
-async def _publish_disclosure(request: Request, agency: Agency, people: Collection[DisclosedPerson]) -> None:
-    """Publish `NamesDisclosed`, so that the agency is told if one of these people is erased, even during this request."""
+async def _emit_names_disclosed_event(request: Request, agency: Agency, people: Collection[DisclosedPerson]) -> None:
+    """Emit `NamesDisclosed`, so that the agency is told if one of these people is erased, even during this request."""
     publish = partial(record_names_disclosed_event, agency=agency.name, people=people)
     await get_service_node(request).execute_command(publish, SYSTEM_ACTOR)
 
 
-async def _log_access(request: Request, agency: Agency, people_by_subject: Mapping[UUID, list[UUID] | None]) -> None:
+async def _write_agency_access_to_log(
+    request: Request, agency: Agency, people_by_subject: Mapping[UUID, list[UUID] | None]
+) -> None:
     """Write the agency's access to the access log, where the people concerned and the auditor can see it."""
     pool, route = get_service_node(request).store.pool, request.scope["route"].path
-    await record_agency_access(pool, build_access_log_reader(agency), people_by_subject, route)
+    await record_agency_access(pool, build_agency_identity_for_access_log(agency), people_by_subject, route)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from uuid import UUID
 
-from services.intake.disclosure.grants import Grant, get_applicant_grant, load_list_grants
+from services.intake.disclosure.grants import Grant, get_applicant_grant, load_grants_of_recipient_batch
 from services.intake.disclosure.people import CasePerson
 from services.intake.disclosure.refusals import ListStillBeingGranted
 from services.intake.disclosure.schemas import BenefitStopResponse, GivenBenefitResponse
@@ -17,7 +17,7 @@ from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 
 
-async def load_benefits(
+async def load_benefits_granted_in_case(
     work: UnitOfWork, case: Case, people: Sequence[CasePerson], language: Language
 ) -> dict[UUID, GivenBenefitResponse]:
     """Return the benefit that each of these people was granted in the case, by person id. People without one are left out."""
@@ -39,7 +39,7 @@ async def _load_grants(work: UnitOfWork, case: Case, people: Sequence[CasePerson
         return {}
     grants: dict[UUID, Grant] = {}
     for part in {person.part for person in people if person.part}:
-        granted = await load_list_grants(work, case, part, {person.id for person in people})
+        granted = await load_grants_of_recipient_batch(work, case, part, {person.id for person in people})
         if granted is None:
             raise ListStillBeingGranted
         grants |= granted

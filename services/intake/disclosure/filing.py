@@ -43,10 +43,12 @@ async def identify_household_and_representative(work: UnitOfWork, secret: bytes,
     await work.prefetch_events((), streams.values())
     rows = await work.store.pool.fetch(ERASED_SINCE_REGISTRATION_SQL, [*streams.values()], case.subject)
     erased = {row["stream"] for row in rows}
-    return {n: await identify_person(work, secret, n) for n, stream in streams.items() if stream not in erased}
+    return {
+        n: await get_access_log_id_of_person(work, secret, n) for n, stream in streams.items() if stream not in erased
+    }
 
 
-async def identify_person(work: UnitOfWork, secret: bytes, number: str) -> UUID:
+async def get_access_log_id_of_person(work: UnitOfWork, secret: bytes, number: str) -> UUID:
     """Return the id that the access log uses for this IIN or BIN: the account's id, or a pseudonym if there is no account."""
     account = await find_account_by_iin_or_bin(work, secret, number)
     if account and not account.erased:
@@ -54,7 +56,9 @@ async def identify_person(work: UnitOfWork, secret: bytes, number: str) -> UUID:
     return derive_id_for_person_without_account(compute_iin_or_bin_digest(secret, number))
 
 
-def build_filing_response(case: Case, others: dict[str, UUID], path: str, language: Language) -> FilingResponse:
+def build_filed_application_response(
+    case: Case, others: dict[str, UUID], path: str, language: Language
+) -> FilingResponse:
     """Build the response that shows a filed application to an agency. `path` is the response's own URL path.
 
     The representative and the household members are included only if their IINs are in `others`.
@@ -85,22 +89,24 @@ def build_filing_response(case: Case, others: dict[str, UUID], path: str, langua
                 code=document["code"],
                 title=document["title"][language],
                 sheets=document["sheets"],
-                files=[f"{path}/documents/{digest}" for digest in _list_digests(document)],
+                files=[f"{path}/documents/{digest}" for digest in _list_scan_digests_of_document(document)],
             )
             for document in list_filed_application_documents(case)
         ],
     )
 
 
-def is_filed_scan(case: Case, digest: str) -> bool:
+def is_scan_part_of_application(case: Case, digest: str) -> bool:
     """Return whether the file with this digest is one of the application's current documents.
 
     A file that was later replaced, or that belongs to a report, is not.
     """
-    return any(digest in _list_digests(document) for document in list_filed_application_documents(case))
+    return any(
+        digest in _list_scan_digests_of_document(document) for document in list_filed_application_documents(case)
+    )
 
 
-def _list_digests(document: dict[str, Any]) -> list[str]:
+def _list_scan_digests_of_document(document: dict[str, Any]) -> list[str]:
     return [document["digest"], *document["more_digests"]] if document["digest"] else []
 
 

@@ -75,7 +75,7 @@ def get_applicant_grant(case: Case) -> Grant | None:
     return Grant(day, day)
 
 
-async def load_list_grants(
+async def load_grants_of_recipient_batch(
     work: UnitOfWork, case: Case, part: int, people: Collection[UUID]
 ) -> dict[UUID, Grant] | None:
     """Return what each of `people` was granted in batch number `part` of a case's list of recipients.

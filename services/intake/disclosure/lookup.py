@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from services.intake.account.domain import Account
-from services.intake.disclosure.grants import Grant, get_applicant_grant, load_list_grants
+from services.intake.disclosure.grants import Grant, get_applicant_grant, load_grants_of_recipient_batch
 from services.intake.disclosure.schemas import HelpPeriodResponse
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -28,7 +28,7 @@ async def find_benefit_periods(
 
 async def _find_grant(work: UnitOfWork, case: Case, account: Account) -> Grant | None:
     if part := account.list_part_by_application.get(case.application):
-        return (await load_list_grants(work, case, part, [account.account]) or {}).get(account.account)
+        return (await load_grants_of_recipient_batch(work, case, part, [account.account]) or {}).get(account.account)
     return get_applicant_grant(case) if case.person == account.account else None
 
 

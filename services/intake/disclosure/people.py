@@ -24,7 +24,7 @@ class CasePerson(NamedTuple):
     part: int | None = None
 
 
-async def load_people_page(
+async def load_page_of_people_in_case(
     work: UnitOfWork, case: Case, cursor: str | None, limit: int
 ) -> tuple[list[CasePerson], str | None]:
     """Return one page of the people whom a case is about, and the cursor of the next page.
@@ -39,7 +39,9 @@ async def load_people_page(
     proposed = case.get_latest_event(PeopleProposed)
     size = proposed.people if proposed else 0
     end = min(start + limit, size)
-    return await _load_listed_people(work, case, range(start, end)), encode_cursor(end) if end < size else None
+    return await _load_people_on_recipient_list(work, case, range(start, end)), encode_cursor(
+        end
+    ) if end < size else None
 
 
 def get_applicant_number_and_name(case: Case) -> NamedPersonResponse:
@@ -49,7 +51,7 @@ def get_applicant_number_and_name(case: Case) -> NamedPersonResponse:
     return NamedPersonResponse(number=applicant.number.text, name=name)
 
 
-async def _load_listed_people(work: UnitOfWork, case: Case, positions: range) -> list[CasePerson]:
+async def _load_people_on_recipient_list(work: UnitOfWork, case: Case, positions: range) -> list[CasePerson]:
     subjects = [part_of(case.application, part) for part in sorted({p // RECIPIENTS_PER_BATCH + 1 for p in positions})]
     await work.prefetch_events(subjects)
     rows = [row for subject in subjects for row in await work.load_events(subject) if row.type == PeopleListed.name()]

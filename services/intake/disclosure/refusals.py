@@ -4,6 +4,6 @@ from shared.refusal import Refused
 
 
 class ListStillBeingGranted(Refused):
-    """A list was approved, but the grants of some of its batches have not reached the intake service yet."""
+    """An approved list of recipients cannot be read yet, because some of its grants have not reached the intake service."""
 
     default_retry_after = 2

@@ -10,7 +10,7 @@ from fastapi import APIRouter, Depends, Request, Response, UploadFile
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account.login import get_installation_secret
 from services.intake.application.queries_api import build_scan_response
-from services.intake.application.scan_files import list_digests
+from services.intake.application.scan_files import list_scan_digests_of_all_documents
 from services.intake.draft import commands, filing, handlers
 from services.intake.draft.missing_documents import turn_away_draft
 from services.intake.draft.refusals import DraftIncomplete
@@ -68,7 +68,7 @@ async def get_draft(
     work = await get_service_node(request).begin_unit_of_work()
     current_draft = await handlers.load_visible_draft(work, caller, draft)
     scans = await documents.find_stored_documents(
-        work.store.pool, caller.account, list_digests(current_draft.content.files)
+        work.store.pool, caller.account, list_scan_digests_of_all_documents(current_draft.content.files)
     )
     calls, zone = current_draft.edition.procedure.calls, current_draft.edition.act.zone
     call = (
@@ -135,7 +135,7 @@ async def download_scan(request: Request, draft: UUID, digest: str, caller: Appl
     current_draft = await handlers.load_visible_draft(
         await get_service_node(request).begin_unit_of_work(), caller, draft
     )
-    if digest not in list_digests(current_draft.content.files):
+    if digest not in list_scan_digests_of_all_documents(current_draft.content.files):
         raise NotFound
     return await build_scan_response(request, caller.account, digest)
 

@@ -11,14 +11,14 @@ from services.intake.application.available_commands import (
     build_application_form_schema,
     build_documents_schema,
     get_settlement_names,
-    select_applicant_field_texts,
+    select_form_labels_for_applicant_kinds,
 )
 from services.intake.application.consent import build_consent_schema
 from services.intake.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.application.household import needs_household_data
 from services.intake.application.submission import PORTAL_CHANNEL
 from services.intake.draft import api
-from services.intake.draft.content import documents_to_upload
+from services.intake.draft.content import list_documents_to_upload
 from services.intake.draft.handlers import LoadedDraftApplication
 from shared.case.address import has_home_visit
 from shared.case.payment_details import pays_money_to_applicant
@@ -135,14 +135,14 @@ def _build_applicant_details_command(
         choices={"kind": get_choice_titles(edition.procedure.applicants, language), "unit": units},
         schema=schema,
         example=({"unit": next(iter(units))} if units else {}) | (EXAMPLE_PAYMENT if pays else {}),
-        field_texts=select_applicant_field_texts(edition.procedure),
+        field_texts=select_form_labels_for_applicant_kinds(edition.procedure),
     )
 
 
 def _build_attach_documents_command(draft: LoadedDraftApplication, language: Language) -> CandidateCommand:
     """Build the command that attaches documents. Documents already attached need not be sent again."""
     edition, attached = draft.edition, draft.content.files
-    codes = [document.code for document in documents_to_upload(edition.procedure)]
+    codes = [document.code for document in list_documents_to_upload(edition.procedure)]
     missing = draft.content.find_incomplete_sections(edition.procedure).get("documents", [])
     field_schemas = build_documents_schema(edition, language, codes, missing)
     options = [

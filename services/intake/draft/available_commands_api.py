@@ -5,8 +5,8 @@ from uuid import UUID
 from fastapi import APIRouter, Request
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.application.fee import show_fee_in_forms
-from services.intake.application.sum_ceiling import show_sum_ceiling_in_forms
+from services.intake.application.fee import add_fee_to_filing_forms
+from services.intake.application.sum_ceiling import add_maximum_sum_hint_to_forms
 from services.intake.draft.api import ApplicantCaller, list_missing_documents
 from services.intake.draft.available_commands import list_available_commands
 from services.intake.draft.handlers import load_visible_draft
@@ -26,11 +26,11 @@ async def list_draft_commands(
     work = await get_service_node(request).begin_unit_of_work()
     current_draft = await load_visible_draft(work, caller, draft)
     edition = current_draft.edition
-    offers = await show_fee_in_forms(work, edition, list_available_commands(current_draft, caller, language))
+    offers = await add_fee_to_filing_forms(work, edition, list_available_commands(current_draft, caller, language))
     if current_draft.content.list_missing_documents(edition.procedure):
         offers = [*offers, CandidateCommand("list-missing-documents", list_missing_documents, {"draft": draft})]
     return await filter_available_commands(
         request,
-        await show_sum_ceiling_in_forms(work, edition, work.now, offers, language),
+        await add_maximum_sum_hint_to_forms(work, edition, work.now, offers, language),
         zone=edition.provider_calendar.zone,
     )

@@ -16,7 +16,7 @@ from shared.texts.texts import RenderedProblem
 from shared.web.commands import STORED_INPUT_VALIDATION_CONTEXT
 
 
-def documents_to_upload(procedure: Procedure) -> list[Document]:
+def list_documents_to_upload(procedure: Procedure) -> list[Document]:
     return [document for document in procedure.documents if document.code != APPLICATION_FORM_DOCUMENT_CODE]
 
 
@@ -73,13 +73,13 @@ class DraftContent(BaseModel):
         """
         if self.handed_in:
             return self
-        accepted_codes = {document.code for document in documents_to_upload(procedure)}
+        accepted_codes = {document.code for document in list_documents_to_upload(procedure)}
         documents = {code: digest for code, digest in self.documents.items() if code in accepted_codes}
         return self.model_copy(update={"documents": documents})
 
     def list_missing_documents(self, procedure: Procedure) -> list[str]:
         """Return the codes of the required documents that are not attached."""
-        required = [document.code for document in documents_to_upload(procedure) if document.required]
+        required = [document.code for document in list_documents_to_upload(procedure) if document.required]
         if self.representative:
             required.append(self.representative["power_of_attorney"])
         return [code for code in required if code not in self.documents]
@@ -87,7 +87,7 @@ class DraftContent(BaseModel):
     def find_incomplete_sections(self, procedure: Procedure) -> dict[str, list[str]]:
         """Return the incomplete sections. The entry for `documents` lists the codes of the missing documents."""
         absent = self.list_missing_documents(procedure)
-        if not (absent or self.documents) and len(documents_to_upload(procedure)) == len(procedure.documents):
+        if not (absent or self.documents) and len(list_documents_to_upload(procedure)) == len(procedure.documents):
             absent = [document.code for document in procedure.documents]  # any one will do: a package cannot be empty
         empty: dict[str, list[str]] = {name: [] for name in ("applicant", "project") if getattr(self, name) is None}
         return empty | ({"documents": absent} if absent else {})

@@ -41,7 +41,7 @@ from shared.texts.texts import render_problem_text
 from shared.web.agency_readings import record_names_disclosed_event
 from shared.web.commands import ActorContext
 
-RETRY_INTERVAL_SECONDS = 20
+SUBMISSION_RETRY_INTERVAL_SECONDS = 20
 MIN_TRANSIENT_HTTP_STATUS = 500
 """A refusal with this HTTP status or a higher one is a transient error, not a verdict on the application."""
 
@@ -99,7 +99,7 @@ async def run_submission_retry_loop(node: ServiceNode, secret: bytes, notary: Si
         await retry_pending_submissions(node, press)
         await draft_store.delete_expired_drafts(node.store.pool)
         await delete_orphaned_scans(node)
-        await asyncio.sleep(RETRY_INTERVAL_SECONDS)
+        await asyncio.sleep(SUBMISSION_RETRY_INTERVAL_SECONDS)
 
 
 async def retry_pending_submissions(node: ServiceNode, press: DocumentIssuer) -> None:

@@ -13,9 +13,9 @@ from services.intake.application.project import check_form_answers
 from services.intake.application.refusals import ApplicantNotEligible, SubmissionChannelNotAllowed
 from services.intake.application.representatives import validate_representative
 from services.intake.application.scan_files import (
-    group_digests_by_code,
-    join_digests,
-    list_digests,
+    group_scan_digests_by_document_code,
+    list_scan_digests_of_all_documents,
+    merge_scan_digests_of_document,
     unwrap_single_digests,
 )
 from services.intake.application.submission import check_iin_or_bin_fits_applicant_kind
@@ -91,7 +91,7 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraf
 
 
 def _is_draft_visible(draft: draft_store.StoredDraft, caller: Caller) -> bool:
-    """Return whether the caller may open this draft of their account, given how they logged in.
+    """Return whether the caller may open this draft application of their own, which depends on how they logged in.
 
     A clerk may know a password that was set with a code from the counter, and no official may read drafts. So such a
     password opens only the drafts that were started with it. An outside portal never opens those drafts, because the
@@ -130,19 +130,19 @@ async def load_own_draft(
         raise NotFound
     if caller and not _is_draft_visible(stored, caller):
         raise NotFound
-    return await _build_draft(work, owner, stored, stored.content)
+    return await _combine_draft_with_edition(work, owner, stored, stored.content)
 
 
 async def list_own_drafts(work: UnitOfWork, caller: Caller) -> list[LoadedDraftApplication]:
     """Return the drafts that the caller may open, most recently changed first."""
     return [
-        await _build_draft(work, await accounts.load_account_by_id(work, caller.account), k, k.content)
+        await _combine_draft_with_edition(work, await accounts.load_account_by_id(work, caller.account), k, k.content)
         for k in await _list_visible_drafts(work, caller)
         if k.content
     ]
 
 
-async def _build_draft(
+async def _combine_draft_with_edition(
     work: UnitOfWork, owner: Account, stored: draft_store.StoredDraft, content: bytes
 ) -> LoadedDraftApplication:
     """Combine a stored draft with the edition of the regulation that applies to it.
@@ -192,9 +192,11 @@ async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, 
 async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, command: UpdateDraftDocuments) -> str:
     """Attach and remove the draft's documents. Raise UnknownDocuments, DocumentsNotUploaded or TooManyFiles."""
     current = await load_editable_draft(work, acting, draft)
-    attached = group_digests_by_code(command.documents)
+    attached = group_scan_digests_by_document_code(command.documents)
     raise_combined_request_errors(submission.check_unknown_documents([*attached, *command.removed], current.edition))
-    stored_scans = await documents.find_stored_documents(work.store.pool, acting.account, list_digests(attached))
+    stored_scans = await documents.find_stored_documents(
+        work.store.pool, acting.account, list_scan_digests_of_all_documents(attached)
+    )
     raise_combined_request_errors(submission.check_scans_uploaded(attached, stored_scans, current.edition))
     removed_files = {(file.code, file.digest) for file in command.removed_files}
     files = {
@@ -204,7 +206,7 @@ async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     }
     replaced = {document.code for document in command.documents if not document.append}
     for code, digests in attached.items():
-        files[code] = join_digests(() if code in replaced else files.get(code, ()), digests)
+        files[code] = merge_scan_digests_of_document(() if code in replaced else files.get(code, ()), digests)
     return await save_draft(work, current, documents=unwrap_single_digests(files))
 
 

@@ -27,11 +27,11 @@ async def turn_away_draft(work: UnitOfWork, acting: ActorContext, secret: bytes,
     # Use a keyed hash: from a plain hash, the encrypted list of missing documents could be guessed.
     package = UUID(compute_keyed_digest(secret, "incomplete", f"{draft}/{day}/{','.join(missing)}")[:32])
     if await work.find_aggregate(IncompletePackage, build_stream_id(package)) is None:
-        work.save_aggregate(IncompletePackage(_build_online_record(work, package, current, missing)))
+        work.save_aggregate(IncompletePackage(_build_record_of_incomplete_draft(work, package, current, missing)))
     return str(package)
 
 
-def _build_online_record(
+def _build_record_of_incomplete_draft(
     work: UnitOfWork, package: UUID, draft: LoadedDraftApplication, missing: list[str]
 ) -> IncompletePackageRecord:
     account, provider = draft.account, draft.edition.procedure.provider.code

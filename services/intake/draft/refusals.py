@@ -4,11 +4,11 @@ from shared.refusal import Refused
 
 
 class DraftChangedOnAnotherDevice(Refused, code="draft-changed"):
-    """The draft was changed on another device since the client read it."""
+    """The draft application cannot be saved or filed, because it was changed on another device after the client read it."""
 
 
 class DraftIncomplete(Refused):
-    """Required sections of the draft are still empty."""
+    """The draft application cannot be filed or previewed, because required sections are still empty."""
 
 
 class DraftAlreadySubmitted(Refused, code="draft-handed-in"):

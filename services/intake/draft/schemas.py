@@ -7,7 +7,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.application.available_commands import POWER_OF_ATTORNEY_DOCUMENT_CODE, get_settlement_names
-from services.intake.draft.content import documents_to_upload
+from services.intake.draft.content import list_documents_to_upload
 from services.intake.draft.handlers import LoadedDraftApplication
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.documents import StoredDocument
@@ -106,7 +106,7 @@ def build_draft_response(
         **build_draft_summary(draft, language).model_dump(),
         digest=content.compute_content_digest(),
         parts=_build_draft_sections(draft, missing, language),
-        documents=_build_documents(draft, missing.get("documents", ()), scans, language),
+        documents=_build_draft_document_responses(draft, missing.get("documents", ()), scans, language),
         complete=not missing,
         opens=local_time_to_instant(next_call.opens, zone) if next_call and not open_call else None,
         closes=local_time_to_instant(open_call.closes, zone) if open_call else None,
@@ -149,7 +149,7 @@ def _format_applicant_answers(
     display_values["payment"] = payment and (payment["iban"] or get_choice_titles(["cash"], language)["cash"])
     return [
         CommandConfirmationValue(
-            title=_field_title("give-own-data", name, language), value=display_values[name], format=None
+            title=_get_form_field_title("give-own-data", name, language), value=display_values[name], format=None
         )
         for name in APPLICANT_FIELDS
         if display_values.get(name)
@@ -178,22 +178,22 @@ def _format_representative_answers(
     )
     return [
         CommandConfirmationValue(
-            title=_field_title("give-draft-representative", name, language), value=text, format=None
+            title=_get_form_field_title("give-draft-representative", name, language), value=text, format=None
         )
         for name, text in display_values.items()
         if text
     ]
 
 
-def _field_title(command: str, field: str, language: Language) -> str:
+def _get_form_field_title(command: str, field: str, language: Language) -> str:
     return str(get_command_field_texts(command, field, language)["title"])
 
 
-def _build_documents(
+def _build_draft_document_responses(
     draft: LoadedDraftApplication, missing_codes: Iterable[str], scans: dict[str, StoredDocument], language: Language
 ) -> list[DraftDocumentResponse]:
     titles, attached = get_display_names(draft.edition).documents, draft.content.files
-    accepted = documents_to_upload(draft.edition.procedure)
+    accepted = list_documents_to_upload(draft.edition.procedure)
     required = {document.code for document in accepted if document.required} | set(missing_codes)
     codes_and_digests = [(document.code, attached.get(document.code, ())) for document in accepted]
     return [

@@ -11,7 +11,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def publish_calendar(work: UnitOfWork, name: str) -> str:
-    """Publish the calendar's current rules, unless they equal the last published release.
+    """Publish the current rules of a working-day calendar to all services, unless they equal the last published release.
 
     Each service recalculates its open deadlines when it starts with different calendar data.
     """

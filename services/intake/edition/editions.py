@@ -63,7 +63,7 @@ async def load_edition_in_force(store: EventStore, procedure: str, at: datetime)
 async def list_current_editions(
     store: EventStore, now: datetime, on: date | None = None
 ) -> list[tuple[PublishedEdition, date]]:
-    """Return the result of `select_current_edition` for every procedure, sorted by procedure code."""
+    """Return the current edition of every procedure, as `select_current_edition` chooses it, sorted by procedure code."""
     by_code: dict[str, list[PublishedEdition]] = {}
     for published in await loading.load_published_editions(store):
         by_code.setdefault(published.edition.code, []).append(published)

@@ -96,15 +96,15 @@ def build_service_guide(
     return ServiceGuideResponse(
         day=day,
         eligibility=words.eligibility.get(procedure.code),
-        benefits=[_build_benefit(edition, benefit, mci) for benefit in benefits],
+        benefits=[_build_benefit_response(edition, benefit, mci) for benefit in benefits],
         mci=_format_tenge(mci) if any(benefit.mci for benefit in benefits) else None,
         awards_sum=procedure.awards_sum,
         ceiling=_format_tenge(asks.to_tenge(day, entered)) if asks and (asks.tenge or mci) else None,
         fee=_format_tenge(procedure.fee.find_fee_in_tenge(day, entered)) if procedure.fee else None,
-        income_limit=_build_income_limit(procedure, day, entered),
+        income_limit=_build_income_limit_response(procedure, day, entered),
         time_limit=_find_time_limit_for_guide(procedure),
-        stages=_list_stages(edition),
-        offices=_list_receiving_offices(procedure),
+        stages=_list_stages_shown_to_applicants(edition),
+        offices=_list_offices_that_accept_applications(procedure),
     )
 
 
@@ -112,7 +112,9 @@ def _format_tenge(amount: Decimal | None) -> str | None:
     return None if amount is None else f"{round_to_tiyn(amount):.2f}"
 
 
-def _build_benefit(edition: RegulationEdition, benefit: BenefitDefinition, mci: Decimal | None) -> GuideBenefitResponse:
+def _build_benefit_response(
+    edition: RegulationEdition, benefit: BenefitDefinition, mci: Decimal | None
+) -> GuideBenefitResponse:
     words = get_custom_display_names(edition).benefits.get(benefit.code)
     return GuideBenefitResponse(
         code=benefit.code,
@@ -128,7 +130,7 @@ def _build_benefit(edition: RegulationEdition, benefit: BenefitDefinition, mci: 
     )
 
 
-def _build_income_limit(
+def _build_income_limit_response(
     procedure: Procedure, day: date, entered: OperatorEnteredReferenceAmounts
 ) -> GuideIncomeLimitResponse | None:
     if procedure.means is None:
@@ -152,41 +154,41 @@ def _find_time_limit_for_guide(procedure: Procedure) -> GuideTimeLimitResponse |
         return GuideTimeLimitResponse(until="result", term=format_time_limit(procedure.total.term), longest=None)
     for action in procedure.actions:
         is_decision = any(step.kind in ("decide", "determine") for step in action.steps)
-        if is_decision and action.term and _is_start_of_case(procedure, action.runs_from):
-            longest = _find_longer_time_limit(action, action.term)
+        if is_decision and action.term and _does_time_limit_start_at_filing(procedure, action.runs_from):
+            longest = _find_longest_alternative_time_limit(action, action.term)
             return GuideTimeLimitResponse(
                 until="decision", term=format_time_limit(action.term), longest=longest and format_time_limit(longest)
             )
     return None
 
 
-def _is_start_of_case(procedure: Procedure, start: TimeLimitStartPoint | None) -> bool:
+def _does_time_limit_start_at_filing(procedure: Procedure, start: TimeLimitStartPoint | None) -> bool:
     if start is None:
         return False
     return procedure.steps[start.first][1].kind == "register" if start.first else start.moment == "receipt"
 
 
-def _find_longer_time_limit(action: PrescribedAction, usual: Term) -> Term | None:
+def _find_longest_alternative_time_limit(action: PrescribedAction, usual: Term) -> Term | None:
     longer = [o.term for o in action.other_terms if o.term.unit == usual.unit and o.term.count > usual.count]
     return max(longer, key=lambda term: term.count, default=None)
 
 
-def _list_receiving_offices(procedure: Procedure) -> list[str]:
+def _list_offices_that_accept_applications(procedure: Procedure) -> list[str]:
     office = procedure.registration_step.office or PROVIDER_OFFICE_CODE
     codes = [office] if isinstance(office, str) else office
     return [procedure.provider.code if code == PROVIDER_OFFICE_CODE else code for code in codes]
 
 
-def _list_stages(edition: RegulationEdition) -> list[GuideStageResponse]:
+def _list_stages_shown_to_applicants(edition: RegulationEdition) -> list[GuideStageResponse]:
     """Return the stages shown to applicants, in the act's order. Of several stages of one kind, keep only the last."""
     stages: dict[str, GuideStageResponse] = {}
-    for stage in _iter_stages(edition):
+    for stage in _iter_steps_visible_to_applicant(edition):
         stages.pop(stage.kind, None)
         stages[stage.kind] = stage
     return list(stages.values())
 
 
-def _iter_stages(edition: RegulationEdition) -> Iterator[GuideStageResponse]:
+def _iter_steps_visible_to_applicant(edition: RegulationEdition) -> Iterator[GuideStageResponse]:
     """Yield the steps that an applicant notices on the way to a positive result."""
     for action, step in edition.procedure.steps.values():
         is_after_refusal = any(earlier.outcome == "refused" for earlier in step.after)

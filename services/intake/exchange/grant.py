@@ -23,7 +23,7 @@ ID_TOKEN_TYPE, JWT_TOKEN_TYPE, ACCESS_TOKEN_TYPE = (
     f"urn:ietf:params:oauth:token-type:{n}" for n in ("id_token", "jwt", "access_token")
 )
 EXCHANGED_TOKEN_LIFETIME = timedelta(minutes=5)
-OWN_AUDIENCE = "reglament"
+AUDIENCE_NAME_OF_REGLAMENT = "reglament"
 
 
 async def exchange_id_token(request: Request, portal: Agency, form: Mapping[str, str]) -> OAuthTokenResponse:
@@ -33,8 +33,8 @@ async def exchange_id_token(request: Request, portal: Agency, form: Mapping[str,
     """
     if not portal.has_right(AgencyRight.PORTAL):
         raise OAuthError("unauthorized_client", "Token exchange needs the right portal.")
-    _validate_parameters(form)
-    _validate_target(form, get_public_base_url() or str(request.base_url))
+    _validate_token_exchange_parameters(form)
+    _require_token_is_meant_for_reglament(form, get_public_base_url() or str(request.base_url))
     user = verify_id_token(form["subject_token"], portal.settings)
     node, authenticator = get_service_node(request), get_authenticator(request)
     language = choose_locale(request.headers.get("accept-language"))
@@ -59,7 +59,7 @@ async def exchange_id_token(request: Request, portal: Agency, form: Mapping[str,
     )
 
 
-def _validate_parameters(form: Mapping[str, str]) -> None:
+def _validate_token_exchange_parameters(form: Mapping[str, str]) -> None:
     if "subject_token" not in form:
         raise OAuthError("invalid_request", "Set subject_token to the ID token of the user.")
     if form.get("subject_token_type") not in (ID_TOKEN_TYPE, JWT_TOKEN_TYPE):
@@ -70,8 +70,8 @@ def _validate_parameters(form: Mapping[str, str]) -> None:
         raise OAuthError("invalid_request", "Leave out actor_token: the authenticated portal is the actor.")
 
 
-def _validate_target(form: Mapping[str, str], own_url: str) -> None:
+def _require_token_is_meant_for_reglament(form: Mapping[str, str], own_url: str) -> None:
     """Refuse a request for a token that is meant for another system."""
     is_own_resource = f"{form.get('resource', own_url)}/".startswith(f"{own_url.rstrip('/')}/")
-    if not is_own_resource or form.get("audience", OWN_AUDIENCE) != OWN_AUDIENCE:
+    if not is_own_resource or form.get("audience", AUDIENCE_NAME_OF_REGLAMENT) != AUDIENCE_NAME_OF_REGLAMENT:
         raise OAuthError("invalid_target", "Leave out audience and resource: the token is only for this installation.")

@@ -8,7 +8,7 @@ from services.intake.account import accounts
 from services.intake.account.domain import Account
 from services.intake.account.notices import save_account
 from services.intake.agency.domain import Agency
-from services.intake.agency.queries import build_access_log_reader
+from services.intake.agency.queries import build_agency_identity_for_access_log
 from services.intake.exchange.id_token import IdTokenClaims
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.case.case import Case
@@ -25,7 +25,7 @@ from shared.kernel.store.security_log import LoginWay, SecurityEntryKind, write_
 from shared.texts.languages import Language
 from shared.web.agency_readings import record_names_disclosed_event
 
-SUBJECTS_ACCESSED_SINCE_SQL = (
+SUBJECTS_IN_ACCESS_LOG_SINCE_SQL = (
     "select subject from openings where subject = any($1::text[]) and account = $2 and route = $3 and at >= $4"
 )
 
@@ -62,7 +62,7 @@ async def record_token_exchange(node: ServiceNode, portal: Agency, account: Acco
     represents. The portal can now read these people's cases, so it will be told if one of them is erased.
     """
     pool, person = node.store.pool, account.account
-    represented = await _load_represented_cases(await node.begin_unit_of_work(), account)
+    represented = await _load_cases_where_user_is_representative(await node.begin_unit_of_work(), account)
     cases = (*account.applications, *account.list_part_by_application, *(case.application for case in represented))
     people = [
         *(DisclosedPerson(application=application, person=person) for application in cases),
@@ -78,7 +78,7 @@ async def record_token_exchange(node: ServiceNode, portal: Agency, account: Acco
     )
 
 
-async def _load_represented_cases(work: UnitOfWork, account: Account) -> list[Case]:
+async def _load_cases_where_user_is_representative(work: UnitOfWork, account: Account) -> list[Case]:
     """Return the cases in which the holder may now act for another applicant, unless that applicant was erased."""
     await work.prefetch_events(map(str, account.represented_applications))
     cases = [await load_case(work, application) for application in account.represented_applications]
@@ -89,6 +89,6 @@ async def _load_represented_cases(work: UnitOfWork, account: Account) -> list[Ca
 
 async def _log_access_once_a_day(pool: DbPool, portal: Agency, subjects: list[UUID], route: str) -> None:
     midnight = datetime.combine(datetime.now(DEFAULT_TIME_ZONE), time(), DEFAULT_TIME_ZONE)
-    rows = await pool.fetch(SUBJECTS_ACCESSED_SINCE_SQL, [*map(str, subjects)], portal.account, route, midnight)
+    rows = await pool.fetch(SUBJECTS_IN_ACCESS_LOG_SINCE_SQL, [*map(str, subjects)], portal.account, route, midnight)
     unlogged = set(subjects).difference(UUID(row["subject"]) for row in rows)
-    await record_agency_access(pool, build_access_log_reader(portal), dict.fromkeys(unlogged), route)
+    await record_agency_access(pool, build_agency_identity_for_access_log(portal), dict.fromkeys(unlogged), route)

@@ -25,7 +25,7 @@ All are asymmetric, because anybody can know a portal's registered keys.
 """
 MAX_CLOCK_SKEW_SECONDS = 60
 """How far the identity provider's clock may be ahead of ours. An expired token is refused without this tolerance."""
-REASON_BY_ERROR: dict[type[Exception], str] = {
+REFUSAL_REASON_BY_JWT_ERROR: dict[type[Exception], str] = {
     jwt.InvalidSignatureError: "has a wrong signature",
     jwt.ExpiredSignatureError: "has expired",
     jwt.ImmatureSignatureError: "is not valid yet",
@@ -81,7 +81,7 @@ def _decode_signed_token(token: str, portal: AgencySettings) -> dict[str, Any]:
         header = jwt.get_unverified_header(token)
         return jwt.decode(
             token,
-            jwt.PyJWK(_select_key(header, portal)).key,
+            jwt.PyJWK(_select_key_that_verifies_token(header, portal)).key,
             algorithms=[header["alg"]],
             issuer=portal.issuer,
             audience=portal.audience,
@@ -91,10 +91,10 @@ def _decode_signed_token(token: str, portal: AgencySettings) -> dict[str, Any]:
     except jwt.MissingRequiredClaimError as error:
         raise IdTokenRefused(f"has no valid claim {error.claim}") from None
     except (jwt.PyJWTError, ValueError, TypeError, OverflowError, RecursionError) as error:
-        raise IdTokenRefused(REASON_BY_ERROR.get(type(error), "is not a well-formed signed JWT")) from None
+        raise IdTokenRefused(REFUSAL_REASON_BY_JWT_ERROR.get(type(error), "is not a well-formed signed JWT")) from None
 
 
-def _select_key(header: dict[str, Any], portal: AgencySettings) -> dict[str, str]:
+def _select_key_that_verifies_token(header: dict[str, Any], portal: AgencySettings) -> dict[str, str]:
     """Return the portal's registered key that matches the ID token's header. A key or URL in the header itself is never used.
 
     As in OpenID Connect, the header needs a key id (`kid`) only if several keys would match.
@@ -103,7 +103,7 @@ def _select_key(header: dict[str, Any], portal: AgencySettings) -> dict[str, str
     named = [key for key in keys if "kid" not in header or key.get("kid", header["kid"]) == header["kid"]]
     if not named:
         raise IdTokenRefused("names a kid that is not among the registered keys")
-    fitting = [key for key in named if header.get("alg") in _list_algorithms(key)]
+    fitting = [key for key in named if header.get("alg") in _list_signature_algorithms_for_key(key)]
     if not fitting:
         raise IdTokenRefused("is not signed with an asymmetric algorithm of a registered key")
     if len(fitting) > 1:
@@ -111,6 +111,6 @@ def _select_key(header: dict[str, Any], portal: AgencySettings) -> dict[str, str
     return fitting[0]
 
 
-def _list_algorithms(key: dict[str, str]) -> list[str]:
+def _list_signature_algorithms_for_key(key: dict[str, str]) -> list[str]:
     possible = ALGORITHMS_BY_KEY_TYPE.get(key.get("crv", key["kty"]), ())
     return [algorithm for algorithm in possible if key.get("alg", algorithm) == algorithm]

@@ -15,21 +15,23 @@ from shared.contracts.agency_events import (
 from shared.identity.agencies import AgencyRight
 
 
-def list_channels(agency: Agency) -> list[str]:
+def list_feed_channels_of_agency(agency: Agency) -> list[str]:
     """Return the feed channels that the agency may read, given its rights, procedures and questions.
 
     A channel is one type of event within one scope, usually a procedure.
     """
     permitted = (data for data in EVENT_DATA_CLASSES if agency.has_right(*map(AgencyRight, data.rights)))
-    channels = {format_channel(data, scope) for data in permitted for scope in _list_scopes(agency, data)}
+    channels = {
+        format_channel(data, scope) for data in permitted for scope in _list_channel_scopes_for_event_type(agency, data)
+    }
     return [*channels, format_channel(PersonErasedData, agency.name)]
 
 
-def can_see_sums(agency: Agency) -> bool:
+def can_agency_see_money_amounts(agency: Agency) -> bool:
     return agency.has_right(*map(AgencyRight, RIGHTS_THAT_SHOW_SUMS))
 
 
-def _list_scopes(agency: Agency, data: type[AgencyEventData]) -> Iterable[str]:
+def _list_channel_scopes_for_event_type(agency: Agency, data: type[AgencyEventData]) -> Iterable[str]:
     procedures, questions = agency.settings.procedures, agency.settings.questions
     if data is EvaluationApprovedData:
         return [""]

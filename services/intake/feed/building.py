@@ -16,8 +16,8 @@ from services.intake.feed.fold import (
     FeedRowsTask,
     compute_feed_rows_in_worker,
     compute_subject_feed_rows,
-    find_case_of_list_batch,
-    is_feed_input,
+    does_event_affect_feed,
+    find_application_of_recipient_batch,
 )
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.people import PeopleListed
@@ -29,16 +29,16 @@ from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.held_events import find_held_back_events_to_recheck
 from shared.kernel.subscriptions.subscription import BATCH_SIZE, SubscriptionBatch
 
-EVENT_FILTER = f"(subject is not null or starts_with(stream, '{RETRY_STREAM_PREFIX}'))"
+FEED_INPUT_EVENTS_FILTER_SQL = f"(subject is not null or starts_with(stream, '{RETRY_STREAM_PREFIX}'))"
 READ_SUBJECT_EVENTS_SQL = f"""select * from (
   {READ_EVENTS_BY_SUBJECT_SQL} and type <> '{PeopleListed.name()}'
   union all {SELECT_EVENTS_SQL} where stream = any((select $2::text[])::text[])
 ) events where tx < pg_snapshot_xmin(pg_current_snapshot())"""
 """Reads the events of some subjects, except those that an older open transaction could still precede in the store's order."""
 SELECT_NEWEST_POSITION_SQL = (
-    f"select tx, position from events where {EVENT_FILTER} order by tx desc, position desc limit 1"
+    f"select tx, position from events where {FEED_INPUT_EVENTS_FILTER_SQL} order by tx desc, position desc limit 1"
 )
-IS_FAR_BEHIND_SQL = (
+IS_FEED_MORE_THAN_ONE_BATCH_BEHIND_SQL = (
     f"select exists(select from events where (tx, position) > ($1, $2) order by tx, position offset {BATCH_SIZE})"
 )
 MIN_SUBJECTS_FOR_WORKER_PROCESSES = 300
@@ -58,15 +58,17 @@ class FeedBuilder:
 
         Return whether the feed is still far behind the event store. Raise CheckpointMovedByAnotherWorker.
         """
-        is_behind: bool = await self.store.pool.fetchval(IS_FAR_BEHIND_SQL, *batch.last)
+        is_behind: bool = await self.store.pool.fetchval(IS_FEED_MORE_THAN_ONE_BATCH_BEHIND_SQL, *batch.last)
         BYPASS_CACHE.set(is_behind)
         if not is_behind:
             self.stop_workers()
         newest = await self._find_changed_subjects(batch)
-        row_version, folded = await projections.read_progress(self.store, batch.after, list(newest))
+        row_version, folded = await projections.read_feed_progress_of_subjects(self.store, batch.after, list(newest))
         subjects = [subject for subject, position in newest.items() if position > folded.get(subject, START_POSITION)]
         tasks, context = await load_feed_row_inputs(self.store, self.vault, subjects, folded)
-        await projections.commit_results(self.store, batch, row_version, await self._compute_rows(tasks, context))
+        await projections.commit_feed_rows_and_checkpoint(
+            self.store, batch, row_version, await self._compute_rows(tasks, context)
+        )
         self._folds_while_behind += len(tasks) if is_behind else 0
         return is_behind
 
@@ -80,16 +82,18 @@ class FeedBuilder:
 
         A dead-lettered subject is left out until the operator retries it.
         """
-        newest = {row.subject: row.global_position for row in batch.rows if row.subject and is_feed_input(row)}
+        newest = {row.subject: row.global_position for row in batch.rows if row.subject and does_event_affect_feed(row)}
         if batch.has_held_events:
-            arrived = map(_get_subject, batch.rows)  # any event may fill the gap in a stream
+            arrived = map(_get_subject_of_event_row, batch.rows)  # any event may fill the gap in a stream
             holds = await find_held_back_events_to_recheck(self.store, [projections.FEED_NAME], arrived)
             for held in holds:
                 newest[held.subject] = batch.last
             for held in holds:
                 if held.error:
                     newest.pop(held.subject, None)
-        return newest | {_get_subject(row): batch.last for row in batch.rows if row.type in RETRY_EVENT_NAMES}
+        return newest | {
+            _get_subject_of_event_row(row): batch.last for row in batch.rows if row.type in RETRY_EVENT_NAMES
+        }
 
     async def _compute_rows(self, tasks: Sequence[FeedRowsTask], context: ProjectionContext) -> list[FeedRowsResult]:
         if self._folds_while_behind < MIN_SUBJECTS_FOR_WORKER_PROCESSES:
@@ -105,7 +109,7 @@ class FeedBuilder:
         return [result for share in shares for result in share]
 
 
-async def find_newest_position(store: EventStore) -> EventStorePosition:
+async def find_newest_event_store_position(store: EventStore) -> EventStorePosition:
     """Return the event store position that the feed must reach to include every event committed so far.
 
     This includes events that subscriptions cannot read yet because an older transaction is still open.
@@ -131,23 +135,23 @@ async def load_feed_row_inputs(
 
     `folded` gives the position up to which each subject's events have already been processed.
     """
-    cases = {subject: case for subject in subjects if (case := find_case_of_list_batch(subject))}
+    cases = {subject: case for subject in subjects if (case := find_application_of_recipient_batch(subject))}
     streams = [f"{RETRY_STREAM_PREFIX}{subject}" for subject in subjects]
     rows = (
         await store.pool.fetch(READ_SUBJECT_EVENTS_SQL, list({*subjects, *cases.values()}), streams) if subjects else []
     )
     rows_by_subject: dict[str, list[EventRow]] = {}
     for row in rows:
-        rows_by_subject.setdefault(_get_subject(row), []).append(row)
+        rows_by_subject.setdefault(_get_subject_of_event_row(row), []).append(row)
     tasks = []
     for subject in subjects:
         own = rows_by_subject.get(subject, [])
         of_case = [row for row in rows_by_subject.get(cases.get(subject, ""), ()) if row.subject]
-        if any(row.subject and is_feed_input(row) for row in own):
+        if any(row.subject and does_event_affect_feed(row) for row in own):
             ordered = sorted([*own, *of_case], key=lambda row: (row.tx, row.position))
             tasks.append(FeedRowsTask(subject, ordered, folded.get(subject, START_POSITION)))
     return tasks, await load_projection_context(store, vault, [row for task in tasks for row in task.rows])
 
 
-def _get_subject(row: EventRow) -> str:
+def _get_subject_of_event_row(row: EventRow) -> str:
     return row.subject or row.stream.removeprefix(RETRY_STREAM_PREFIX)

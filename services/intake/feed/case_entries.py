@@ -59,7 +59,8 @@ class _CaseState:
         return {opened.step.code: set(opened.missing_parts) for opened in self.case.progress.open_steps}
 
     def absorb_event(self, event: CaseEvent) -> bool:
-        """Return True if the event neither completes an action nor ends the case, so that this state can be reused after it.
+        """Update this cached state of a case with the next event. Return False if the event may complete an action or end the
+        case, so that the state must be computed again.
 
         That is true of an event that belongs to no step. It is also true of one part of an open step, such as one of
         several signatures, unless it is the last part. Such a part is recorded here as no longer missing.
@@ -91,36 +92,44 @@ class CaseFeedEntryBuilder:
 
     def iter_entries_from(self, first: int) -> Iterator[tuple[int, FeedEntry]]:
         """Yield the feed entries for `events[first:]`, each with the index of the event after which it can be reported."""
-        state = self._build_state(first)
+        state = self._build_case_state_after_events(first)
         has_payments = any(isinstance(body, PAYMENT_EVENT_CLASSES) for _, body in self.events[:first])
         start = 0 if has_payments and not state.end else first  # only a replay tells which payments still wait
-        state = state if start == first else self._build_state(start)
+        state = state if start == first else self._build_case_state_after_events(start)
         for index in range(start, len(self.events)):
             event_id, body = self.events[index]
             before, event = state, self.case.events.get(event_id)
-            entries = list(self._report_event(event_id, body))
+            entries = list(self._iter_feed_entries_for_event(event_id, body))
             if event and not state.absorb_event(event):
-                state = self._build_state(index + 1)
-                entries += self._report_changes(before, state, event)
+                state = self._build_case_state_after_events(index + 1)
+                entries += self._iter_feed_entries_for_state_change(before, state, event)
             if isinstance(body, PAYMENT_EVENT_CLASSES):
                 self.deferred_payments.append((event_id, body))
             if self.deferred_payments and state.end:
-                entries += [entry for payment in self.deferred_payments if (entry := self._report_payment(*payment))]
+                entries += [
+                    entry
+                    for payment in self.deferred_payments
+                    if (entry := self._build_entry_for_payment_event(*payment))
+                ]
                 self.deferred_payments = []
             if index >= first:
                 yield from ((index, entry) for entry in entries)
 
-    def _build_state(self, event_count: int) -> _CaseState:
+    def _build_case_state_after_events(self, event_count: int) -> _CaseState:
         case = self.case
         events = [case.events[event_id] for event_id, _ in self.events[:event_count] if event_id in case.events]
         return _CaseState(Case(case.service, case.subject, events, case.registered, case.published))
 
-    def _report_event(self, cause: UUID, body: PublicFact) -> Iterator[FeedEntry]:
+    def _iter_feed_entries_for_event(self, cause: UUID, body: PublicFact) -> Iterator[FeedEntry]:
         at, procedure = body.happened_at, self.case.registered.procedure
         match body:
             case AnyRegistered():
                 yield self._build_entry(
-                    cause, at, feed.CaseRegisteredData, due=body.total_due, **_build_predecessor_case_field(self.case)
+                    cause,
+                    at,
+                    feed.CaseRegisteredData,
+                    due=body.total_due,
+                    **_build_field_naming_replaced_case(self.case),
                 )
             case ActionEscalated():
                 yield self._build_entry(cause, at, feed.TermMissedData, action=body.action, due=body.due)
@@ -137,26 +146,30 @@ class CaseFeedEntryBuilder:
             case _ if described := describe_dispute_event(self.case, body):
                 yield self._build_entry(cause, at, described[0], **described[1])
 
-    def _report_changes(self, before: _CaseState, after: _CaseState, event: CaseEvent) -> Iterator[FeedEntry]:
+    def _iter_feed_entries_for_state_change(
+        self, before: _CaseState, after: _CaseState, event: CaseEvent
+    ) -> Iterator[FeedEntry]:
         if before.end and before.end != after.end:
-            yield self._build_entry(before.end[0], event.at, feed.CaseReopenedData, **_describe_result(before.case))
+            yield self._build_entry(
+                before.end[0], event.at, feed.CaseReopenedData, **_describe_case_outcome_and_sum(before.case)
+            )
         for key, done in after.actions.items():
             if key not in before.actions:
-                yield self._report_action(after.case, done)
+                yield self._build_entry_for_completed_action(after.case, done)
         if after.end != before.end and (ended := after.case.progress.ended):
-            result = _describe_result(after.case) | _build_predecessor_case_field(after.case)
+            result = _describe_case_outcome_and_sum(after.case) | _build_field_naming_replaced_case(after.case)
             yield self._build_entry(ended.ending_event.id, ended.at, feed.CaseEndedData, **result)
         if isinstance(event.body, ContractSigned | ListPaid) and (order := find_payment_order_of_case(after.case)):
             fields: dict[str, Any] = {"order": order.path, "lines": order.lines, "sum": order.sum}
             yield self._build_entry(event.id, event.at, feed.PaymentOrderedData, **fields)
 
-    def _report_action(self, case: Case, done: CompletedAction) -> FeedEntry:
+    def _build_entry_for_completed_action(self, case: Case, done: CompletedAction) -> FeedEntry:
         completions = (case.progress.get_step_completion(step.code) for step in done.action.steps)
         last = max((event for step in completions if step for event in step.events), key=get_event_time_sort_key)
         fields: dict[str, Any] = {"action": done.action.code, "paragraph": done.action.paragraph, "due": done.due_at}
         return self._build_entry(last.id, done.completed_at, feed.ActionDoneData, **fields, late=done.is_late)
 
-    def _report_payment(self, cause: UUID, body: PublicFact) -> FeedEntry | None:
+    def _build_entry_for_payment_event(self, cause: UUID, body: PublicFact) -> FeedEntry | None:
         at = body.happened_at
         match body:
             case PaymentConfirmed() | ShareConfirmed():
@@ -168,19 +181,19 @@ class CaseFeedEntryBuilder:
             ):
                 return self._build_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
             case ShareChanged():
-                return self._report_recipient_stop_or_resumption(cause, body)
+                return self._build_entry_for_stop_or_resumption(cause, body)
             case GrantStopped():
                 return self._build_entry(cause, at, feed.GrantStoppedData, since=body.since)
-            case GrantResumed() if stop := self._find_stop_before(cause):
+            case GrantResumed() if stop := self._find_benefit_stop_before_resumption(cause):
                 return self._build_entry(cause, at, feed.GrantResumedData, since=stop.since)
         return None
 
-    def _report_recipient_stop_or_resumption(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
+    def _build_entry_for_stop_or_resumption(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
         """Return the entry for stopping or resuming one listed recipient's benefit, or None if the event does neither.
 
         The entry does not identify the person.
         """
-        previous = self._find_previous_change(cause, share)
+        previous = self._find_previous_change_for_same_person(cause, share)
         before, after = previous.standing.since if previous else None, share.standing.since
         if after == before:
             return None
@@ -188,7 +201,7 @@ class CaseFeedEntryBuilder:
         entry = self._build_entry(cause, share.happened_at, data_class, since=after or before)
         return replace(entry, derived_with_key=share.person)
 
-    def _find_stop_before(self, resumption: UUID) -> GrantStopped | None:
+    def _find_benefit_stop_before_resumption(self, resumption: UUID) -> GrantStopped | None:
         return next(
             (body for body in self._iter_earlier_events_newest_first(resumption) if isinstance(body, GrantStopped)),
             None,
@@ -199,10 +212,10 @@ class CaseFeedEntryBuilder:
 
         Events of earlier releases have no `reports_return`, so only this comparison shows whether a return is new.
         """
-        previous = self._find_previous_change(event_id, share)
+        previous = self._find_previous_change_for_same_person(event_id, share)
         return previous is not None and previous.sent_back
 
-    def _find_previous_change(self, event_id: UUID, share: ShareChanged) -> ShareChanged | None:
+    def _find_previous_change_for_same_person(self, event_id: UUID, share: ShareChanged) -> ShareChanged | None:
         changes = (body for body in self._iter_earlier_events_newest_first(event_id) if isinstance(body, ShareChanged))
         return next((change for change in changes if change.person == share.person), None)
 
@@ -219,11 +232,11 @@ class CaseFeedEntryBuilder:
         return FeedEntry(cause, self.case.subject, at, data, scope or registered.procedure, self.case.person)
 
 
-def _describe_result(case: Case) -> dict[str, Any]:
+def _describe_case_outcome_and_sum(case: Case) -> dict[str, Any]:
     ended = case.progress.ended
     is_granted = get_register_outcome(case) == "granted" and not case.is_erased
     return {"outcome": ended and ended.outcome, "sum": get_granted_sum(case) if is_granted else None}
 
 
-def _build_predecessor_case_field(case: Case) -> dict[str, Any]:
+def _build_field_naming_replaced_case(case: Case) -> dict[str, Any]:
     return {"anew_of": case.registered.anew_of} if case.registered.anew_of else {}

@@ -11,7 +11,7 @@ from services.intake.feed.refusals import UnknownFeedCursor
 from shared.kernel.store.event_store import START_POSITION, EventStore, EventStorePosition
 
 START_CURSOR = UUID(int=0)
-POSITION_MASK = 2**64 - 1
+EVENT_POSITION_BIT_MASK = 2**64 - 1
 SELECT_EVENT_ID_SQL = "select id from events where tx = $1 and position = $2"
 SELECT_EVENTS_IN_ID_RANGE_SQL = "select id, tx, position from events where id between $1 and $2"
 
@@ -30,7 +30,7 @@ async def decode_feed_cursor(store: EventStore, cursor: str) -> EventStorePositi
         raise UnknownFeedCursor from None
     if number == START_CURSOR.int:
         return START_POSITION
-    bounds = UUID(int=number & ~POSITION_MASK), UUID(int=number | POSITION_MASK)
+    bounds = UUID(int=number & ~EVENT_POSITION_BIT_MASK), UUID(int=number | EVENT_POSITION_BIT_MASK)
     for row in await store.pool.fetch(SELECT_EVENTS_IN_ID_RANGE_SQL, *bounds):
         if row.id.int ^ row.position == number:
             return row.global_position

@@ -33,12 +33,14 @@ from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
 from shared.kernel.store.vault import KeyRing
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest, describe_error
 
-LIST_BATCH_EVENT_NAMES = frozenset(event.name() for event in (PeopleGranted, PeopleHeld, ShareChanged, ShareConfirmed))
-CASELESS_EVENT_NAMES = frozenset(
+RECIPIENT_BATCH_EVENT_NAMES = frozenset(
+    event.name() for event in (PeopleGranted, PeopleHeld, ShareChanged, ShareConfirmed)
+)
+NAMES_OF_EVENTS_WITHOUT_CASE = frozenset(
     event.name() for event in (PayListDrawn, SheetSent, EvaluationApproved, ErasurePassedOn)
 )
 CASE_END_DEPENDENCY = "the end of the case"
-SUM_PADDING_BYTES = 32
+ENCRYPTED_SUM_PADDING_BYTES = 32
 
 PlacedEntry = tuple[EventStorePosition, FeedEntry]
 
@@ -69,12 +71,12 @@ class FeedRowsResult(NamedTuple):
     replaces_rows: bool = False
 
 
-def is_feed_input(row: EventRow) -> bool:
+def does_event_affect_feed(row: EventRow) -> bool:
     """Return whether this integration event can produce a feed entry, or can unblock an event that waits for it."""
-    return row.type in LIST_BATCH_EVENT_NAMES or row.type in CASELESS_EVENT_NAMES or is_case_event(row)
+    return row.type in RECIPIENT_BATCH_EVENT_NAMES or row.type in NAMES_OF_EVENTS_WITHOUT_CASE or is_case_event(row)
 
 
-def find_case_of_list_batch(subject: str) -> str | None:
+def find_application_of_recipient_batch(subject: str) -> str | None:
     """Return the application's id if `subject` names a batch of an application's list of recipients, or else None."""
     application, _, part = subject.partition(":")
     return application if part.isdecimal() and application.count("-") == 4 else None
@@ -93,7 +95,7 @@ def compute_subject_feed_rows(task: FeedRowsTask, context: ProjectionContext) ->
     is_retry = retried_at > task.folded_until
     rows = [row for row in task.rows if row.subject]
     try:
-        placed, waiting = _build_subject_entries(
+        placed, waiting = _build_feed_entries_for_subject(
             task.subject, rows, START_POSITION if is_retry else task.folded_until, context
         )
         json_rows = list(
@@ -117,15 +119,17 @@ def compute_feed_rows_in_worker(tasks: Sequence[FeedRowsTask], context: Projecti
     ]
 
 
-def _build_subject_entries(
+def _build_feed_entries_for_subject(
     subject: str, rows: list[EventRow], after: EventStorePosition, context: ProjectionContext
 ) -> tuple[list[PlacedEntry], list[WaitingEvent]]:
-    if any(row.type in CASELESS_EVENT_NAMES for row in rows):
+    if any(row.type in NAMES_OF_EVENTS_WITHOUT_CASE for row in rows):
         settled, waiting = order_events_causally(rows, {})
-        entries = ((place, _report_caseless_event(row, context.keys)) for row, place in settled if place > after)
+        entries = (
+            (place, _iter_entries_for_event_without_case(row, context.keys)) for row, place in settled if place > after
+        )
         return [(place, entry) for place, group in entries for entry in group], waiting
     registration = next((row.id for row in rows if row.type == AnyRegistered.name()), None)
-    application = find_case_of_list_batch(subject) or subject
+    application = find_application_of_recipient_batch(subject) or subject
     if registration is None:
         return [], [WaitingEvent(row, (application,)) for row in rows]
     case = build_case(
@@ -160,7 +164,7 @@ def _parse_integration_event(row: EventRow, keys: KeyRing) -> PublicFact:
     return get_cached_or_parse_event(row, keys, lambda: event_class.model_validate_json(row.data, context=keys))
 
 
-def _report_caseless_event(row: EventRow, keys: KeyRing) -> Iterator[FeedEntry]:
+def _iter_entries_for_event_without_case(row: EventRow, keys: KeyRing) -> Iterator[FeedEntry]:
     """Yield the feed entries for an approved evaluation, an erasure or a pay list.
 
     A pay list gives one entry per procedure. These entries share one id, and are merged when an agency reads them.
@@ -181,7 +185,7 @@ def _report_caseless_event(row: EventRow, keys: KeyRing) -> Iterator[FeedEntry]:
 
 
 def _build_waiting_event_record(subject: str, waiting: Sequence[WaitingEvent]) -> EventHoldBackRequest | None:
-    """Return the record of a subject's first waiting event, which `reglament stuck` shows, or None if no event waits.
+    """Describe, for `reglament stuck`, a subject's first event that waits for a missing dependency. Return None if none waits.
 
     A batch of a list of recipients also waits for its case, so that a change of the case makes the feed process it
     again.
@@ -189,7 +193,7 @@ def _build_waiting_event_record(subject: str, waiting: Sequence[WaitingEvent]) -
     if not waiting:
         return None
     row, awaits = waiting[0]
-    case = find_case_of_list_batch(subject)
+    case = find_application_of_recipient_batch(subject)
     return EventHoldBackRequest(subject, row.global_position, row.id, (*awaits, case) if case else awaits)
 
 
@@ -221,4 +225,4 @@ def _encrypt_sum(tenge: str | None, owner: UUID | None, keys: KeyRing) -> dict[s
     """
     if not tenge or owner is None or not keys.has_key(owner):
         return {}
-    return {"key_owner": owner, "encrypted_sum": keys.seal(owner, tenge, SUM_PADDING_BYTES)}
+    return {"key_owner": owner, "encrypted_sum": keys.seal(owner, tenge, ENCRYPTED_SUM_PADDING_BYTES)}

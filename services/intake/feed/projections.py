@@ -26,7 +26,7 @@ from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.subscription import CheckpointMovedByAnotherWorker, SubscriptionBatch
 
 FEED_NAME = "feed"
-FOLD_VERSION = 1
+FEED_PROJECTION_VERSION = 1
 """Increase this number when a code change alters the feed's rows. The feed is then rebuilt at the next start."""
 CREATE_TABLES_SQL = """drop table if exists views.feed, views.feed_subjects;
 create table views.feed(
@@ -47,10 +47,11 @@ create table views.feed(
 create index on views.feed(channel, tx, position);
 create index on views.feed(subject);
 create table views.feed_subjects(subject text collate "C" primary key, tx xid8 not null, position bigint not null)"""
-FINGERPRINT = hashlib.sha256(f"{FOLD_VERSION}\n{CREATE_TABLES_SQL}".encode()).hexdigest()
+FEED_FINGERPRINT = hashlib.sha256(f"{FEED_PROJECTION_VERSION}\n{CREATE_TABLES_SQL}".encode()).hexdigest()
 
 SELECT_CHECKPOINT_SQL = (
-    f"select tx, position from cursors join views using (name) where name = '{FEED_NAME}' and form = '{FINGERPRINT}'"
+    "select tx, position from cursors join views using (name)"
+    f" where name = '{FEED_NAME}' and form = '{FEED_FINGERPRINT}'"
 )
 SELECT_PAGE_SQL = f"""with built as ({SELECT_CHECKPOINT_SQL}), places as materialized (
   select next.* from unnest($1::text[]) channels(name), lateral (
@@ -77,7 +78,7 @@ SELECT_STORED_ROWS_SQL = "select to_json(f)::text as row from views.feed f where
 COUNT_ROWS_SQL = "select count(*) from views.feed"
 SELECT_PROGRESS_SQL = f"""select c.xmin::text as row_version, s.subject, s.tx, s.position
   from cursors c join views using (name) left join views.feed_subjects s on s.subject = any($1::text[])
-  where name = '{FEED_NAME}' and form = '{FINGERPRINT}' and c.tx = $2 and c.position = $3"""
+  where name = '{FEED_NAME}' and form = '{FEED_FINGERPRINT}' and c.tx = $2 and c.position = $3"""
 MOVE_CHECKPOINT_SQL = (
     f"update cursors set tx = $4, position = $5 where name = '{FEED_NAME}'"
     " and xmin::text = $1 and tx = $2 and position = $3"
@@ -96,17 +97,17 @@ The position is compared too, because only the position distinguishes a dead let
 """
 
 
-async def find_checkpoint(store: EventStore) -> EventStorePosition:
+async def find_feed_checkpoint(store: EventStore) -> EventStorePosition:
     """Return the event store position up to which the feed is complete, or START_POSITION if it has no up-to-date tables."""
     row = await store.pool.fetchrow(SELECT_CHECKPOINT_SQL)
     return row.global_position if row else START_POSITION
 
 
-async def has_current_tables(store: EventStore) -> bool:
-    return bool(await store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, FEED_NAME) == FINGERPRINT)
+async def are_feed_tables_up_to_date(store: EventStore) -> bool:
+    return bool(await store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, FEED_NAME) == FEED_FINGERPRINT)
 
 
-async def create_empty_tables(store: EventStore) -> None:
+async def create_empty_feed_tables(store: EventStore) -> None:
     """Recreate the feed's tables and reset its checkpoint, in one transaction.
 
     The checkpoint is written first, because its row lock keeps other workers from writing to the feed meanwhile.
@@ -115,10 +116,10 @@ async def create_empty_tables(store: EventStore) -> None:
         await connection.execute(SET_CHECKPOINT_SQL, FEED_NAME, *START_POSITION)
         await connection.execute(CREATE_TABLES_SQL)
         await connection.execute(DELETE_HELD_BACK_EVENTS_SQL, FEED_NAME)
-        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, FEED_NAME, FINGERPRINT)
+        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, FEED_NAME, FEED_FINGERPRINT)
 
 
-async def read_progress(
+async def read_feed_progress_of_subjects(
     store: EventStore, checkpoint: EventStorePosition, subjects: Sequence[str]
 ) -> tuple[str, dict[str, EventStorePosition]]:
     """Return the row version of the feed's checkpoint, and the position up to which each of these subjects is processed.
@@ -131,7 +132,7 @@ async def read_progress(
     return rows[0]["row_version"], {row["subject"]: row.global_position for row in rows if row["subject"]}
 
 
-async def commit_results(
+async def commit_feed_rows_and_checkpoint(
     store: EventStore, batch: SubscriptionBatch, row_version: str, results: Sequence[FeedRowsResult]
 ) -> None:
     """Write the computed feed rows and advance the feed's checkpoint, in one transaction.

@@ -10,7 +10,7 @@ from asyncpg import UndefinedColumnError, UndefinedTableError
 from pydantic_core import from_json
 
 from services.intake.agency.domain import Agency
-from services.intake.feed.access import can_see_sums, list_channels
+from services.intake.feed.access import can_agency_see_money_amounts, list_feed_channels_of_agency
 from services.intake.feed.projections import SELECT_PAGE_SQL
 from shared.address import get_public_base_url
 from shared.contracts.agency_events import EVENT_DATA_CLASSES, AgencyEvent
@@ -19,10 +19,10 @@ from shared.kernel.store.event_store import EventRow, EventStorePosition
 from shared.kernel.store.vault import KeyRing
 
 DEFAULT_CLOUD_EVENT_SOURCE = "urn:reglament:installation"
-TYPES_WITH_SUM = frozenset(data.get_type() for data in EVENT_DATA_CLASSES if "sum" in data.model_fields)
+EVENT_TYPES_WITH_SUM_OF_MONEY = frozenset(data.get_type() for data in EVENT_DATA_CLASSES if "sum" in data.model_fields)
 
 
-class PlacedEvent(NamedTuple):
+class EventAtFeedPosition(NamedTuple):
     """An event for agencies, with its position (`place`) in the feed.
 
     Several events may share a position, so a reader must handle all of them before it moves its checkpoint there.
@@ -35,7 +35,7 @@ class PlacedEvent(NamedTuple):
 class FeedPage(NamedTuple):
     """One page of an agency's events. The next page starts after `end`. `is_full` is True if the feed continues after `end`."""
 
-    events: list[PlacedEvent]
+    events: list[EventAtFeedPosition]
     end: EventStorePosition
     is_full: bool
 
@@ -53,7 +53,11 @@ class FeedRows(NamedTuple):
     def build_page(self, agency: Agency, channels: Collection[str], after: EventStorePosition) -> FeedPage:
         """Return the page of an agency's events after the position `after`. `channels` must be those that the agency may read."""
         entries = [row for row in self.entries if row["channel"] in channels and row.global_position > after]
-        events = _build_events(entries, self.keys if can_see_sums(agency) else None) if entries else ()
+        events = (
+            _build_events_for_agency(entries, self.keys if can_agency_see_money_amounts(agency) else None)
+            if entries
+            else ()
+        )
         return FeedPage(list(events), self.end, self.is_full)
 
 
@@ -63,8 +67,8 @@ async def read_feed_page(node: ServiceNode, agency: Agency, after: EventStorePos
     Events that share a position are never split between pages, so a page may have slightly more than `limit` events. If
     the feed is not built as far as `after`, the page is empty and ends at `after`.
     """
-    channels = set(list_channels(agency))
-    rows = await read_feed_rows(node, channels, after, limit, with_sums=can_see_sums(agency))
+    channels = set(list_feed_channels_of_agency(agency))
+    rows = await read_feed_rows(node, channels, after, limit, with_sums=can_agency_see_money_amounts(agency))
     return rows.build_page(agency, channels, after)
 
 
@@ -85,7 +89,7 @@ async def read_feed_rows(
     return FeedRows(channels, after, max(end, after), is_full, entries, keys)
 
 
-def _build_events(entries: Sequence[EventRow], keys: KeyRing | None) -> Iterator[PlacedEvent]:
+def _build_events_for_agency(entries: Sequence[EventRow], keys: KeyRing | None) -> Iterator[EventAtFeedPosition]:
     source = get_public_base_url() or DEFAULT_CLOUD_EVENT_SOURCE
     for _, group in groupby(entries, key=itemgetter("position", "id")):
         rows = list(group)
@@ -97,12 +101,12 @@ def _build_events(entries: Sequence[EventRow], keys: KeyRing | None) -> Iterator
             type=first.type,
             subject=first["about"],
             time=first["time"],
-            data=_build_data(rows, keys),
+            data=_build_event_data_field(rows, keys),
         )
-        yield PlacedEvent(first.global_position, event)
+        yield EventAtFeedPosition(first.global_position, event)
 
 
-def _build_data(rows: Sequence[EventRow], keys: KeyRing | None) -> dict[str, Any]:
+def _build_event_data_field(rows: Sequence[EventRow], keys: KeyRing | None) -> dict[str, Any]:
     """Return the `data` field of one event for agencies. Its sum of money is included only if `keys` is given.
 
     A pay list is stored as one row per procedure, so the line counts and sums of its rows are added up.
@@ -110,7 +114,7 @@ def _build_data(rows: Sequence[EventRow], keys: KeyRing | None) -> dict[str, Any
     data: dict[str, Any] = from_json(rows[0].data)
     if len(rows) > 1:
         data["lines"] = sum(from_json(row.data)["lines"] for row in rows)
-    if keys is not None and rows[0].type in TYPES_WITH_SUM:
+    if keys is not None and rows[0].type in EVENT_TYPES_WITH_SUM_OF_MONEY:
         texts = (keys.open(row["key_owner"], row["encrypted_sum"]) for row in rows if row["key_owner"])
         sums = [Decimal(text) for text in texts if text]
         data["sum"] = f"{sum(sums):.2f}" if len(sums) == len(rows) else None

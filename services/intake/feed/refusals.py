@@ -4,6 +4,9 @@ from shared.refusal import Refused
 
 
 class UnknownFeedCursor(Refused):
-    """The cursor names no stored event, as happens after a restore from a backup. The reader must start again."""
+    """The feed cannot be read from this cursor, which names no stored event, for example after a restore.
+
+    The reader must start again.
+    """
 
     status = 410

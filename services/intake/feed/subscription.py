@@ -12,7 +12,7 @@ from time import monotonic
 
 from services.intake.agency.domain import Agency
 from services.intake.feed import projections
-from services.intake.feed.building import EVENT_FILTER, FeedBuilder, find_newest_position
+from services.intake.feed.building import FEED_INPUT_EVENTS_FILTER_SQL, FeedBuilder, find_newest_event_store_position
 from services.intake.feed.checking import check_feed
 from services.intake.feed.handlers import request_retry
 from shared.kernel.checks.finding import ConsistencyProblem
@@ -30,7 +30,7 @@ from shared.kernel.subscriptions.subscription import (
 )
 from shared.refusal import DatabaseUnavailable
 
-HAS_AGENCY_SQL = """select exists(
+DOES_ANY_AGENCY_EXIST_SQL = """select exists(
   select from events where stream > 'agency:' and stream < 'agency;' and meta::jsonb ->> 'role' <> 'system')"""
 """Finds an agency that an operator has added or changed.
 
@@ -40,8 +40,8 @@ PAUSE_BETWEEN_BATCHES_SECONDS = 0.25
 """The feed pauses this long after a batch, so that under load more events share the next. That saves most of its CPU time."""
 AGENCY_POLL_SECONDS = 5.0
 """How often the feed checks whether the first agency has been added, in case the notification about it was lost."""
-READER_POLL_SECONDS = 0.05
-STALL_TIMEOUT_SECONDS = 30.0
+FEED_READER_POLL_SECONDS = 0.05
+FEED_STALL_TIMEOUT_SECONDS = 30.0
 
 
 class AgencyFeed:
@@ -56,7 +56,7 @@ class AgencyFeed:
     async def run(self) -> None:
         """Wait until the installation has an agency, then keep the feed's table up to date."""
         await self._wait_for_first_agency()
-        if not await projections.has_current_tables(self.store):
+        if not await projections.are_feed_tables_up_to_date(self.store):
             await self._reset_feed_tables()
         builder = FeedBuilder(self.store, self.node.vault)
 
@@ -73,12 +73,14 @@ class AgencyFeed:
                 await asyncio.sleep(PAUSE_BETWEEN_BATCHES_SECONDS)
 
         try:
-            await run_subscriptions(self.store, [self.name], process_batch, event_filter=EVENT_FILTER, limit=BATCH_SIZE)
+            await run_subscriptions(
+                self.store, [self.name], process_batch, event_filter=FEED_INPUT_EVENTS_FILTER_SQL, limit=BATCH_SIZE
+            )
         finally:
             builder.stop_workers()
 
     async def is_active(self) -> bool:
-        return bool(await self.store.pool.fetchval(HAS_AGENCY_SQL))
+        return bool(await self.store.pool.fetchval(DOES_ANY_AGENCY_EXIST_SQL))
 
     async def _wait_for_first_agency(self) -> None:
         changed = self.store.change_signals[Agency.change_signal]
@@ -97,7 +99,7 @@ class AgencyFeed:
 
     async def wait_until_built(self, position: EventStorePosition, timeout_seconds: float) -> bool:
         """Wait until the feed is complete up to this position. Return False after the timeout."""
-        return await self._wait_until_built(position, timeout_seconds, READER_POLL_SECONDS)
+        return await self._wait_until_built(position, timeout_seconds, FEED_READER_POLL_SECONDS)
 
     async def _wait_until_built(
         self, position: EventStorePosition, timeout_seconds: float, poll_seconds: float
@@ -105,7 +107,7 @@ class AgencyFeed:
         deadline = monotonic() + timeout_seconds
         while True:
             committed = self._committed
-            if await projections.find_checkpoint(self.store) >= position:
+            if await projections.find_feed_checkpoint(self.store) >= position:
                 return True
             if (remaining := deadline - monotonic()) <= 0:
                 return False
@@ -119,15 +121,15 @@ class AgencyFeed:
         if not await self.is_active():
             return 0
         await self._reset_feed_tables()
-        head, reached = await self.store.get_head_position(EVENT_FILTER), None
-        while not await self.wait_until_built(head, STALL_TIMEOUT_SECONDS):
-            before, reached = reached, await projections.find_checkpoint(self.store)
+        head, reached = await self.store.get_head_position(FEED_INPUT_EVENTS_FILTER_SQL), None
+        while not await self.wait_until_built(head, FEED_STALL_TIMEOUT_SECONDS):
+            before, reached = reached, await projections.find_feed_checkpoint(self.store)
             if reached == before:
                 raise DatabaseUnavailable
         return int(await self.store.pool.fetchval(projections.COUNT_ROWS_SQL))
 
     async def check(self, after: str, limit: int) -> tuple[list[ConsistencyProblem], str | None]:
-        if not await projections.has_current_tables(self.store):
+        if not await projections.are_feed_tables_up_to_date(self.store):
             return [], None
         return await check_feed(self.store, self.node.vault, after, limit)
 
@@ -135,7 +137,7 @@ class AgencyFeed:
         """Compute the feed rows of a dead-lettered subject, such as a case, again. Do nothing for any other subject."""
         if subject in await self._list_dead_lettered_subjects():
             await self.node.execute_command(partial(request_retry, subject=subject), SYSTEM_ACTOR)
-            await self.wait_until_built(await find_newest_position(self.store), STALL_TIMEOUT_SECONDS)
+            await self.wait_until_built(await find_newest_event_store_position(self.store), FEED_STALL_TIMEOUT_SECONDS)
 
     async def _reset_feed_tables(self) -> None:
         """Empty the feed's tables, so that the feed is built again.
@@ -145,7 +147,7 @@ class AgencyFeed:
         """
         for subject in await self._list_dead_lettered_subjects():
             await self.node.execute_command(partial(request_retry, subject=subject), SYSTEM_ACTOR)
-        await projections.create_empty_tables(self.store)
+        await projections.create_empty_feed_tables(self.store)
 
     async def _list_dead_lettered_subjects(self) -> list[str]:
         return [held.subject for held in await list_held_back_events(self.store) if held.subscription == self.name]

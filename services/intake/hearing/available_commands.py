@@ -26,19 +26,19 @@ def list_hearing_reply_commands(
     path_params, announcement = {"application": case.application}, {"announcement": str(hearing.announcement.id)}
     can_waive = now < hearing.earliest_refusal_time
     if can_act_for_applicant(case, caller, now):
-        scans = _build_scans_schema(case, language, is_required=False)
+        scans = _build_scan_upload_field_schema(case, language, is_required=False)
         yield CandidateCommand("object", api.object_to_refusal, path_params, {"at": None}, schema=scans)
         if can_waive:
             presets: dict[str, Any] = {**announcement, "at": None, "scans": []}
             yield CandidateCommand("waive-hearing", api.waive_hearing, path_params, presets)
     else:
-        scans = _build_scans_schema(case, language, is_required=True)
+        scans = _build_scan_upload_field_schema(case, language, is_required=True)
         yield CandidateCommand("record-objection", api.object_to_refusal, path_params, schema=scans)
         if can_waive:
             yield CandidateCommand("record-waiver", api.waive_hearing, path_params, announcement, schema=scans)
 
 
-def build_announcing_commands(case: Case) -> RefusalAnnouncementCommands:
+def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
     path_params = {"application": case.application}
     return RefusalAnnouncementCommands(
         "check",
@@ -47,7 +47,7 @@ def build_announcing_commands(case: Case) -> RefusalAnnouncementCommands:
     )
 
 
-def _build_scans_schema(case: Case, language: Language, *, is_required: bool) -> dict[str, Any]:
+def _build_scan_upload_field_schema(case: Case, language: Language, *, is_required: bool) -> dict[str, Any]:
     title = get_display_name_for_code("hearing", "signed-paper" if is_required else "files", language)
     schema = {
         "type": "array",

@@ -4,7 +4,7 @@ from datetime import datetime
 from uuid import UUID
 
 from services.intake.application.handlers import authorize_procedure_step, load_current_case
-from services.intake.conversation.access import authorize_sender
+from services.intake.conversation.access import authorize_message_sender
 from services.intake.hearing import refusals
 from services.intake.hearing.commands import HearingReply, ObjectToRefusal, WaiveHearing
 from shared.case.annulment import require_no_annulment_request
@@ -58,7 +58,7 @@ async def announce_refusal_by_system(
 async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application: UUID, command: ObjectToRefusal) -> str:
     """Record the applicant's objection to an announced refusal. A late objection is accepted until the refusal is made."""
     case = await load_current_case(work, acting, application)
-    hearing, channel, at = _authorize_reply(work, acting, case, command)
+    hearing, channel, at = _authorize_reply_to_announced_refusal(work, acting, case, command)
     objected = ApplicantObjected(
         happened_at=at,
         announcement=hearing.announcement.id,
@@ -71,7 +71,7 @@ async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application:
         return case.subject
     if len(earlier) >= MAX_OBJECTIONS_PER_ANNOUNCEMENT or len(hearing.objections) >= MAX_OBJECTIONS_TO_REFUSAL:
         raise refusals.TooManyObjections
-    await _require_scans(work, case, channel, objected.scans)
+    await _require_uploaded_scans_of_reply(work, case, channel, objected.scans)
     if not (command.text or command.scans):
         raise refusals.ObjectionEmpty
     work.record_integration_event(case.subject, objected)
@@ -81,12 +81,12 @@ async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application:
 async def waive_hearing(work: UnitOfWork, acting: ActorContext, application: UUID, command: WaiveHearing) -> str:
     """Record that the applicant waives the hearing, so that the office may decide at once. A repeat changes nothing."""
     case = await load_current_case(work, acting, application)
-    hearing, channel, at = _authorize_reply(work, acting, case, command)
+    hearing, channel, at = _authorize_reply_to_announced_refusal(work, acting, case, command)
     if command.announcement not in (None, hearing.announcement.id):
         raise AnnouncementReplaced
     if hearing.waiver is None:
         scans = tuple(dict.fromkeys(command.scans))
-        await _require_scans(work, case, channel, scans)
+        await _require_uploaded_scans_of_reply(work, case, channel, scans)
         waived = HearingWaived(
             happened_at=at, announcement=hearing.announcement.id, scans=scans, handed_in_through=channel
         )
@@ -94,14 +94,14 @@ async def waive_hearing(work: UnitOfWork, acting: ActorContext, application: UUI
     return case.subject
 
 
-def _authorize_reply(
+def _authorize_reply_to_announced_refusal(
     work: UnitOfWork, acting: ActorContext, case: Case, command: HearingReply
 ) -> tuple[Hearing, HearingChannel, datetime]:
     """Check that the hearing is open and that the caller is the applicant, a representative or a clerk.
 
     Return the hearing, the channel through which the reply came, and the time of the reply.
     """
-    is_online = authorize_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
+    is_online = authorize_message_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
     require_no_annulment_request(case)
     hearing = require_open_hearing(case)
     announced_at = hearing.intent.happened_at
@@ -112,7 +112,9 @@ def _authorize_reply(
     return hearing, "chancellery", at
 
 
-async def _require_scans(work: UnitOfWork, case: Case, channel: HearingChannel, scans: tuple[str, ...]) -> None:
+async def _require_uploaded_scans_of_reply(
+    work: UnitOfWork, case: Case, channel: HearingChannel, scans: tuple[str, ...]
+) -> None:
     if channel == "chancellery" and not scans:
         raise refusals.HearingScanNeeded
     if len(await find_stored_documents(work.store.pool, case.person, list(scans))) < len(scans):

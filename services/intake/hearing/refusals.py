@@ -4,25 +4,28 @@ from shared.refusal import Refused
 
 
 class ObjectionEmpty(Refused):
-    """An objection needs a text or a scan."""
+    """An objection to an announced refusal cannot be filed without a text or a scan."""
 
     status = 422
     field = "/text"
 
 
 class HearingScanNeeded(Refused):
-    """A clerk enters the applicant's reply only with a scan of what the applicant signed."""
+    """A clerk cannot enter the applicant's reply to an announced refusal without a scan of what the applicant signed."""
 
     status = 422
     field = "/scans"
 
 
 class HearingScanNotUploaded(Refused):
-    """No scan with this digest was uploaded for this applicant."""
+    """The reply to an announced refusal cannot be recorded, because no scan with this digest was uploaded for the applicant."""
 
     status = 422
     field = "/scans"
 
 
 class TooManyObjections(Refused):
-    """The applicant has reached the limit of objections. Each needs an answer, so unlimited ones could block the decision."""
+    """The applicant cannot object again, because the limit is reached.
+
+    Each objection needs an answer, so unlimited ones could block the decision.
+    """

@@ -32,7 +32,9 @@ async def load_person_history(work: UnitOfWork, case: Case, language: Language) 
     is complete even while the register's read model is being rebuilt.
     """
     items = (
-        [] if case.is_erased or is_annulment_pending_or_done(case) else await _list_other_cases(work, case, language)
+        []
+        if case.is_erased or is_annulment_pending_or_done(case)
+        else await _list_other_cases_of_applicant(work, case, language)
     )
     this_year = [item for item in items if item.this_year]
     return PersonHistoryResponse(
@@ -42,7 +44,7 @@ async def load_person_history(work: UnitOfWork, case: Case, language: Language) 
     )
 
 
-async def _list_other_cases(work: UnitOfWork, case: Case, language: Language) -> list[EarlierCaseResponse]:
+async def _list_other_cases_of_applicant(work: UnitOfWork, case: Case, language: Language) -> list[EarlierCaseResponse]:
     account = await load_account_by_current_or_former_id(work, case.person)
     ids = [key for key in (*account.applications, *account.list_part_by_application) if key != case.application]
     await work.prefetch_events(map(str, ids))

@@ -5,8 +5,8 @@ from shared.case.read_access import CasePart, CaseScope, can_read_case_part
 from shared.identity.tokens import Caller
 
 
-def is_own_record(caller: Caller, record: IncompletePackageRecord) -> bool:
-    """Return whether the record of an incomplete package is about the caller, and their login may open it.
+def is_incomplete_package_about_caller(caller: Caller, record: IncompletePackageRecord) -> bool:
+    """Return whether the record of an application turned away for missing documents is the caller's, and their login may open it.
 
     A password that was set with a code from an office's counter opens only the records that this office may read.
     """
@@ -15,5 +15,5 @@ def is_own_record(caller: Caller, record: IncompletePackageRecord) -> bool:
     return caller.account == record.person and in_scope
 
 
-def can_read_as_official(caller: Caller, record: IncompletePackageRecord) -> bool:
+def can_official_read_incomplete_package(caller: Caller, record: IncompletePackageRecord) -> bool:
     return can_read_case_part(caller, CasePart.SUMMARY, CaseScope(record.provider, offices=[record.office]))

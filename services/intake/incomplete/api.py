@@ -9,9 +9,9 @@ from services.intake.access import INTAKE_API_PREFIX, OfficialCommandRequest
 from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.incomplete import handlers
-from services.intake.incomplete.access import can_read_as_official, is_own_record
+from services.intake.incomplete.access import can_official_read_incomplete_package, is_incomplete_package_about_caller
 from services.intake.incomplete.commands import SearchIncompletePackages, TurnAwayPackage
-from services.intake.incomplete.documents import DOCUMENT_KIND, load_missing_documents_list
+from services.intake.incomplete.documents import MISSING_DOCUMENTS_LIST_KIND, load_missing_documents_list
 from services.intake.incomplete.queries import (
     LoadedIncompletePackage,
     fetch_incomplete_packages_page,
@@ -70,7 +70,7 @@ async def search_incomplete_packages(
     request: Request, caller: OfficeReader, language: RequestLanguage, search: SearchIncompletePackages
 ) -> Page[IncompletePackageResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    person = await accounts.resolve_person_id(work, get_installation_secret(request), search.number)
+    person = await accounts.find_or_generate_person_id(work, get_installation_secret(request), search.number)
     return await _list_packages_for_official(request, caller, language, person, search.cursor)
 
 
@@ -83,7 +83,11 @@ async def list_my_incomplete_packages(
 ) -> Page[IncompletePackageResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     found, next_cursor = await fetch_incomplete_packages_page(work, caller.account, None, cursor)
-    items = [build_incomplete_package_response(one, language) for one in found if is_own_record(caller, one.record)]
+    items = [
+        build_incomplete_package_response(one, language)
+        for one in found
+        if is_incomplete_package_about_caller(caller, one.record)
+    ]
     return Page(items=items, next=next_cursor)
 
 
@@ -102,7 +106,7 @@ async def download_missing_documents_list(request: Request, package: UUID, calle
     work = await begin_unit_of_work_for_reading(request, caller)
     loaded = await _load_package_for_reader(request, work, package, caller)
     document = await load_missing_documents_list(work, loaded, is_demo_installation(request))
-    return await issue_and_serve_pdf(request, document, build_document_location(DOCUMENT_KIND, package))
+    return await issue_and_serve_pdf(request, document, build_document_location(MISSING_DOCUMENTS_LIST_KIND, package))
 
 
 async def _list_packages_for_official(
@@ -119,16 +123,19 @@ async def _list_packages_for_official(
 async def _load_package_for_reader(
     request: Request, work: UnitOfWork, package: UUID, caller: Caller
 ) -> LoadedIncompletePackage:
-    """Load the record, and log an official's access. Raise NotFound if the caller may not read it."""
+    """Load the record of an application turned away for missing documents, and log an official's access.
+
+    Raise NotFound if the caller may not read it.
+    """
     loaded = await load_incomplete_package(work, package)
-    if not is_own_record(caller, loaded.record):
-        if not can_read_as_official(caller, loaded.record):
+    if not is_incomplete_package_about_caller(caller, loaded.record):
+        if not can_official_read_incomplete_package(caller, loaded.record):
             raise NotFound
         await log_data_access(request, caller, [loaded.record.person])
     return loaded
 
 
-async def _find_list_by_verification_code(
+async def _find_document_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, package: str
 ) -> PdfDocument:
     loaded = await load_incomplete_package(work, UUID(package))
@@ -138,4 +145,6 @@ async def _find_list_by_verification_code(
     return document
 
 
-VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {DOCUMENT_KIND: _find_list_by_verification_code}
+VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {
+    MISSING_DOCUMENTS_LIST_KIND: _find_document_by_verification_code
+}

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from services.intake.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
-from services.intake.application.available_commands import select_applicant_field_texts
+from services.intake.application.available_commands import select_form_labels_for_applicant_kinds
 from services.intake.application.submission import PAPER_CHANNEL
 from services.intake.incomplete import api
 from shared.procedure.act import RegulationEdition
@@ -12,7 +12,9 @@ from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
 
-def list_turn_away_commands(edition: RegulationEdition, language: Language) -> Iterator[CandidateCommand]:
+def list_commands_to_record_missing_documents(
+    edition: RegulationEdition, language: Language
+) -> Iterator[CandidateCommand]:
     titles = {code: getattr(word.title, language) for code, word in get_display_names(edition).documents.items()}
     if titles and PAPER_CHANNEL in edition.procedure.channels:
         yield CandidateCommand(
@@ -22,5 +24,5 @@ def list_turn_away_commands(edition: RegulationEdition, language: Language) -> I
             {"procedure": edition.code},
             choices={"missing": titles},
             schema={"same_person": NAME_CONFIRMATION_FIELD_SCHEMA},
-            field_texts=select_applicant_field_texts(edition.procedure),
+            field_texts=select_form_labels_for_applicant_kinds(edition.procedure),
         )

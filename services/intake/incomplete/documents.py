@@ -2,7 +2,7 @@
 
 from services.intake.account.accounts import find_account_holder_name
 from services.intake.incomplete.queries import LoadedIncompletePackage
-from services.intake.incomplete.schemas import find_call_closing_time, was_no_application_call_open
+from services.intake.incomplete.schemas import find_call_closing_time, was_no_call_for_applications_open
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import format_local_datetime, to_bilingual_text
@@ -10,7 +10,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.refusal import NotFound
 
-DOCUMENT_KIND = "missing-documents"
+MISSING_DOCUMENTS_LIST_KIND = "missing-documents"
 
 
 async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedIncompletePackage, specimen: bool) -> PdfDocument:
@@ -35,7 +35,7 @@ async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedIncomplete
         "missing": [{"title": to_bilingual_text(w.title), "hint": w.hint and to_bilingual_text(w.hint)} for w in words],
         "note": record.note.text if record.note else None,
         "closes": closes and format_local_datetime(closes),
-        "outside_call": was_no_application_call_open(loaded),
+        "outside_call": was_no_call_for_applications_open(loaded),
         "signers": [clerk] if record.clerk else [],
     }
-    return PdfDocument(DOCUMENT_KIND, edition, at.date(), values, specimen)
+    return PdfDocument(MISSING_DOCUMENTS_LIST_KIND, edition, at.date(), values, specimen)

@@ -13,7 +13,7 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class IncompletePackageRecord(Contract, SensitiveModel):
-    """Who was turned away, when, for which service, and what was missing.
+    """The record of an application turned away for missing documents: who applied, when, for what, and what was missing.
 
     - `office`: the provider, or the other office whose counter it was.
     - `missing`: the codes of the documents.

@@ -5,7 +5,7 @@ from uuid import uuid4
 from services.intake.account import accounts
 from services.intake.account.known_names import require_names_match_records
 from services.intake.application import submission
-from services.intake.application.counter import find_clerk_registering_office
+from services.intake.application.counter import find_office_where_caller_may_register
 from services.intake.application.refusals import SubmissionChannelNotAllowed
 from services.intake.edition.editions import load_edition_in_force
 from services.intake.incomplete.commands import TurnAwayPackage
@@ -25,7 +25,7 @@ async def turn_away_at_counter(work: UnitOfWork, acting: ActorContext, secret: b
     published = await load_edition_in_force(work.store, command.procedure, work.now)
     edition, procedure = published.edition, published.edition.procedure
     role = procedure.registration_step.role
-    office = find_clerk_registering_office(acting.caller, edition, role)
+    office = find_office_where_caller_may_register(acting.caller, edition, role)
     work.actor = build_event_actor(acting.caller, role, provider=office)
     if submission.PAPER_CHANNEL not in procedure.channels:
         raise SubmissionChannelNotAllowed(channel=submission.PAPER_CHANNEL, offered=procedure.channels)

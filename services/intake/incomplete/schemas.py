@@ -47,7 +47,7 @@ def find_call_closing_time(loaded: LoadedIncompletePackage) -> datetime | None:
     return local_time_to_instant(call.closes, zone).astimezone(loaded.edition.provider_calendar.zone) if call else None
 
 
-def was_no_application_call_open(loaded: LoadedIncompletePackage) -> bool:
+def was_no_call_for_applications_open(loaded: LoadedIncompletePackage) -> bool:
     return loaded.edition.procedure.calls is not None and find_call_closing_time(loaded) is None
 
 
@@ -73,5 +73,5 @@ def build_incomplete_package_response(loaded: LoadedIncompletePackage, language:
         ],
         note=record.note.text if record.note else None,
         call_closes=find_call_closing_time(loaded),
-        outside_call=was_no_application_call_open(loaded),
+        outside_call=was_no_call_for_applications_open(loaded),
     )

@@ -20,15 +20,15 @@ class ProcedureDurationCalculator:
     durations: dict[str, int]
     _ends: dict[str, int | None] = field(default_factory=dict)
 
-    def sequential_duration(self) -> int:
-        """Return the total duration if all actions after the starting point run one after another."""
+    def compute_sequential_duration(self) -> int:
+        """Return how long the procedure takes from the starting point if all its actions run one after another."""
         return sum(
             count
             for code, count in self.durations.items()
             if self.compute_action_end_offset(self._find_action(code)) is not None
         )
 
-    def critical_path_duration(self) -> int:
+    def compute_critical_path_duration(self) -> int:
         """Return the duration until the last action ends, if parallel actions run at the same time."""
         return max((self.compute_action_end_offset(self._find_action(code)) or 0 for code in self.durations), default=0)
 
@@ -50,14 +50,14 @@ class ProcedureDurationCalculator:
         return self._ends[action.code]
 
     def _compute_action_start_offset(self, action: PrescribedAction) -> int | None:
-        if action.runs_from and self._is_overall_starting_point(action.runs_from):
+        if action.runs_from and self._is_start_of_total_time_limit(action.runs_from):
             return 0
-        predecessors = [self.procedure.steps[code][0] for code in _preceding_steps(action)]
+        predecessors = [self.procedure.steps[code][0] for code in _list_steps_preceding_action(action)]
         if not predecessors:
             return 0 if self.since.moment == "receipt" else None
         return max((end for end in map(self.compute_action_end_offset, predecessors) if end is not None), default=None)
 
-    def _is_overall_starting_point(self, moment: TimeLimitStartPoint) -> bool:
+    def _is_start_of_total_time_limit(self, moment: TimeLimitStartPoint) -> bool:
         return (
             moment == self.since
             or _get_time_limit_start_step(moment) == _get_time_limit_start_step(self.since) is not None
@@ -68,7 +68,7 @@ def _get_time_limit_start_step(moment: TimeLimitStartPoint | None) -> str | None
     return (moment.first or moment.latest) if moment else None
 
 
-def _preceding_steps(action: PrescribedAction) -> list[str]:
+def _list_steps_preceding_action(action: PrescribedAction) -> list[str]:
     """Return the codes of the steps that must finish before an action begins.
 
     If the action's time limit starts from a named step, return that step. Otherwise return the steps of other actions

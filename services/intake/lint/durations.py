@@ -20,7 +20,7 @@ class Duration(NamedTuple):
     number: int
 
 
-def to_duration(term: Term) -> Duration:
+def convert_time_limit_to_duration(term: Term) -> Duration:
     scale, factor = TIME_UNIT_CONVERSIONS[term.unit]
     return Duration(scale, factor * term.count)
 
@@ -30,12 +30,12 @@ def time_limits_differ(term: Term | None, other: Term | None) -> bool:
 
     One hour equals sixty minutes. A missing time limit (None) differs from every stated time limit.
     """
-    return (term and to_duration(term)) != (other and to_duration(other))
+    return (term and convert_time_limit_to_duration(term)) != (other and convert_time_limit_to_duration(other))
 
 
-def duration_in_unit(scale: TimeLimitUnit, term: Term | None) -> int:
+def get_time_limit_length_in_unit(scale: TimeLimitUnit, term: Term | None) -> int:
     """Return the time limit's length in this base unit, or 0 if it has another base unit."""
-    duration = to_duration(term) if term else None
+    duration = convert_time_limit_to_duration(term) if term else None
     return duration.number if duration and duration.scale == scale else 0
 
 

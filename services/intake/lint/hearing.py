@@ -19,7 +19,8 @@ from shared.texts.sentences import translate_message
 
 
 def find_time_limits_without_room_for_hearing(text: ProcedureLintInput) -> Iterator[RegulationFault]:
-    """Yield a warning for each refusing step that has too little time for a hearing if earlier actions use all their time.
+    """Yield a warning for each step that can refuse, if the earlier actions' time limits leave too little time to hear the
+    applicant.
 
     The hearing rule is the one that applied on the act's last day in force. So an act that was repealed before the law
     began to require hearings gets no warning.
@@ -42,7 +43,7 @@ def find_time_limits_without_room_for_hearing(text: ProcedureLintInput) -> Itera
 
 
 def _count_days_left_for_hearing(procedure: Procedure, step: ProcedureStep) -> int | None:
-    """Return the days between the earlier actions' deadlines and the refusal's, or None if a refusal has no deadline."""
+    """Return the days from the earlier actions' deadlines to the deadline for refusing, or None if refusing has no deadline."""
     action = procedure.steps[step.code][0]
     term = _get_refusal_time_limit(action, step)
     durations = {a.code: _count_whole_days(a.term) for a in procedure.actions if a.term and not a.term_for}

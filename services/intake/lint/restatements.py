@@ -31,7 +31,8 @@ def find_conflicting_time_limits(text: ProcedureLintInput) -> Iterator[LintFindi
         yield from _compare_time_limits(text, action.code, stated_limits)
         for outcome in dict.fromkeys(o.outcome for mention in action.legal_descriptions for o in mention.other_terms):
             places = [
-                (_time_limit_for_outcome(outcome, mention), mention.paragraph) for mention in action.legal_descriptions
+                (_find_time_limit_for_outcome(outcome, mention), mention.paragraph)
+                for mention in action.legal_descriptions
             ]
             stated_limits = [places[0], *(place for place in places[1:] if place[0])]
             yield from _compare_time_limits(text, f"{action.code}:{outcome}", stated_limits)
@@ -54,7 +55,7 @@ def _compare_time_limits(
         yield text.make_finding("two-terms", subject, message, *(p for _, p in stated_limits), numbers=numbers)
 
 
-def _time_limit_for_outcome(
+def _find_time_limit_for_outcome(
     outcome: StepPrecondition, mention: PrescribedAction | AlternativeActionDescription
 ) -> Term | None:
     if isinstance(mention, PrescribedAction) and mention.term_for == outcome:
@@ -98,14 +99,14 @@ def find_conflicting_time_limit_starts(text: ProcedureLintInput) -> Iterator[Lin
 
 
 def find_incomplete_action_lists(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a lint finding for each section of the legal text that lists fewer actions than the fullest list.
+    """Yield a lint finding for each section of the legal text that lists fewer of the procedure's actions than another section.
 
     A legal text often lists a procedure's actions, or their results, in several sections. A section's length is its
     number of subparagraphs or the number of actions that cite it, whichever is greater. Sections with no action in
     common are treated as parts of one list and are not reported.
     """
     described, main_sections = (
-        _actions_by_section(text),
+        _group_actions_by_section_of_act(text),
         {_get_section_of_paragraph(a.paragraph) for a in text.procedure.actions if a.paragraph},
     )
     parts = (
@@ -127,7 +128,7 @@ def find_incomplete_action_lists(text: ProcedureLintInput) -> Iterator[LintFindi
             )
 
 
-def _actions_by_section(text: ProcedureLintInput) -> dict[str, set[str]]:
+def _group_actions_by_section_of_act(text: ProcedureLintInput) -> dict[str, set[str]]:
     """Map each section of the legal text to the codes of the actions that it describes.
 
     A section that only states an action's result also counts as describing that action.

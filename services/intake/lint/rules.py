@@ -99,14 +99,14 @@ def find_actors_missing_from_role_list(text: ProcedureLintInput) -> Iterator[Lin
     participants.
     """
     participants = text.procedure.participants
-    for actor, location in _first_action_by_actor(text).items() if participants else ():
+    for actor, location in _map_actors_to_their_first_action(text).items() if participants else ():
         if participants and actor not in participants.listed:
             template = "{actor} takes part in {action}, but isn't listed in {paragraph}"
             message = translate_message(template, actor=actor, action=location, paragraph=participants.paragraph)
             yield text.make_finding("unlisted-actor", actor, message, participants.paragraph)
 
 
-def _first_action_by_actor(text: ProcedureLintInput) -> dict[str, str]:
+def _map_actors_to_their_first_action(text: ProcedureLintInput) -> dict[str, str]:
     """Map each actor (participant) named in the legal text to the code of the first action they take part in.
 
     Besides the actor who performs an action, these take part in it:
@@ -159,7 +159,7 @@ def find_total_time_limit_start_mismatches(text: ProcedureLintInput) -> Iterator
             yield text.make_finding("total-and-call", action.code, message, total.paragraph, action.paragraph)
 
 
-def find_unsigned_contract(text: ProcedureLintInput) -> Iterator[LintFinding]:
+def find_contract_without_signing_action(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a lint finding if the procedure results in a contract but contains no action in which the parties sign
     it.
     """
@@ -170,7 +170,7 @@ def find_unsigned_contract(text: ProcedureLintInput) -> Iterator[LintFinding]:
         yield text.make_finding("parties-without-signature", "contract", message, location)
 
 
-def find_unsigned_result(text: ProcedureLintInput) -> Iterator[LintFinding]:
+def find_result_issued_without_signature(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a lint finding if the result document is issued without the signature of the head of the office.
 
     The rule applies only if another procedure of the same legal act requires that signature.
@@ -212,7 +212,7 @@ PROCEDURE_LINT_RULES: tuple[LintRule, ...] = (
     find_actors_missing_from_role_list,
     find_outcomes_without_time_limit,
     find_total_time_limit_start_mismatches,
-    find_unsigned_contract,
-    find_unsigned_result,
+    find_contract_without_signing_action,
+    find_result_issued_without_signature,
     find_conditions_missing_yes_or_no_branch,
 )

@@ -7,7 +7,11 @@ refusal added, and with each alternative time limit in the text.
 from collections.abc import Iterator
 
 from services.intake.lint.action_path import ProcedureDurationCalculator
-from services.intake.lint.durations import duration_in_unit, time_limits_differ, to_duration
+from services.intake.lint.durations import (
+    convert_time_limit_to_duration,
+    get_time_limit_length_in_unit,
+    time_limits_differ,
+)
 from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.phrases import describe_time_limit
 from shared.calendar.term import TIME_LIMIT_UNITS, Term
@@ -35,7 +39,7 @@ def find_total_time_limit_mismatches(text: ProcedureLintInput) -> Iterator[LintF
             numbers=" ".join(sum_in_words).replace(" ", "-"),
         )
     elif _are_time_units_comparable(procedure, procedure.total):
-        stated = to_duration(procedure.total.term).number
+        stated = convert_time_limit_to_duration(procedure.total.term).number
         mismatches = {
             method: count
             for method, count in compute_total_duration_variants(procedure, procedure.total).items()
@@ -52,7 +56,7 @@ def find_total_time_limit_mismatches(text: ProcedureLintInput) -> Iterator[LintF
             )
             paragraphs = (
                 procedure.total.paragraph,
-                *(source for source, _, _ in _alternative_time_limits(procedure) if "§" in source),
+                *(source for source, _, _ in _iter_alternative_time_limits(procedure) if "§" in source),
             )
             numbers = "/".join(map(str, dict.fromkeys((stated, *mismatches.values()))))
             yield text.make_finding("sum", "total", message, *paragraphs, numbers=numbers)
@@ -78,35 +82,35 @@ def compute_total_duration_variants(procedure: Procedure, total: OverallTimeLimi
     total stated in the legal text, the other actions are assumed to run in parallel. The critical path then replaces
     the basic sum in every calculation.
     """
-    scale, stated = to_duration(total.term)
+    scale, stated = convert_time_limit_to_duration(total.term)
     path = ProcedureDurationCalculator(
         procedure,
         total.runs_from,
         {
-            a.code: duration_in_unit(scale, a.term)
+            a.code: get_time_limit_length_in_unit(scale, a.term)
             for a in _list_actions_in_total_time_limit(procedure)
             if not a.term_for
         },
     )
     measure = (
-        ProcedureDurationCalculator.critical_path_duration
-        if path.critical_path_duration() == stated
-        else ProcedureDurationCalculator.sequential_duration
+        ProcedureDurationCalculator.compute_critical_path_duration
+        if path.compute_critical_path_duration() == stated
+        else ProcedureDurationCalculator.compute_sequential_duration
     )
     totals = {
         translate_message("when all actions are added"): measure(path),
-        translate_message("on the path"): path.critical_path_duration(),
+        translate_message("on the path"): path.compute_critical_path_duration(),
     }
-    if refusals := sum(duration_in_unit(scale, a.term) for a in procedure.actions if a.term_for):
+    if refusals := sum(get_time_limit_length_in_unit(scale, a.term) for a in procedure.actions if a.term_for):
         totals[translate_message("with the refusal's time limit added")] = measure(path) + refusals
-    for source, action, term in _alternative_time_limits(procedure):
+    for source, action, term in _iter_alternative_time_limits(procedure):
         totals[translate_message("with the time limit of {place}", place=source)] = measure(
-            path.copy_with_action_duration(action.code, duration_in_unit(scale, term))
+            path.copy_with_action_duration(action.code, get_time_limit_length_in_unit(scale, term))
         )
     return totals
 
 
-def _alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, PrescribedAction, Term]]:
+def _iter_alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, PrescribedAction, Term]]:
     """Yield the alternative time limits of the procedure's actions.
 
     An alternative is a different limit stated in another paragraph of the legal text, or a limit for a specific outcome
@@ -120,11 +124,11 @@ def _alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, Prescr
             yield from (
                 (str(o.outcome), action, o.term)
                 for o in action.other_terms
-                if _case_continues_after_outcome(procedure, o)
+                if _does_case_continue_after_outcome(procedure, o)
             )
 
 
-def _case_continues_after_outcome(procedure: Procedure, other: OutcomeDependentTimeLimit) -> bool:
+def _does_case_continue_after_outcome(procedure: Procedure, other: OutcomeDependentTimeLimit) -> bool:
     following = [(s, a) for _, s in procedure.steps.values() for a in s.after if a.step == other.outcome.step]
     return any(s.kind != "notify" and a.outcome in (None, other.outcome.outcome) for s, a in following)
 
@@ -134,8 +138,10 @@ def _are_time_units_comparable(procedure: Procedure, total: OverallTimeLimit) ->
 
     When limits are counted in days, limits in minutes or hours are treated as zero.
     """
-    scale = to_duration(total.term).scale
-    return {to_duration(a.term).scale for a in _list_actions_in_total_time_limit(procedure) if a.term} <= {
+    scale = convert_time_limit_to_duration(total.term).scale
+    return {
+        convert_time_limit_to_duration(a.term).scale for a in _list_actions_in_total_time_limit(procedure) if a.term
+    } <= {
         scale,
         "minutes",
     }

@@ -8,10 +8,10 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
 
-CORRECTING_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
+ROLES_THAT_UNDO_DATA_ENTRY_ERRORS = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
 
 
-def authorize_correcting_official(work: UnitOfWork, caller: Caller, case: Case) -> None:
+def authorize_official_to_undo_mistake(work: UnitOfWork, caller: Caller, case: Case) -> None:
     """Check that the caller may undo a data-entry error in the case, and set them as the event's actor.
 
     The caller must be a clerk at the counter that registered the case, or an official of the case's provider.
@@ -19,4 +19,4 @@ def authorize_correcting_official(work: UnitOfWork, caller: Caller, case: Case) 
     if is_counter_clerk(caller, case):
         authorize_involved_official(work, caller, case, [case.get_current_step("register").role])
     else:
-        work.actor = build_event_actor(caller, *CORRECTING_ROLES, provider=case.registered.provider)
+        work.actor = build_event_actor(caller, *ROLES_THAT_UNDO_DATA_ENTRY_ERRORS, provider=case.registered.provider)

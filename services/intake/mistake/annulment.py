@@ -11,7 +11,7 @@ from services.intake.application.domain import Application
 from services.intake.application.handlers import load_current_case
 from services.intake.application.schemas import get_corrected_registration_fields
 from services.intake.application.submission import PORTAL_CHANNEL
-from services.intake.mistake.access import authorize_correcting_official
+from services.intake.mistake.access import authorize_official_to_undo_mistake
 from services.intake.mistake.commands import AnnulRegistration
 from services.intake.mistake.refusals import AnnulmentTooLate, OnlineApplicationNotAnnullable
 from shared.case.annulment import is_annulled, require_no_annulment_request
@@ -31,7 +31,7 @@ async def annul_registration(
     Raise CaseEnded, RegistrationAnnulled, OnlineApplicationNotAnnullable or AnnulmentTooLate.
     """
     case = await load_current_case(work, acting, application_id)
-    authorize_correcting_official(work, acting.caller, case)
+    authorize_official_to_undo_mistake(work, acting.caller, case)
     case.require_case_not_ended()
     require_no_annulment_request(case)
     if case.registered.channel == PORTAL_CHANNEL:

@@ -7,11 +7,11 @@ from fastapi import APIRouter
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.mistake import annulment, commands, removal
-from services.intake.mistake.access import CORRECTING_ROLES
+from services.intake.mistake.access import ROLES_THAT_UNDO_DATA_ENTRY_ERRORS
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import CommandRequest, command_request_for_roles
 
-CorrectingCommandRequest = Annotated[CommandRequest, command_request_for_roles(*CORRECTING_ROLES)]
+CorrectingCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_UNDO_DATA_ENTRY_ERRORS)]
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 

@@ -36,7 +36,7 @@ from shared.texts.texts import load_display_names
 from shared.web.available_commands.offer import CandidateCommand
 
 
-async def list_mistake_commands(
+async def list_commands_that_undo_mistakes(
     work: UnitOfWork, case: Case, caller: Caller, language: Language
 ) -> list[CandidateCommand]:
     if case.is_erased:
@@ -117,11 +117,11 @@ async def _build_register_again_command(
         blank.choices,
         example=blank.example,
         schema={**blank.schema, "documents": blank.schema["documents"] | scans},
-        present_values=_collect_registration_values(case, caller),
+        present_values=_collect_values_to_prefill_registration(case, caller),
     )
 
 
-def _collect_registration_values(case: Case, caller: Caller) -> dict[str, Any]:
+def _collect_values_to_prefill_registration(case: Case, caller: Caller) -> dict[str, Any]:
     registered, fields = case.registered, get_corrected_registration_fields(case)
     payment, representative = get_payment_details(case), get_representative(case)
     shows_cash = (

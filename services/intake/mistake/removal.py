@@ -8,7 +8,7 @@ from services.intake.application.handlers import load_current_case, save_applica
 from services.intake.application.queries_api import collect_case_scan_digests
 from services.intake.application.refusals import ScanRemoved
 from services.intake.draft.scan_cleanup import is_scan_used_by_draft
-from services.intake.mistake.access import authorize_correcting_official
+from services.intake.mistake.access import authorize_official_to_undo_mistake
 from services.intake.mistake.commands import RemoveWrongScan
 from services.intake.mistake.refusals import SignedFormNotRemovable
 from shared.case.corrections import list_digests_of_removed_files
@@ -26,7 +26,7 @@ async def remove_wrong_scan(
 ) -> str:
     """Remove a file, also from a case that has ended. Raise NotFound, ScanRemoved or SignedFormNotRemovable."""
     case = await load_current_case(work, acting, application_id)
-    authorize_correcting_official(work, acting.caller, case)
+    authorize_official_to_undo_mistake(work, acting.caller, case)
     case.require_not_erased()
     if digest in list_digests_of_removed_files(case):
         raise ScanRemoved

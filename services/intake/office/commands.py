@@ -10,17 +10,19 @@ from shared.identity.contact import trim_invisible_characters_at_ends
 from shared.web.commands import STORABLE_TEXT_PATTERN, Command
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
-MAX_LINE_LENGTH = 200
-MAX_ELIGIBILITY_LENGTH = 2000
-TRIM_TEXT = BeforeValidator(trim_invisible_characters_at_ends)
+MAX_OFFICE_TEXT_LINE_LENGTH = 200
+MAX_ELIGIBILITY_TEXT_LENGTH = 2000
+TRIM_TEXT_VALIDATOR = BeforeValidator(trim_invisible_characters_at_ends)
 PrintedLine = Annotated[
     str,
-    TRIM_TEXT,
-    Field(max_length=MAX_LINE_LENGTH, pattern=STORABLE_TEXT_PATTERN),
+    TRIM_TEXT_VALIDATOR,
+    Field(max_length=MAX_OFFICE_TEXT_LINE_LENGTH, pattern=STORABLE_TEXT_PATTERN),
     AfterValidator(lambda text: " ".join(text.split())),
     PRINTABLE_TEXT_VALIDATOR,
 ]
-EligibilityText = Annotated[str, TRIM_TEXT, Field(max_length=MAX_ELIGIBILITY_LENGTH, pattern=STORABLE_TEXT_PATTERN)]
+EligibilityText = Annotated[
+    str, TRIM_TEXT_VALIDATOR, Field(max_length=MAX_ELIGIBILITY_TEXT_LENGTH, pattern=STORABLE_TEXT_PATTERN)
+]
 
 
 class OfficeTextInput(Command):
@@ -45,11 +47,12 @@ class EligibilityTextInput(OfficeTextInput):
     en: EligibilityText = ""
 
 
-_EXPAND_SINGLE_TEXT = BeforeValidator(
+_TREAT_PLAIN_STRING_AS_RUSSIAN = BeforeValidator(
     lambda value: {"ru": value} if isinstance(value, str) else value,
-    json_schema_input_type=Annotated[str, Field(min_length=1, max_length=MAX_LINE_LENGTH)] | OfficeTextInput,
+    json_schema_input_type=Annotated[str, Field(min_length=1, max_length=MAX_OFFICE_TEXT_LINE_LENGTH)]
+    | OfficeTextInput,
 )
-OfficeText = Annotated[OfficeTextInput, _EXPAND_SINGLE_TEXT]
+OfficeText = Annotated[OfficeTextInput, _TREAT_PLAIN_STRING_AS_RUSSIAN]
 """One text for all languages, or a text per language."""
 
 

@@ -16,7 +16,7 @@ class TextInOneLanguageRequired(Refused, ValueError):
 
 
 class ServiceOfAnotherOffice(Refused):
-    """The request describes who qualifies for a service that this office does not provide."""
+    """The office's details cannot be saved, because they say who qualifies for a service that this office does not provide."""
 
     status = 422
     field = "/eligibility"

@@ -136,7 +136,7 @@ async def list_benefit_recipients(
     page: PageNumber = 1,
 ) -> BenefitRecipientPageResponse:
     work, case, state = await _load_recipient_list_for_reader(request, application, caller)
-    positions = state.get_recipient_positions_in_list(unit)
+    positions = state.get_list_positions_of_settlement(unit)
     return build_recipient_page_response(
         case, state, await load_recipient_page(work, state, positions, page), page, len(positions), language
     )
@@ -181,8 +181,8 @@ async def print_recipient_letters(
 ) -> Response:
     work, case, state = await _load_recipient_list_for_reader(request, application, caller)
     if not (
-        people := state.select_letter_recipients(
-            await load_recipient_page(work, state, state.get_recipient_positions_in_list(unit), page)
+        people := state.select_people_who_get_a_letter(
+            await load_recipient_page(work, state, state.get_list_positions_of_settlement(unit), page)
         )
     ):
         raise NotFound

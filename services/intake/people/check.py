@@ -20,7 +20,7 @@ A spreadsheet column with more distinct values than this is not treated as a set
 """
 
 
-def check_people_table(
+def validate_recipient_spreadsheet(
     file: Path,
     act_sum: Decimal | None,
     output_path: Path,
@@ -61,5 +61,5 @@ def find_duplicate_people_positions(checked_path: Path) -> tuple[int, ...]:
 
 
 def read_validated_people(checked_path: Path) -> Iterator[ImportedPersonRow]:
-    """Yield the people that `check_people_table` wrote to this file."""
+    """Yield the people that `validate_recipient_spreadsheet` wrote to this file."""
     return tables.read_validated_rows(checked_path, ImportedPersonRow)

@@ -19,7 +19,7 @@ from shared.contracts.people import PeopleGranted, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 
-PAGE_SIZE = 50
+RECIPIENTS_PER_PAGE = 50
 
 
 class BenefitExclusionReason(NamedTuple):
@@ -47,7 +47,7 @@ class RecipientListState:
     exclusions: dict[UUID, BenefitExclusionReason]
     units: list[tuple[str, int]]
 
-    def select_letter_recipients(self, people: list[RecipientListEntry]) -> list[RecipientListEntry]:
+    def select_people_who_get_a_letter(self, people: list[RecipientListEntry]) -> list[RecipientListEntry]:
         """Return the people who get the benefit and whose data was not erased.
 
         Return an empty list until a decision has been made for all recipients.
@@ -55,7 +55,7 @@ class RecipientListState:
         all_decided = len(self.granted) == self.people_list.parts
         return [entry for entry in people if all_decided and entry.person not in self.exclusions and entry.name.text]
 
-    def get_recipient_positions_in_list(self, unit: int | None) -> range:
+    def get_list_positions_of_settlement(self, unit: int | None) -> range:
         """Return the range of positions that one settlement's people have in the list of benefit recipients.
 
         `unit` is the settlement's number, counted from 1, or None for the whole list. Raise NotFound if there is no
@@ -86,11 +86,16 @@ async def load_recipient_list_state(work: UnitOfWork, people_list: BenefitRecipi
         if s.standing.ground is not None
     }
     return RecipientListState(
-        people_list, {entry.part: entry for entry in grants}, exclusions, await _load_settlements(work, people_list)
+        people_list,
+        {entry.part: entry for entry in grants},
+        exclusions,
+        await _load_recipient_counts_by_settlement(work, people_list),
     )
 
 
-async def _load_settlements(work: UnitOfWork, people_list: BenefitRecipientList) -> list[tuple[str, int]]:
+async def _load_recipient_counts_by_settlement(
+    work: UnitOfWork, people_list: BenefitRecipientList
+) -> list[tuple[str, int]]:
     """Return the name and the number of benefit recipients of each town or village in the list.
 
     The name is part of a person's address, so it is stored only in the recipients' encrypted data. It is read from the
@@ -112,7 +117,7 @@ async def load_recipient_page(
     work: UnitOfWork, state: RecipientListState, all_positions: Sequence[int], page: int
 ) -> list[RecipientListEntry]:
     """Return one page of the benefit recipients at these list positions. Raise NotFound if the page is empty."""
-    positions = all_positions[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]
+    positions = all_positions[(page - 1) * RECIPIENTS_PER_PAGE : page * RECIPIENTS_PER_PAGE]
     if not positions:
         raise NotFound
     return [
@@ -127,7 +132,7 @@ async def load_excluded_recipient_page(
     work: UnitOfWork, state: RecipientListState, page: int
 ) -> list[RecipientListEntry]:
     chosen = sorted((exclusion.part, person) for person, exclusion in state.exclusions.items())[
-        (page - 1) * PAGE_SIZE : page * PAGE_SIZE
+        (page - 1) * RECIPIENTS_PER_PAGE : page * RECIPIENTS_PER_PAGE
     ]
     parts, persons = sorted({part for part, _ in chosen}), {person for _, person in chosen}
     return [

@@ -51,7 +51,7 @@ class RecipientListNotUploaded(Refused, code="nobody-proposed"):
 
 
 class RecipientListAlreadyUploaded(Refused, code="another-list"):
-    """A list of benefit recipients was already uploaded for this application."""
+    """A different list of benefit recipients cannot be uploaded, because this application already has one."""
 
 
 class RecipientListImportIncomplete(Refused, code="list-incomplete"):
@@ -61,7 +61,7 @@ class RecipientListImportIncomplete(Refused, code="list-incomplete"):
 
 
 class PersonNotOnRecipientList(Refused, code="not-on-the-list"):
-    """The list of benefit recipients has no person with this IIN."""
+    """The person cannot be excluded, because the list of benefit recipients has nobody with this IIN."""
 
     status = 422
     field = "/number"
@@ -72,7 +72,7 @@ class RecipientAlreadyExcluded(Refused, code="struck-already"):
 
 
 class ListNamesUploader(Forbidden):
-    """The list of benefit recipients names the official who uploads it."""
+    """An official cannot upload a list of benefit recipients that includes the official themselves."""
 
 
 class NoEarlierRecipientList(Refused):

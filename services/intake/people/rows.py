@@ -80,8 +80,8 @@ class PersonRowParser:
         values = row.read_values(self.columns)
         if "iin" in values and is_bin(values["iin"]):
             row.add_error("iin", refusals.BinInsteadOfIin())
-        self._check_extra_cells(values, row)
-        self._check_sum(values.get("sum"), row.headings.get_column_position("sum"), row)
+        self._check_cells_in_unknown_columns(values, row)
+        self._check_sum_matches_legal_act(values.get("sum"), row.headings.get_column_position("sum"), row)
         if row.errors:
             return None
         person = {
@@ -93,10 +93,10 @@ class PersonRowParser:
             "location": NameLocation.from_row(row),
         }
         return (
-            row.build_model(_PERSON_ADAPTER, person, self.columns) if self._is_first_occurrence(person, row) else None
+            row.build_model(_PERSON_ADAPTER, person, self.columns) if self._is_first_row_with_iin(person, row) else None
         )
 
-    def _check_sum(self, stated: Decimal | None, position: int, row: TableRowReader) -> None:
+    def _check_sum_matches_legal_act(self, stated: Decimal | None, position: int, row: TableRowReader) -> None:
         if stated is None or stated == self.act_sum:
             return
         if self.act_sum is None:
@@ -119,14 +119,14 @@ class PersonRowParser:
                 row.add_error_at(position, refused)
             else:
                 is_index_itself = mci and stated and round_to_tiyn(stated * mci) == self.act_sum
-                self._check_sum(None if is_index_itself else stated, position, row)
+                self._check_sum_matches_legal_act(None if is_index_itself else stated, position, row)
 
     def _is_sum_heading(self, heading: str) -> bool:
         return self._sum_column.matches_heading_pattern(heading) or bool(
             _POSSIBLE_SUM_HEADING_PATTERN.fullmatch(heading)
         )
 
-    def _check_extra_cells(self, values: dict[str, Any], row: TableRowReader) -> None:
+    def _check_cells_in_unknown_columns(self, values: dict[str, Any], row: TableRowReader) -> None:
         """Record an error for each cell in an unknown column that holds a part of the name, the account or a wrong sum."""
         for position, cell in row.extra_cells.items():
             self._check_sum_in_unknown_column(position, row)
@@ -141,7 +141,7 @@ class PersonRowParser:
         ):
             row.add_error_at(after_name, CellWithoutHeading())
 
-    def _is_first_occurrence(self, person: dict[str, Any], row: TableRowReader) -> bool:
+    def _is_first_row_with_iin(self, person: dict[str, Any], row: TableRowReader) -> bool:
         """Return whether this is the first row with this IIN.
 
         A repeat with a different name or account is an error, because it is unclear who should be paid, or to which

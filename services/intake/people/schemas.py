@@ -7,7 +7,7 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from services.intake.people.domain import RecipientListEntry
-from services.intake.people.queries import PAGE_SIZE, RecipientListState
+from services.intake.people.queries import RECIPIENTS_PER_PAGE, RecipientListState
 from shared.case.case import Case
 from shared.case.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.contracts.schema_names import published_as
@@ -69,7 +69,7 @@ def build_recipient_page_response(
         repeated=len(state.people_list.repeated),
         units=state.units,
         page=page,
-        pages=-(-total // PAGE_SIZE),
-        letters=len(state.select_letter_recipients(people)),
+        pages=-(-total // RECIPIENTS_PER_PAGE),
+        letters=len(state.select_people_who_get_a_letter(people)),
         lines=[build_recipient_response(entry) for entry in people],
     )

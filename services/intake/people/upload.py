@@ -15,10 +15,14 @@ from uuid import UUID
 
 from fastapi import UploadFile
 
-from services.intake.account.known_names import NameComparison
+from services.intake.account.known_names import SubmittedNameChecker
 from services.intake.people import handlers
 from services.intake.people.amounts import calculate_sum_per_person, get_mci_per_person
-from services.intake.people.check import check_people_table, find_duplicate_people_positions, read_validated_people
+from services.intake.people.check import (
+    find_duplicate_people_positions,
+    read_validated_people,
+    validate_recipient_spreadsheet,
+)
 from services.intake.people.domain import RECIPIENTS_PER_BATCH, BenefitRecipientList
 from services.intake.people.refusals import ListNamesUploader
 from shared.case.loading import load_case
@@ -71,7 +75,7 @@ class RecipientListUpload(RecipientListImport):
             case = await load_case(work, self.application)
             act_sum, act_mci = await calculate_sum_per_person(work, case), get_mci_per_person(case)
             checked = await validate_table_in_subprocess(
-                partial(check_people_table, file, act_sum, rows_path, act_mci=act_mci)
+                partial(validate_recipient_spreadsheet, file, act_sum, rows_path, act_mci=act_mci)
             )
             if checked.problems:
                 raise TableHasInvalidRows(checked)
@@ -103,12 +107,12 @@ class RecipientListUpload(RecipientListImport):
             return
         loading = handlers.load_case_during_document_check(work, self.by.actor_context, self.application)
         await self.by.own_case_guard.run_handler(work, loading)
-        comparison = NameComparison(self.secret)
+        comparison = SubmittedNameChecker(self.secret)
         unconfirmed = (row for row in read_validated_people(rows_path) if row.number not in self.confirmed_iins)
         for rows in iter_row_batches(unconfirmed, RECIPIENTS_PER_BATCH):
             await comparison.compare_with_accounts(await self._begin_unit_of_work(), {r.number: r.name for r in rows})
         for batch in comparison.names_by_list_batch:
-            await comparison.compare_with_list_batch(await self._begin_unit_of_work(), batch)
+            await comparison.compare_with_recipient_list_batch(await self._begin_unit_of_work(), batch)
         if comparison.differing:
             locations = (row.location for row in read_validated_people(rows_path) if row.number in comparison.differing)
             await asyncio.to_thread(reject_names_differing_from_stored, locations)

@@ -25,7 +25,7 @@ async def list_provider_policies(work: UnitOfWork, language: Language) -> list[P
     titles = {edition.procedure.provider.code: get_display_names(edition).provider for edition in editions}
     latest_editions = {edition.code: edition for edition in editions}.values()
     active = {edition.procedure.provider.code for edition in latest_editions if not edition.act.has_expired(work.now)}
-    settings, switched_off = await load_policies(work), await _load_last_switch_offs(work)
+    settings, switched_off = await load_policies(work), await _load_when_policies_were_last_disabled(work)
     return [
         ProviderPolicyResponse(
             provider=provider,
@@ -42,7 +42,7 @@ async def list_provider_policies(work: UnitOfWork, language: Language) -> list[P
     ]
 
 
-async def _load_last_switch_offs(work: UnitOfWork) -> dict[tuple[str, str], PolicySwitchedOffResponse]:
+async def _load_when_policies_were_last_disabled(work: UnitOfWork) -> dict[tuple[str, str], PolicySwitchedOffResponse]:
     """Return when and by whom each policy was last switched off, by provider and policy."""
     result = {}
     for row in sorted(await work.load_events(SUBJECT_ID_OF_POLICY_EVENTS), key=lambda row: row.version):

@@ -21,7 +21,8 @@ async def list_question_commands(
     titles: dict[str, str] = {
         code: get_display_name_for_code("questions", code, language)
         for code in rules.list_applicable_questions(case)
-        if rules.select_answering_agencies(agencies, case, code) and not rules.is_waiting_for_answer(case, code)
+        if rules.select_agencies_that_answer_question(agencies, case, code)
+        and not rules.is_question_waiting_for_answer(case, code)
     }
     path_params = {"application": case.application}
     return (

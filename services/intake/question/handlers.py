@@ -42,9 +42,9 @@ async def ask_question(work: UnitOfWork, acting: ActorContext, application: UUID
     require_no_annulment_request(case)
     if code not in rules.list_applicable_questions(case):
         raise refusals.QuestionDoesNotApply
-    if not rules.select_answering_agencies(await list_agencies(work), case, code):
+    if not rules.select_agencies_that_answer_question(await list_agencies(work), case, code):
         raise refusals.NoAgencyAnswersQuestion
-    if not rules.is_waiting_for_answer(case, code):
+    if not rules.is_question_waiting_for_answer(case, code):
         about_fee = await build_fee_payment_question(work, case) if code == FEE_QUESTION else None
         work.record_integration_event(case.subject, about_fee or QuestionAsked(happened_at=work.now, question=code))
     return case.subject
@@ -54,10 +54,10 @@ async def answer_question(
     work: UnitOfWork, agency: Agency, application: UUID, asked: UUID, command: AnswerQuestion, issuer: DocumentIssuer
 ) -> str:
     """Record an agency's answer. If the answer shows that the application's fee is unpaid, start refusing the application."""
-    case = await _load_case_of_agency(work, agency, application)
+    case = await _load_case_readable_by_agency(work, agency, application)
     answered = record_answer(work, agency, case, asked, command)
     if answered and (answered.question, answered.answer) == (FEE_QUESTION, "no"):
-        await _refuse_if_unpaid(work, case, answered, issuer)
+        await _refuse_application_if_fee_is_unpaid(work, case, answered, issuer)
     return case.subject
 
 
@@ -93,7 +93,7 @@ def record_answer(
     return answered
 
 
-async def _load_case_of_agency(work: UnitOfWork, agency: Agency, application: UUID) -> Case:
+async def _load_case_readable_by_agency(work: UnitOfWork, agency: Agency, application: UUID) -> Case:
     """Load a case that belongs to one of the agency's procedures.
 
     Raise UnknownQuestion both for an unknown id and for another procedure's case, so the agency cannot tell which cases
@@ -115,14 +115,16 @@ def _get_question(case: Case, asked: UUID) -> QuestionToAgency:
     return question
 
 
-async def _refuse_if_unpaid(work: UnitOfWork, case: Case, answered: QuestionAnswered, issuer: DocumentIssuer) -> None:
+async def _refuse_application_if_fee_is_unpaid(
+    work: UnitOfWork, case: Case, answered: QuestionAnswered, issuer: DocumentIssuer
+) -> None:
     """Refuse the application if the payment gateways' answers show that its fee is unpaid.
 
     If the applicant has the right to a hearing first, only announce the intended refusal. The official who checks the
     application then decides.
     """
     fee, question = case.procedure.fee, _get_question(case, answered.asked)
-    gateways = rules.select_answering_agencies(await list_agencies(work), case, FEE_QUESTION)
+    gateways = rules.select_agencies_that_answer_question(await list_agencies(work), case, FEE_QUESTION)
     if not (fee and question.asked.amount and rules.must_refuse_for_unpaid_fee(case, question, gateways)):
         return
     day = answered.as_of or case.calendar.to_local_date(work.now)

@@ -4,13 +4,15 @@ from shared.refusal import Forbidden, NotFound, Refused
 
 
 class QuestionDoesNotApply(Refused):
-    """The question does not apply to this kind of applicant, or it asks about a fee and the case has no unconfirmed fee."""
+    """Agencies cannot be asked this question: it does not fit the kind of applicant, or the case has no unconfirmed fee to ask
+    about.
+    """
 
     field = "/question"
 
 
 class NoAgencyAnswersQuestion(Refused):
-    """No agency answers this question for the case's procedure."""
+    """The question about the applicant cannot be asked, because no outside agency answers it for the case's procedure."""
 
     field = "/question"
 
@@ -24,7 +26,7 @@ class QuestionIsForOtherAgencies(Forbidden):
 
 
 class QuestionAlreadyAnswered(Refused):
-    """The agency has already given a different answer to this question."""
+    """The agency's answer cannot be recorded, because the agency has already given a different answer to this question."""
 
     field = "/answer"
 

@@ -28,11 +28,13 @@ def list_applicable_questions(case: Case) -> list[QuestionCode]:
     return [*QUESTIONS_BY_APPLICANT_KIND[case.registered.applicant.kind], *about_fee]
 
 
-def select_answering_agencies(agencies: Iterable[Agency], case: Case, question: QuestionCode) -> list[Agency]:
+def select_agencies_that_answer_question(
+    agencies: Iterable[Agency], case: Case, question: QuestionCode
+) -> list[Agency]:
     return [a for a in agencies if a.covers_procedure(case.registered.procedure) and question in a.settings.questions]
 
 
-def is_waiting_for_answer(case: Case, code: QuestionCode) -> bool:
+def is_question_waiting_for_answer(case: Case, code: QuestionCode) -> bool:
     return any(
         question.asked.question == code and not question.answers for question in list_questions_to_agencies(case)
     )

@@ -7,7 +7,7 @@ from fastapi.responses import StreamingResponse
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.register import projections
-from services.intake.register.choices import build_register_choices
+from services.intake.register.choices import build_register_filter_choices
 from services.intake.register.commands import (
     RegisterPageParameters,
     RegisterSort,
@@ -23,7 +23,7 @@ from services.intake.register.filters import (
     format_readable_cases_sql,
 )
 from services.intake.register.refusals import TooManyToExport
-from services.intake.register.rows import ERASED_NAME_KEY
+from services.intake.register.rows import SORT_KEY_FOR_ERASED_NAME
 from services.intake.register.schemas import (
     RegisterChoices,
     RegisterCounts,
@@ -58,7 +58,7 @@ async def list_register(
 ) -> RegisterPage:
     """Return one page of cases. Each applicant whose name is returned is recorded in the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await _build_page(
+    return await _build_register_page(
         request, work, caller, await build_register_predicate(work, caller, asked), asked, language
     )
 
@@ -78,7 +78,7 @@ async def search_register(
     work = await begin_unit_of_work_for_reading(request, caller)
     predicate = await build_register_predicate(work, caller, asked, CasePart.SUMMARY)
     projections.add_search_condition(predicate, await build_search_condition(request, work, asked.sought))
-    return await _build_page(request, work, caller, predicate, asked, language)
+    return await _build_register_page(request, work, caller, predicate, asked, language)
 
 
 @router.get("/counts", summary="Count the matching cases by outcome and by lateness")
@@ -87,12 +87,12 @@ async def count_register(
 ) -> RegisterCounts:
     work = await begin_unit_of_work_for_reading(request, caller)
     predicate = await build_register_predicate(work, caller, filters)
-    return build_counts_response(await projections.count_cases(work.store, predicate, work.now))
+    return build_counts_response(await projections.count_cases_by_status(work.store, predicate, work.now))
 
 
 @router.get("/choices", summary="List the values of the register's filters, with their titles")
 async def list_register_choices(request: Request, caller: RegisterReader, language: RequestLanguage) -> RegisterChoices:
-    return await build_register_choices(await begin_unit_of_work_for_reading(request, caller), caller, language)
+    return await build_register_filter_choices(await begin_unit_of_work_for_reading(request, caller), caller, language)
 
 
 @router.get(
@@ -110,11 +110,13 @@ async def export_register(
     """Download the matching cases as XLSX. Each named applicant is recorded in the access log before the download starts."""
     work = await begin_unit_of_work_for_reading(request, caller)
     predicate = await build_register_predicate(work, caller, asked)
-    if (found := await projections.count_matches(work.store, predicate)) > MAX_EXPORTED_ROWS:
+    if (found := await projections.count_cases_matching_filters(work.store, predicate)) > MAX_EXPORTED_ROWS:
         raise TooManyToExport(found=found, most=MAX_EXPORTED_ROWS)
     readable_sql = await format_readable_cases_sql(work, caller, CasePart.SUMMARY, predicate)
-    named_sql = f"{readable_sql} and name_key <> {predicate.bind(ERASED_NAME_KEY)}"
-    matched, named = await projections.fetch_matching_ids(work.store, predicate, _choose_sort(caller, asked), named_sql)
+    named_sql = f"{readable_sql} and name_key <> {predicate.bind(SORT_KEY_FOR_ERASED_NAME)}"
+    matched, named = await projections.fetch_ids_of_matching_cases(
+        work.store, predicate, _choose_permitted_sort_order(caller, asked), named_sql
+    )
     await log_data_access(request, caller, named)
     return StreamingResponse(
         stream_register_workbook(work, caller, matched, language),
@@ -123,7 +125,7 @@ async def export_register(
     )
 
 
-async def _build_page(
+async def _build_register_page(
     request: Request,
     work: UnitOfWork,
     caller: Caller,
@@ -131,13 +133,15 @@ async def _build_page(
     asked: RegisterPageParameters,
     language: Language,
 ) -> RegisterPage:
-    found = await projections.fetch_page(work.store, predicate, _choose_sort(caller, asked), asked.cursor, asked.limit)
+    found = await projections.fetch_register_page(
+        work.store, predicate, _choose_permitted_sort_order(caller, asked), asked.cursor, asked.limit
+    )
     items = await build_register_rows(work, caller, found.rows, language)
     await log_data_access(request, caller, [item.id for item in items if item.applicant])
     return RegisterPage(items=items, next=found.next, total=found.total)
 
 
-def _choose_sort(caller: Caller, asked: SortedRegisterFilters) -> RegisterSort:
+def _choose_permitted_sort_order(caller: Caller, asked: SortedRegisterFilters) -> RegisterSort:
     """Return the requested sort order, but replace sorting by name with sorting by date if the caller may not read all names.
 
     The order of the rows would otherwise reveal something about the hidden names.

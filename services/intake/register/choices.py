@@ -16,7 +16,7 @@ from shared.procedure.display_names import get_display_names, get_step_title
 from shared.texts.languages import Language
 
 
-async def build_register_choices(work: UnitOfWork, caller: Caller, language: Language) -> RegisterChoices:
+async def build_register_filter_choices(work: UnitOfWork, caller: Caller, language: Language) -> RegisterChoices:
     editions = await _load_readable_editions(work, caller)
     names = {edition.code: get_display_names(edition) for edition in editions}
     providers = {e.procedure.provider.code: getattr(names[e.code].provider, language) for e in editions}
@@ -34,7 +34,7 @@ async def build_register_choices(work: UnitOfWork, caller: Caller, language: Lan
             for code, words in names.items()
         },
         unit=dict(sorted(units.items(), key=lambda unit: build_name_sort_key(unit[1]))),
-        step=_list_steps(editions, language),
+        step=_list_steps_where_cases_wait(editions, language),
         executor={str(official.account): official.name for official in executors},
     )
 
@@ -53,7 +53,7 @@ async def _load_readable_editions(work: UnitOfWork, caller: Caller) -> list[Regu
     ]
 
 
-def _list_steps(editions: Sequence[RegulationEdition], language: Language) -> dict[str, str]:
+def _list_steps_where_cases_wait(editions: Sequence[RegulationEdition], language: Language) -> dict[str, str]:
     """Return the steps at which a case can wait, in the order of their procedures."""
     steps: dict[str, str] = {}
     for edition in editions:

@@ -18,7 +18,7 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
 
 MAX_EXPORTED_ROWS = 20_000
-ROWS_PER_BATCH = 100
+EXPORTED_ROWS_PER_BATCH = 100
 """The number of rows written at a time. It is small, so that writing a batch blocks other requests only for milliseconds."""
 COLUMN_WIDTHS = {
     "applicant": 32,
@@ -40,10 +40,10 @@ async def stream_register_workbook(
 ) -> AsyncIterator[bytes]:
     """Yield the bytes of a workbook with these cases. No database connection is held between batches."""
     with closing(WorkbookStream(_build_empty_workbook(len(applications), language))) as stream:
-        for start in range(0, len(applications), ROWS_PER_BATCH):
-            rows = await fetch_rows_by_id(work.store, applications[start : start + ROWS_PER_BATCH])
+        for start in range(0, len(applications), EXPORTED_ROWS_PER_BATCH):
+            rows = await fetch_rows_by_id(work.store, applications[start : start + EXPORTED_ROWS_PER_BATCH])
             items = await build_register_rows(work, reader, rows, language)
-            yield stream.append_rows(_build_cells(item, language) for item in items)
+            yield stream.append_rows(_build_spreadsheet_cells_for_case(item, language) for item in items)
         yield stream.finish()
 
 
@@ -59,7 +59,7 @@ def _build_empty_workbook(row_count: int, language: Language) -> Workbook:
     return book
 
 
-def _build_cells(row: RegisterRow, language: Language) -> tuple[StreamedCell, ...]:
+def _build_spreadsheet_cells_for_case(row: RegisterRow, language: Language) -> tuple[StreamedCell, ...]:
     return (
         row.applicant or "",
         row.number,
@@ -67,7 +67,7 @@ def _build_cells(row: RegisterRow, language: Language) -> tuple[StreamedCell, ..
         row.titles.procedure,
         row.titles.unit or "",
         row.about or "",
-        _describe_stage(row, language),
+        _describe_case_status(row, language),
         row.executor.name if row.executor else "",
         row.due.date() if row.due else "",
         len(row.missed),
@@ -75,7 +75,7 @@ def _build_cells(row: RegisterRow, language: Language) -> tuple[StreamedCell, ..
     )
 
 
-def _describe_stage(row: RegisterRow, language: Language) -> str:
+def _describe_case_status(row: RegisterRow, language: Language) -> str:
     """Return a row's status text: the current step or the outcome, with notes on a cancellation, hearing or complaint."""
     applies = {"anew-of": row.anew_of, "in-hearing": row.refuse_from, "open-complaint": row.has_open_complaint}
     texts = load_display_names("register")

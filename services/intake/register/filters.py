@@ -21,7 +21,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.access import allow_roles
 from shared.web.commands import InputDate
 
-NO_VALUE = "none"
+FILTER_VALUE_FOR_EMPTY_FIELD = "none"
 """The filter value that selects cases without an executor, a settlement or an open step."""
 
 RegisterOutcome = Literal["running", "granted", "refused", "withdrawn"]
@@ -113,12 +113,12 @@ class RegisterPredicate:
         )
 
 
-def format_overdue_sql(now_placeholder: str) -> str:
+def format_case_is_overdue_sql(now_placeholder: str) -> str:
     """Return the SQL condition for a running case in which an unfinished action is past its deadline."""
     return f"due < {now_placeholder}"
 
 
-def format_late_sql(now_placeholder: str) -> str:
+def format_case_missed_time_limit_sql(now_placeholder: str) -> str:
     """Return the SQL condition for a case that has missed any time limit."""
     return f"late_after < {now_placeholder}"
 
@@ -159,7 +159,11 @@ def apply_filters(predicate: RegisterPredicate, filters: RegisterFilters, now: d
         _apply_equality_filters(predicate, filters, ("step",))
     _apply_equality_filters(predicate, filters, ("executor", "outcome", "unanswered", "channel"))
     if filters.late:
-        conditions.append((format_overdue_sql if filters.late == "now" else format_late_sql)(predicate.bind(now)))
+        conditions.append(
+            (format_case_is_overdue_sql if filters.late == "now" else format_case_missed_time_limit_sql)(
+                predicate.bind(now)
+            )
+        )
     if filters.hearing:
         conditions.append("refuse_from is not null" if filters.hearing == "now" else "heard")
     if filters.anew is not None:
@@ -181,5 +185,5 @@ def _apply_equality_filters(predicate: RegisterPredicate, filters: BaseModel, co
     for column in columns:
         if (value := getattr(filters, column)) is not None:
             predicate.conditions.append(
-                f"{column} is null" if value == NO_VALUE else f"{column} = {predicate.bind(value)}"
+                f"{column} is null" if value == FILTER_VALUE_FOR_EMPTY_FIELD else f"{column} = {predicate.bind(value)}"
             )

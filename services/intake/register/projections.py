@@ -12,7 +12,11 @@ from uuid import UUID
 from pydantic import AwareDatetime
 
 from services.intake.register.commands import RegisterSort
-from services.intake.register.filters import RegisterPredicate, format_late_sql, format_overdue_sql
+from services.intake.register.filters import (
+    RegisterPredicate,
+    format_case_is_overdue_sql,
+    format_case_missed_time_limit_sql,
+)
 from services.intake.register.rows import build_register_rows
 from services.intake.search.context import load_register_context
 from services.intake.search.projections import SearchCondition
@@ -22,7 +26,7 @@ from shared.kernel.projections.projection import Projection
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.pagination import decode_cursor, encode_cursor
 
-DUE_SORT_KEY_SQL = "coalesce(due, '9999-01-01 00:00Z')"
+DEADLINE_SORT_KEY_SQL = "coalesce(due, '9999-01-01 00:00Z')"
 CREATE_TABLE_SQL = f"""create table {{table}}(
   person uuid not null,
   executor uuid,
@@ -58,7 +62,7 @@ CREATE_TABLE_SQL = f"""create table {{table}}(
 );
 create index on {{table}}(provider, outcome, procedure, unit, executor, step, unanswered);
 create index on {{table}}(provider, received_at, subject);
-create index on {{table}}(provider, ({DUE_SORT_KEY_SQL}), subject);
+create index on {{table}}(provider, ({DEADLINE_SORT_KEY_SQL}), subject);
 create index on {{table}}(provider, name_key, subject);
 create index on {{table}}(provider, due) where due is not null;
 create index on {{table}}(provider, late_after) where late_after is not null;
@@ -97,7 +101,7 @@ class SortOrder(NamedTuple):
 
 SORT_ORDERS: dict[RegisterSort, SortOrder] = {
     "received": SortOrder("received_at", "desc", "<"),
-    "due": SortOrder(DUE_SORT_KEY_SQL, "asc", ">"),
+    "due": SortOrder(DEADLINE_SORT_KEY_SQL, "asc", ">"),
     "applicant": SortOrder("name_key", "asc", ">"),
 }
 JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL = """join lateral (
@@ -141,10 +145,13 @@ class RegisterRows(NamedTuple):
     next: str | None
 
 
-async def fetch_page(
+async def fetch_register_page(
     store: EventStore, predicate: RegisterPredicate, sort: RegisterSort, cursor: str | None, limit: int
 ) -> RegisterRows:
-    """Fetch a page and count all matches in one statement, so that they agree. Raises InvalidPaginationCursor."""
+    """Fetch one page of the register's cases and count all matches, in one statement so that both agree.
+
+    Raises InvalidPaginationCursor.
+    """
     order, bound = SORT_ORDERS[sort], predicate.copy()
     after_cursor = _format_after_cursor_sql(bound, sort, cursor) if cursor else "true"
     statement = SELECT_PAGE_SQL.format(
@@ -178,23 +185,25 @@ def _format_after_cursor_sql(predicate: RegisterPredicate, sort: RegisterSort, c
     return f"({order.key_sql}, subject) {order.after_operator} ({key}, {subject})"
 
 
-async def count_cases(store: EventStore, predicate: RegisterPredicate, now: datetime) -> dict[str, int]:
+async def count_cases_by_status(store: EventStore, predicate: RegisterPredicate, now: datetime) -> dict[str, int]:
     """Count the matching cases by outcome, and count those that are overdue, late, unanswered or in a hearing."""
     counted = predicate.copy()
     now_placeholder = counted.bind(now)
     statement = COUNT_SQL.format(
-        matches=counted.sql, overdue=format_overdue_sql(now_placeholder), late=format_late_sql(now_placeholder)
+        matches=counted.sql,
+        overdue=format_case_is_overdue_sql(now_placeholder),
+        late=format_case_missed_time_limit_sql(now_placeholder),
     )
     return {row["name"]: row["count"] for row in await store.pool.fetch(statement, *counted.params)}
 
 
-async def count_matches(store: EventStore, predicate: RegisterPredicate) -> int:
+async def count_cases_matching_filters(store: EventStore, predicate: RegisterPredicate) -> int:
     return int(
         await store.pool.fetchval(f"select count(*) from views.register where {predicate.sql}", *predicate.params)
     )
 
 
-async def fetch_matching_ids(
+async def fetch_ids_of_matching_cases(
     store: EventStore, predicate: RegisterPredicate, sort: RegisterSort, named_sql: str
 ) -> tuple[list[str], list[str]]:
     """Return the ids of all matching cases in sort order, and the ids of those among them that also meet `named_sql`."""

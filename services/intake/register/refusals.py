@@ -11,6 +11,6 @@ class TooManyToExport(Refused):
 
 
 class PeriodReversed(Refused, ValueError):
-    """The period ends before it begins. It is refused, because an empty report would suggest that there were no cases."""
+    """The filter is refused, because its period ends before it begins. An empty result would suggest that there were no cases."""
 
     status = 422

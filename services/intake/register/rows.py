@@ -29,9 +29,9 @@ from shared.kernel.store.event_store import EventRow
 from shared.procedure.figures import ReferenceAmountNotSet
 
 KAZAKH_ALPHABET = "аәбвгғдеёжзийкқлмнңоөпрстуұүфхһцчшщъыіьэюя"
-NAME_KEY_LENGTH = 40
-ERASED_NAME_KEY = "\uffff"
-_ALPHABETICAL_CODE_POINTS = {ord(letter): 0x400 + place for place, letter in enumerate(KAZAKH_ALPHABET)}
+MAX_LENGTH_OF_NAME_SORT_KEY = 40
+SORT_KEY_FOR_ERASED_NAME = "\uffff"
+_SORT_CODE_BY_KAZAKH_LETTER = {ord(letter): 0x400 + place for place, letter in enumerate(KAZAKH_ALPHABET)}
 
 
 def build_register_rows(subject: str, rows: list[EventRow], context: RegisterContext) -> ReadModelRows:
@@ -55,21 +55,21 @@ def build_register_rows(subject: str, rows: list[EventRow], context: RegisterCon
             "executor": get_responsible_executor(case, rows),
             "channel": registered.channel,
             "step": steps[0][1] if steps else None,
-            "proposed": None if case.progress.ended else _calculate_proposed_sum(case, context),
+            "proposed": None if case.progress.ended else _calculate_sum_proposed_by_commission(case, context),
             "unanswered": is_applicant_message_unanswered(case),
             "name_key": build_name_sort_key(
                 case.corrected_fields.get("applicant.name", registered.applicant.name.text)
             ),
             **_build_date_columns(case),
             **_build_deadline_columns(chain),
-            **_build_result_columns(chain),
+            **_build_outcome_and_sum_columns(chain),
             **_build_hearing_complaint_and_successor_columns(chain),
             **_build_action_duration_columns(case),
         }
     ]
 
 
-def _build_result_columns(chain: Sequence[Case]) -> dict[str, str | None]:
+def _build_outcome_and_sum_columns(chain: Sequence[Case]) -> dict[str, str | None]:
     """Return the application's outcome and granted sum. `chain` holds the application's cases, oldest first.
 
     The sum of a cancelled grant still counts until a later case makes a new grant.
@@ -119,9 +119,9 @@ def build_name_sort_key(name: str | None) -> str:
     The table sorts by code point, which would put Ә and Қ after Я.
     """
     if not name:
-        return ERASED_NAME_KEY
+        return SORT_KEY_FOR_ERASED_NAME
     letters = "".join(sign for sign in name.casefold() if sign.isalnum() or sign == " ")
-    return letters.strip()[:NAME_KEY_LENGTH].translate(_ALPHABETICAL_CODE_POINTS)
+    return letters.strip()[:MAX_LENGTH_OF_NAME_SORT_KEY].translate(_SORT_CODE_BY_KAZAKH_LETTER)
 
 
 def _build_date_columns(case: Case) -> dict[str, datetime | date | int | None]:
@@ -165,7 +165,7 @@ def _get_business_grant_sum(case: Case) -> str | None:
     return case.awarded or None if case.registered.project.amount else None
 
 
-def _calculate_proposed_sum(case: Case, context: RegisterContext) -> str | None:
+def _calculate_sum_proposed_by_commission(case: Case, context: RegisterContext) -> str | None:
     """Return the sum in tenge that a commission has voted for, or None if it has not or an official has already decided.
 
     A benefit is converted to tenge with the monthly calculation index of the day of the vote.

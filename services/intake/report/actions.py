@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 from typing import Any
 
 from services.intake.edition.editions import load_regulation_editions, select_current_edition
-from services.intake.register.filters import NO_VALUE, RegisterFilters, build_register_predicate
+from services.intake.register.filters import FILTER_VALUE_FOR_EMPTY_FIELD, RegisterFilters, build_register_predicate
 from services.intake.report.projections import query_waiting_cases_and_median_durations
 from services.intake.report.schemas import ActionReportLine, ActionReportResponse, WaitingCasesLine
 from shared.identity.tokens import Caller
@@ -18,11 +18,11 @@ from shared.refusal import NotFound
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
-MEDIAN_PERIOD_DAYS = 90
+DAYS_COVERED_BY_MEDIAN_DURATIONS = 90
 """The number of recent days over which median durations are calculated. Older cases are skipped to keep the query fast."""
 
 
-async def build_action_report(
+async def build_report_on_procedure_actions(
     work: UnitOfWork, caller: Caller, code: str, provider: str | None, language: Language
 ) -> ActionReportResponse:
     """Return how many cases wait at each action of a procedure, and each action's median duration.
@@ -39,24 +39,24 @@ async def build_action_report(
     )
     providers = sorted({procedure.provider.code for procedure in procedures.values()})
     predicate.conditions.append(f"provider = any({predicate.bind(providers)}::text[])")  # The indexes begin with it.
-    first_day = today - timedelta(days=MEDIAN_PERIOD_DAYS - 1)
+    first_day = today - timedelta(days=DAYS_COVERED_BY_MEDIAN_DURATIONS - 1)
     waiting, medians = await query_waiting_cases_and_median_durations(work, predicate, first_day, today)
-    actions = _list_action_lines(current.edition.procedure, waiting, medians, language)
+    actions = _list_report_line_for_each_action(current.edition.procedure, waiting, medians, language)
     listed_steps = {step for line in actions for step in line.step.split(",")}
     return ActionReportResponse(
         procedure=current.edition.code,
         edition=current.digest,
         first_day=first_day,
         last_day=today,
-        working_day_minutes=_count_working_day_minutes(current.edition),
+        working_day_minutes=_count_minutes_in_working_day(current.edition),
         actions=actions,
-        elsewhere=_list_lines_for_unlisted_steps(
+        elsewhere=_list_report_lines_for_other_steps(
             [row for row in waiting if row["step"] not in listed_steps], procedures, language
         ),
     )
 
 
-def _list_action_lines(
+def _list_report_line_for_each_action(
     procedure: Procedure, waiting: Sequence[EventRow], medians: Sequence[EventRow], language: Language
 ) -> list[ActionReportLine]:
     median_by_action, lines = {row["action"]: row for row in medians}, []
@@ -75,7 +75,7 @@ def _list_action_lines(
     return lines
 
 
-def _list_lines_for_unlisted_steps(
+def _list_report_lines_for_other_steps(
     waiting: Sequence[EventRow], procedures: Mapping[str, Procedure], language: Language
 ) -> list[WaitingCasesLine]:
     titles = {
@@ -85,17 +85,19 @@ def _list_lines_for_unlisted_steps(
         for row in waiting
     }
     lines = (
-        WaitingCasesLine(title=t, step=step or NO_VALUE, **_count_waiting_and_overdue_cases(waiting, [step]))
+        WaitingCasesLine(
+            title=t, step=step or FILTER_VALUE_FOR_EMPTY_FIELD, **_count_waiting_and_overdue_cases(waiting, [step])
+        )
         for step, t in titles.items()
     )
-    return sorted(lines, key=lambda line: (line.step == NO_VALUE, line.step))
+    return sorted(lines, key=lambda line: (line.step == FILTER_VALUE_FOR_EMPTY_FIELD, line.step))
 
 
 def _count_waiting_and_overdue_cases(waiting: Sequence[EventRow], steps: Sequence[str | None]) -> dict[str, Any]:
     return {name: sum(row[name] for row in waiting if row["step"] in steps) for name in ("waiting", "overdue")}
 
 
-def _count_working_day_minutes(edition: RegulationEdition) -> int:
+def _count_minutes_in_working_day(edition: RegulationEdition) -> int:
     spans = edition.provider_calendar.rules.working_time.working_intervals
     lengths = (datetime.combine(date.min, end) - datetime.combine(date.min, begin) for begin, end in spans)
     return sum(lengths, timedelta()) // timedelta(minutes=1)

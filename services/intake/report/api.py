@@ -8,7 +8,7 @@ from pydantic import BeforeValidator, Field
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.register.filters import RegisterFilters, RegisterReader
-from services.intake.report.actions import build_action_report
+from services.intake.report.actions import build_report_on_procedure_actions
 from services.intake.report.lines import build_report
 from services.intake.report.projections import query_report_groups
 from services.intake.report.schemas import ActionReportResponse, PublicStatisticsResponse, RegisterReportResponse
@@ -56,7 +56,7 @@ async def get_action_report(
 ) -> ActionReportResponse:
     """Report on the cases that the caller can list in the register. Median durations cover the last 90 days."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await build_action_report(work, caller, f"{act}/{procedure}", provider, language)
+    return await build_report_on_procedure_actions(work, caller, f"{act}/{procedure}", provider, language)
 
 
 @router.get(

@@ -8,8 +8,8 @@ from services.intake.register.filters import (
     RegisterFilters,
     RegisterPredicate,
     build_register_predicate,
-    format_late_sql,
-    format_overdue_sql,
+    format_case_is_overdue_sql,
+    format_case_missed_time_limit_sql,
 )
 from shared.case.read_access import CasePart, list_offices_with_readable_cases
 from shared.identity.tokens import Caller
@@ -86,8 +86,8 @@ async def query_report_groups(work: UnitOfWork, caller: Caller, filters: Registe
         readable = f"bool_and(provider = any({own_offices}) or offices && {own_offices})"
     sql = REPORT_SQL_TEMPLATE.format(
         by=filters.by,
-        late=format_late_sql(now),
-        overdue=format_overdue_sql(now),
+        late=format_case_missed_time_limit_sql(now),
+        overdue=format_case_is_overdue_sql(now),
         readable=readable,
         predicate=predicate.sql,
     )
@@ -111,7 +111,7 @@ async def query_waiting_cases_and_median_durations(
 ) -> tuple[list[EventRow], list[EventRow]]:
     """Count the running cases by edition and step, and find the median time of the actions completed in a period."""
     now, days = predicate.copy(), predicate.copy()
-    waiting_sql = WAITING_CASES_SQL.format(predicate=now.sql, overdue=format_overdue_sql(now.bind(work.now)))
+    waiting_sql = WAITING_CASES_SQL.format(predicate=now.sql, overdue=format_case_is_overdue_sql(now.bind(work.now)))
     medians_sql = ACTION_MEDIANS_SQL.format(
         predicate=days.sql, first_day=days.bind(first_day), last_day=days.bind(last_day)
     )

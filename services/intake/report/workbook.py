@@ -9,18 +9,18 @@ from openpyxl.worksheet.properties import PageSetupProperties
 from openpyxl.worksheet.worksheet import Worksheet
 
 from services.intake.register.filters import RegisterFilters
-from services.intake.report.lines import COMPLAINT_COUNT_NAMES, COUNT_NAMES, SUM_NAMES
+from services.intake.report.lines import CASE_COUNT_FIELD_NAMES, COMPLAINT_COUNT_FIELD_NAMES, MONEY_TOTAL_FIELD_NAMES
 from services.intake.report.schemas import ComplaintReport, RegisterReportResponse, RegisterTotals
 from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.tables.xlsx import new_workbook, set_column_widths, workbook_to_bytes, write_row
 from shared.texts.languages import Language
 from shared.texts.texts import format_value_in_language, get_display_name_for_code, load_display_names
 
-BREAKDOWN_FILTER_NAMES = ("provider", "procedure", "unit", "executor", "step")
-BREAKDOWN_NAMES = (*BREAKDOWN_FILTER_NAMES, "month", "week")
+BREAKDOWNS_THAT_ARE_ALSO_FILTERS = ("provider", "procedure", "unit", "executor", "step")
+REPORT_BREAKDOWN_NAMES = (*BREAKDOWNS_THAT_ARE_ALSO_FILTERS, "month", "week")
 TITLE_WIDTH, COUNT_WIDTH, SUM_WIDTH = 52, 13, 20
-TENGE_FORMAT = "#,##0.00"
-SECTION_FILL = PatternFill("solid", fgColor="E4F0F0")
+TENGE_CELL_FORMAT = "#,##0.00"
+SECTION_HEADING_BACKGROUND = PatternFill("solid", fgColor="E4F0F0")
 HEADING_ALIGNMENT = Alignment(wrap_text=True, horizontal="right", vertical="top")
 
 
@@ -32,34 +32,38 @@ def render_report_workbook(
     notes = (*_describe_filters(report, filters, language), f"{texts['as-of']} {counted_at}")
     book = new_workbook()
     sheet = book.create_sheet(texts["sheet"])
-    _start_sheet(sheet, texts["title"], notes, [texts[name] for name in (*COUNT_NAMES, *SUM_NAMES)])
-    set_column_widths(sheet, TITLE_WIDTH, *[COUNT_WIDTH] * len(COUNT_NAMES), *[SUM_WIDTH] * len(SUM_NAMES))
-    _write_line(sheet, texts["total"], report.totals, bold=True)
-    for name in BREAKDOWN_NAMES if report.totals.all else ():
+    _start_sheet(
+        sheet, texts["title"], notes, [texts[name] for name in (*CASE_COUNT_FIELD_NAMES, *MONEY_TOTAL_FIELD_NAMES)]
+    )
+    set_column_widths(
+        sheet, TITLE_WIDTH, *[COUNT_WIDTH] * len(CASE_COUNT_FIELD_NAMES), *[SUM_WIDTH] * len(MONEY_TOTAL_FIELD_NAMES)
+    )
+    _write_report_line(sheet, texts["total"], report.totals, bold=True)
+    for name in REPORT_BREAKDOWN_NAMES if report.totals.all else ():
         _start_section(sheet, texts[f"by-{name}"])
         for line in getattr(report, f"by_{name}"):
-            _write_line(sheet, _capitalise(line.title), line)
+            _write_report_line(sheet, _capitalise(line.title), line)
     if report.complaints:
-        _write_complaints(book.create_sheet(texts["complaints-sheet"]), report.complaints, notes, texts)
+        _write_complaint_report(book.create_sheet(texts["complaints-sheet"]), report.complaints, notes, texts)
     return workbook_to_bytes(book)
 
 
-def _write_complaints(
+def _write_complaint_report(
     sheet: Worksheet, report: ComplaintReport, notes: Sequence[str], texts: Mapping[str, str]
 ) -> None:
-    headings = [texts[f"complaints-{name}"] for name in COMPLAINT_COUNT_NAMES]
+    headings = [texts[f"complaints-{name}"] for name in COMPLAINT_COUNT_FIELD_NAMES]
     _start_sheet(sheet, texts["complaints-title"], notes, headings)
     set_column_widths(sheet, TITLE_WIDTH, *[SUM_WIDTH] * len(headings))
     write_row(sheet, sheet.max_row + 1, [texts["total"], *report.totals.model_dump().values()], bold=True)
     for name in ("provider", "procedure") if report.totals.all else ():
         _start_section(sheet, texts[f"by-{name}"])
         for line in getattr(report, f"by_{name}"):
-            counts = (getattr(line, count) for count in COMPLAINT_COUNT_NAMES)
+            counts = (getattr(line, count) for count in COMPLAINT_COUNT_FIELD_NAMES)
             write_row(sheet, sheet.max_row + 1, [_capitalise(line.title), *counts])
 
 
 def _start_sheet(sheet: Worksheet, title: str, notes: Sequence[str], headings: Sequence[str]) -> None:
-    """Write the title, the notes and the headings, which stay in view and are printed on every page."""
+    """Write a worksheet's title, notes and column headings, which stay in view when scrolling and are printed on every page."""
     sheet.cell(1, 1, title).font = Font(bold=True, size=14)
     for note in notes:
         sheet.cell(sheet.max_row + 1, 1, note).data_type = "s"
@@ -75,20 +79,24 @@ def _start_sheet(sheet: Worksheet, title: str, notes: Sequence[str], headings: S
 def _start_section(sheet: Worksheet, title: str) -> None:
     write_row(sheet, sheet.max_row + 2, [title], bold=True)
     for cell in sheet[sheet.max_row]:
-        cell.fill = SECTION_FILL
+        cell.fill = SECTION_HEADING_BACKGROUND
 
 
 def _capitalise(title: str) -> str:
     return title[:1].upper() + title[1:]
 
 
-def _write_line(sheet: Worksheet, title: str, totals: RegisterTotals, bold: bool = False) -> None:
+def _write_report_line(sheet: Worksheet, title: str, totals: RegisterTotals, bold: bool = False) -> None:
     row = sheet.max_row + 1
-    write_row(sheet, row, [title, *(getattr(totals, name) for name in COUNT_NAMES)], bold)
-    for column, name in enumerate(SUM_NAMES, len(COUNT_NAMES) + 2):
+    write_row(sheet, row, [title, *(getattr(totals, name) for name in CASE_COUNT_FIELD_NAMES)], bold)
+    for column, name in enumerate(MONEY_TOTAL_FIELD_NAMES, len(CASE_COUNT_FIELD_NAMES) + 2):
         if (amount := getattr(totals, name)) is not None:
             cell = sheet.cell(row, column, Decimal(amount))
-            cell.number_format, cell.font, cell.alignment = TENGE_FORMAT, Font(bold=bold), Alignment(vertical="top")
+            cell.number_format, cell.font, cell.alignment = (
+                TENGE_CELL_FORMAT,
+                Font(bold=bold),
+                Alignment(vertical="top"),
+            )
 
 
 def _describe_filters(report: RegisterReportResponse, filters: RegisterFilters, language: Language) -> list[str]:
@@ -103,7 +111,7 @@ def _describe_filters(report: RegisterReportResponse, filters: RegisterFilters, 
     ]
     chosen = [
         line.title
-        for name in BREAKDOWN_FILTER_NAMES
+        for name in BREAKDOWNS_THAT_ARE_ALSO_FILTERS
         if getattr(filters, name)
         for line in getattr(report, f"by_{name}")
     ]

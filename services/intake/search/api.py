@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Query, Request
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.search import projections
 from services.intake.search.commands import ApplicationFilters, ApplicationListParameters, SearchApplications
-from services.intake.search.conditions import build_number_condition, build_search_condition
+from services.intake.search.conditions import build_application_number_condition, build_search_condition
 from services.intake.search.schemas import (
     ApplicationCountsResponse,
     ApplicationListItem,
@@ -44,10 +44,12 @@ async def list_applications(
     asked: Annotated[ApplicationListParameters, Query()],
 ) -> Page[ApplicationListItem]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    query = asked.to_application_query(await _visible_offices(work, caller, CasePart.PROGRESS), work.now)
+    query = asked.to_application_query(
+        await _list_offices_readable_by_caller(work, caller, CasePart.PROGRESS), work.now
+    )
     if asked.number:
         rows = await projections.search_application_rows(
-            work.store, build_number_condition(asked.number), query, asked.limit + 1
+            work.store, build_application_number_condition(asked.number), query, asked.limit + 1
         )
     else:
         rows = await projections.list_application_rows(work.store, query, asked.limit + 1)
@@ -59,7 +61,9 @@ async def count_applications(
     request: Request, caller: CallerAllowedToListApplications, asked: Annotated[ApplicationFilters, Query()]
 ) -> ApplicationCountsResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
-    query = asked.to_application_query(await _visible_offices(work, caller, CasePart.PROGRESS), work.now)
+    query = asked.to_application_query(
+        await _list_offices_readable_by_caller(work, caller, CasePart.PROGRESS), work.now
+    )
     return build_counts_response(
         await projections.count_application_rows(work.store, query, work.now, end_of_day(work.now))
     )
@@ -79,7 +83,7 @@ async def search_applications(
 ) -> Page[ApplicationListItem]:
     """Search applications. The results include applicants' names, so each result is written to the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    query = asked.to_application_query(await _visible_offices(work, caller, CasePart.SUMMARY), work.now)
+    query = asked.to_application_query(await _list_offices_readable_by_caller(work, caller, CasePart.SUMMARY), work.now)
     search = await build_search_condition(request, work, asked.sought)
     rows = await projections.search_application_rows(work.store, search, query, asked.limit + 1)
     page = await build_page_response(work, caller, rows, asked.limit, query.order, language, with_names=True)
@@ -87,7 +91,7 @@ async def search_applications(
     return page
 
 
-async def _visible_offices(work: UnitOfWork, caller: Caller, part: CasePart) -> list[str]:
+async def _list_offices_readable_by_caller(work: UnitOfWork, caller: Caller, part: CasePart) -> list[str]:
     """Return the offices in whose applications the caller may read `part`, such as the progress or the summary."""
     providers = list_offices_with_readable_cases(caller, part)
     return await projections.list_providers(work.store) if providers is None else providers

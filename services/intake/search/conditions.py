@@ -12,14 +12,14 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 ID_IN_LIST_SQL = "subject = any({}::text[])"
 
 
-def build_number_condition(text: str) -> SearchCondition:
+def build_application_number_condition(text: str) -> SearchCondition:
     return SearchCondition("number = {}", normalize_application_number(extract_application_number(text) or text))
 
 
 async def build_search_condition(request: Request, work: UnitOfWork, text: str) -> SearchCondition:
     """Return the condition for a search text. Each word must be the beginning of a word of the name or the title."""
     if extract_application_number(text):
-        return build_number_condition(text)
+        return build_application_number_condition(text)
     if person := extract_iin_or_bin(text):
         account = await accounts.find_account_by_iin_or_bin(work, get_installation_secret(request), person)
         applications = (

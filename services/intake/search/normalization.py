@@ -8,7 +8,7 @@ from services.intake.numbers import normalize_application_number
 from shared.texts.pasted import compact_pasted_number
 from shared.texts.spelling import split_into_search_words
 
-MAX_WORD_LENGTH = 60
+MAX_SEARCH_WORD_LENGTH = 60
 """Longer words are truncated to this many characters."""
 APPLICATION_SERIAL_DIGIT_COUNT = 6
 """The number of digits at the end of an application number."""
@@ -24,12 +24,12 @@ _FEMININE_ENDING_PATTERN = re.compile(r"(?<=н[ау]р)$")
 
 def extract_search_words(texts: Iterable[str | None]) -> list[str]:
     """Split texts into words, normalise the words for searching, and return them without duplicates."""
-    return sorted({_INITIAL_D_BEFORE_ZH_PATTERN.sub("", word) for word in _split_texts(texts)})
+    return sorted({_INITIAL_D_BEFORE_ZH_PATTERN.sub("", word) for word in _split_texts_into_search_words(texts)})
 
 
 def extract_indexed_words(texts: Iterable[str | None]) -> list[str]:
     """Return the words to store in the search index for these texts, including the alternative spellings of names."""
-    words = _split_texts(texts)
+    words = _split_texts_into_search_words(texts)
     words |= {_INITIAL_D_BEFORE_ZH_PATTERN.sub("", word) for word in words}
     words |= {_FEMININE_ENDING_PATTERN.sub("а", word) for word in words}
     return sorted(
@@ -37,8 +37,8 @@ def extract_indexed_words(texts: Iterable[str | None]) -> list[str]:
     )
 
 
-def _split_texts(texts: Iterable[str | None]) -> set[str]:
-    return {word[:MAX_WORD_LENGTH] for text in texts if text for word in split_into_search_words(text)}
+def _split_texts_into_search_words(texts: Iterable[str | None]) -> set[str]:
+    return {word[:MAX_SEARCH_WORD_LENGTH] for text in texts if text for word in split_into_search_words(text)}
 
 
 def build_tsquery(search_text: str) -> str:

@@ -4,7 +4,7 @@ from shared.refusal import Refused
 
 
 class TooManySearchResults(Refused, code="too-many-found"):
-    """The search matches too many applications to sort. It needs more specific words."""
+    """The search is refused, because it matches too many applications to sort. It needs more specific words."""
 
     status = 422
     field = "/sought"

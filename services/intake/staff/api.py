@@ -16,7 +16,7 @@ from services.intake.edition.editions import list_current_editions
 from services.intake.staff import commands, handlers
 from services.intake.staff.lookup import (
     build_official_summaries,
-    must_hide_holder_identity,
+    must_hide_name_and_email_of_account,
     search_by_iin_or_bin,
     search_officials,
 )
@@ -106,7 +106,7 @@ async def search_accounts(
         return await search_officials(work, language, command.who, None, None, 50)
     await log_data_access(request, caller, [account.account for account in matches])
     items = await build_official_summaries(work, matches, language)
-    if matches and await must_hide_holder_identity(work, caller, matches[0]):
+    if matches and await must_hide_name_and_email_of_account(work, caller, matches[0]):
         items = [item.model_copy(update={"name": None}) for item in items]
     return Page(items=items)
 
@@ -128,7 +128,7 @@ async def get_account(
         build_provider_and_office_titles(await load_regulation_edition_contents(work.store)),
         language,
     )
-    if await must_hide_holder_identity(work, caller, aggregate):
+    if await must_hide_name_and_email_of_account(work, caller, aggregate):
         return person.model_copy(update={"name": None, "email": None, "withheld": True})
     return person
 

@@ -11,7 +11,7 @@ from services.intake.staff.available_commands import (
     build_open_account_command,
     list_account_commands,
 )
-from services.intake.staff.lookup import must_hide_holder_identity
+from services.intake.staff.lookup import must_hide_name_and_email_of_account
 from shared.case.loading import load_regulation_edition_contents
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
@@ -38,5 +38,5 @@ async def get_account_commands(
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await accounts.load_account_by_id(work, account)
     editions = await load_regulation_edition_contents(work.store, work.now)
-    is_withheld = await must_hide_holder_identity(work, caller, aggregate)
+    is_withheld = await must_hide_name_and_email_of_account(work, caller, aggregate)
     return await filter_available_commands(request, list_account_commands(aggregate, editions, language, is_withheld))

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from services.intake.account import accounts
 from services.intake.account.grants import require_no_self_grant, validate_role_grant_scope
-from services.intake.account.handlers import issue_password_code_for_account, publish_name_of_official
+from services.intake.account.handlers import emit_official_named_event_if_changed, issue_password_code_for_account
 from services.intake.account.notices import save_account
 from services.intake.staff.commands import Call, ReplaceAccountRoles
 from services.intake.staff.refusals import CannotRevokeOwnOperatorRole
@@ -34,7 +34,7 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
     for grant in offices:
         if grant not in command.grants:
             aggregate.revoke_role(grant)
-    await publish_name_of_official(work, aggregate)
+    await emit_official_named_event_if_changed(work, aggregate)
     await save_account(work, aggregate)
     return str(account)
 
@@ -43,7 +43,7 @@ async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, comma
     """Correct or change the name of the account's holder."""
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.set_name(Personal(person=account, text=command.name), aggregate.language)
-    await publish_name_of_official(work, aggregate)
+    await emit_official_named_event_if_changed(work, aggregate)
     await save_account(work, aggregate)
     return str(account)
 

@@ -52,7 +52,7 @@ async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str
     return [account] if account and not account.erased else []
 
 
-async def must_hide_holder_identity(work: UnitOfWork, caller: Caller, account: Account) -> bool:
+async def must_hide_name_and_email_of_account(work: UnitOfWork, caller: Caller, account: Account) -> bool:
     """Return whether the name and email address of this account's holder must be hidden from the caller.
 
     An operator may see the names of current and former officials, but not those of citizens.

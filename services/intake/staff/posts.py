@@ -30,7 +30,7 @@ def list_required_staff_positions(editions: Iterable[RegulationEdition]) -> list
     for edition in editions:
         for _, step in edition.procedure.steps.values():
             for scope in _list_role_scopes_for_office(edition, step.office):
-                roles_by_scope.setdefault(scope, set()).update(_roles_for_step(step))
+                roles_by_scope.setdefault(scope, set()).update(_iter_staff_roles_needed_for_step(step))
         if edition.procedure.body:  # a sitting needs a chair, even if no step belongs to the chair
             roles_by_scope.setdefault(edition.procedure.provider.code, set()).update(COMMISSION_OR_COUNCIL_ROLES)
     return [
@@ -41,7 +41,7 @@ def list_required_staff_positions(editions: Iterable[RegulationEdition]) -> list
     ]
 
 
-def _roles_for_step(step: ProcedureStep) -> Iterator[Role]:
+def _iter_staff_roles_needed_for_step(step: ProcedureStep) -> Iterator[Role]:
     parties = (SIGNER_ROLE_BY_CONTRACT_PARTY[part] for part in step.parts if part in SIGNER_ROLE_BY_CONTRACT_PARTY)
     for role in (ASSIGNING_ROLE_BY_ASSIGNED_ROLE.get(step.role, step.role), step.role, *parties):
         if role not in NON_STAFF_ROLES:

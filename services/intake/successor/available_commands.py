@@ -8,7 +8,7 @@ from shared.identity.tokens import Caller
 from shared.web.available_commands.offer import CandidateCommand
 
 
-def list_successor_commands(case: Case, caller: Caller) -> list[CandidateCommand]:
+def list_commands_to_cancel_refusal(case: Case, caller: Caller) -> list[CandidateCommand]:
     ended = case.progress.ended
     if not (ended and ended.outcome == "refused" and caller.has_role(Role.HEAD)) or find_decision_cancelled_event(case):
         return []

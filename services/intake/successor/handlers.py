@@ -42,15 +42,15 @@ async def cancel_refusal(work: UnitOfWork, acting: ActorContext, application: UU
     work.actor = build_event_actor(acting.caller, Role.HEAD, provider=case.registered.provider)
     at = command.at or work.now
     _require_cancellable_decision(case, on_complaint=False)
-    _require_time_after_end(case, at, work.now)
+    _require_time_not_before_case_ended(case, at, work.now)
     return (await _cancel_and_register_again(work, case, command.reason, None, at)).subject
 
 
 async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, complaint: UUID, at: datetime) -> None:
-    """Cancel the decision of a loaded case because this complaint has succeeded. The caller has set `work.actor`.
+    """Cancel a case's decision because the applicant's complaint against it has succeeded. The caller must have set `work.actor`.
 
     Do nothing yet if the case is still running in the commission service, because its contract may be signed at this
-    very moment. When that service has ended the case, `finish_awaited_cancellation` cancels the decision. Raises the
+    very moment. When that service has ended the case, `cancel_decision_if_complaint_succeeded` cancels the decision. Raises the
     errors of `_require_cancellable_decision`, or StatedTimeInFuture.
 
     Raises the errors of `_require_cancellable_decision`, or StatedTimeInFuture.
@@ -64,7 +64,7 @@ async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, c
     await _cancel_and_register_again(work, case, reason, complaint, max(at, ended.at))
 
 
-async def finish_awaited_cancellation(work: UnitOfWork, case: Case) -> None:
+async def cancel_decision_if_complaint_succeeded(work: UnitOfWork, case: Case) -> None:
     """Cancel the decision and register a new case, if a complaint succeeded while this case ran and the case has now ended."""
     ended = case.progress.ended
     if ended is None or ended.outcome == "withdrawn" or case.is_erased:
@@ -91,7 +91,7 @@ async def _cancel_and_register_again(
     successor = build_provisional_case(
         work, uuid5(case.application, "successor"), registration_to_integration_event(registration), case.published
     )
-    await _register_successor(work, case, successor, registration)
+    await _register_replacement_case(work, case, successor, registration)
     application.cancel_decision(successor.application, number, complaint, reason, at)
     work.save_aggregate(application)
     return successor
@@ -114,14 +114,14 @@ def _require_cancellable_decision(case: Case, *, on_complaint: bool) -> None:
         raise GrantCancelledOnlyOnComplaint
 
 
-def _require_time_after_end(case: Case, at: datetime, now: datetime) -> None:
+def _require_time_not_before_case_ended(case: Case, at: datetime, now: datetime) -> None:
     assert case.progress.ended
     case.require_time_not_in_future(at, now)
     if at < (ended_at := case.progress.ended.at):
         raise StepTimeBeforePrerequisite(stated=case.format_local_time(at), ground=case.format_local_time(ended_at))
 
 
-async def _register_successor(
+async def _register_replacement_case(
     work: UnitOfWork, case: Case, successor: Case, registration: StoredApplicationRegistration
 ) -> None:
     """Save the new case that replaces `case`, with a copy of the applicant's address and payment details.

@@ -4,11 +4,11 @@ from shared.refusal import Refused
 
 
 class CaseNotEndedYet(Refused):
-    """Only an ended case's decision can be cancelled. While a case runs, its decision is corrected within the case."""
+    """The decision cannot be cancelled, because the case has not ended. While a case runs, its decision is corrected instead."""
 
 
 class NoDecisionToCancel(Refused):
-    """The case was withdrawn or annulled, or it ended without a decision."""
+    """There is no decision to cancel, because the case was withdrawn or annulled, or ended without a decision."""
 
 
 class DecisionAlreadyCancelled(Refused):

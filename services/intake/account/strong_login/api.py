@@ -8,12 +8,12 @@ from fastapi import APIRouter, Depends, Request
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller, OperatorCommandRequest
 from services.intake.account import accounts, sessions
 from services.intake.account.api import LOGIN_CONCURRENCY_LIMIT
-from services.intake.account.attempt_limiter import build_caller_attempt, limit_failed_attempts
+from services.intake.account.attempt_limiter import build_password_reentry_attempt, limit_failed_attempts
 from services.intake.account.domain import Account
 from services.intake.account.handlers import is_password_correct
-from services.intake.account.known_devices import find_device_entry
+from services.intake.account.known_devices import find_account_entry_in_device_token
 from services.intake.account.login import (
-    build_holder_actor,
+    build_event_author_for_account_holder,
     get_authenticator,
     get_installation_secret,
     get_login_device,
@@ -31,7 +31,11 @@ from shared.web.command_execution import CommandAcceptedResponse, get_service_no
 from shared.web.idempotency import allow_without_idempotency_key
 
 MY_SECOND_FACTOR_PATH = "/accounts/me/second-factor"
-TICKET_ROUTE_DEPENDENCIES = [Depends(allow_anyone), Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
+LOGIN_TICKET_ROUTE_DEPENDENCIES = [
+    Depends(allow_anyone),
+    Depends(allow_without_idempotency_key),
+    LOGIN_CONCURRENCY_LIMIT,
+]
 PASSWORD_ROUTE_DEPENDENCIES = [Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
 """The dependencies of the routes that ask a logged-in user for their password again.
 
@@ -44,19 +48,23 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 @router.post(
     "/sessions/second-factor",
     summary="Finish a login with a TOTP or recovery code",
-    dependencies=TICKET_ROUTE_DEPENDENCIES,
+    dependencies=LOGIN_TICKET_ROUTE_DEPENDENCIES,
 )
 async def log_in_with_second_factor(request: Request, command: commands.LogInWithSecondFactor) -> SessionTokensResponse:
     node, authenticator = get_service_node(request), get_authenticator(request)
     work = await node.begin_unit_of_work()
-    account, _ = await handlers.load_ticket_holder(work, authenticator.secret, TicketPurpose.ENTER_CODE, command.ticket)
-    known_device = find_device_entry(authenticator.secret, account, command.device)
+    account, _ = await handlers.load_account_of_login_ticket(
+        work, authenticator.secret, TicketPurpose.ENTER_CODE, command.ticket
+    )
+    known_device = find_account_entry_in_device_token(authenticator.secret, account, command.device)
     way = await authenticator.verify_second_factor(node, account, command.code, known_device)
     return await authenticator.start_session(work, account, get_login_device(request), way, command.device)
 
 
 @router.post(
-    "/second-factor/enrolments", summary="Get a TOTP secret and its QR code", dependencies=TICKET_ROUTE_DEPENDENCIES
+    "/second-factor/enrolments",
+    summary="Get a TOTP secret and its QR code",
+    dependencies=LOGIN_TICKET_ROUTE_DEPENDENCIES,
 )
 async def begin_enrolment(request: Request, command: commands.BeginEnrolment) -> schemas.EnrolmentResponse:
     """Return a new TOTP secret for the ticket. The same ticket always gives the same secret.
@@ -64,25 +72,27 @@ async def begin_enrolment(request: Request, command: commands.BeginEnrolment) ->
     The account does not change until the user confirms the secret with a code.
     """
     work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
-    account, _ = await handlers.load_ticket_holder(work, secret, TicketPurpose.ENROL, command.ticket)
+    account, _ = await handlers.load_account_of_login_ticket(work, secret, TicketPurpose.ENROL, command.ticket)
     return schemas.build_enrolment_response(account, tickets.derive_totp_secret(secret, command.ticket))
 
 
 @router.post(
     "/second-factor/confirmations",
     summary="Confirm a TOTP secret; all other sessions end",
-    dependencies=TICKET_ROUTE_DEPENDENCIES,
+    dependencies=LOGIN_TICKET_ROUTE_DEPENDENCIES,
 )
 async def confirm_enrolment(request: Request, command: commands.ConfirmEnrolment) -> schemas.EnrolledSessionResponse:
     """Switch the second factor on, replacing any earlier one, and start a session."""
     node, authenticator = get_service_node(request), get_authenticator(request)
     work, recovery_codes = await node.begin_unit_of_work(), codes.create_recovery_codes()
-    account, _ = await handlers.load_ticket_holder(work, authenticator.secret, TicketPurpose.ENROL, command.ticket)
+    account, _ = await handlers.load_account_of_login_ticket(
+        work, authenticator.secret, TicketPurpose.ENROL, command.ticket
+    )
     await node.execute_command(
         partial(
             handlers.confirm_enrolment, secret=authenticator.secret, command=command, recovery_codes=recovery_codes
         ),
-        build_holder_actor(account),
+        build_event_author_for_account_holder(account),
     )
     await sessions.end_other_sessions(work.store.pool, account.account, None)
     session = await authenticator.start_session(work, account, get_login_device(request), LoginWay.TOTP, command.device)
@@ -111,7 +121,7 @@ async def issue_enrolment_ticket(
 ) -> schemas.EnrolmentTicketResponse:
     account = await _reauthenticate(request, caller, command)
     factor = await handlers.load_second_factor(await get_service_node(request).begin_unit_of_work(), caller.account)
-    ticket = tickets.issue_ticket(get_installation_secret(request), TicketPurpose.ENROL, account, factor)
+    ticket = tickets.issue_login_ticket(get_installation_secret(request), TicketPurpose.ENROL, account, factor)
     return schemas.EnrolmentTicketResponse(ticket=ticket)
 
 
@@ -126,7 +136,7 @@ async def replace_my_recovery_codes(
     account, recovery_codes = await _reauthenticate(request, caller, command), codes.create_recovery_codes()
     await get_service_node(request).execute_command(
         partial(handlers.replace_recovery_codes, account=caller.account, recovery_codes=recovery_codes),
-        build_holder_actor(account),
+        build_event_author_for_account_holder(account),
     )
     return schemas.RecoveryCodesResponse(recovery_codes=recovery_codes)
 
@@ -142,7 +152,7 @@ async def remove_my_second_factor(request: Request, caller: AnyCaller, command: 
     work = await node.begin_unit_of_work()
     if await is_strong_login_required(work, await accounts.load_account_by_id(work, caller.account)):
         raise SecondFactorRequiredByPolicy
-    actor = build_holder_actor(await _reauthenticate(request, caller, command))
+    actor = build_event_author_for_account_holder(await _reauthenticate(request, caller, command))
     await node.execute_command(partial(handlers.remove_second_factor, account=caller.account), actor)
 
 
@@ -159,7 +169,11 @@ async def _reauthenticate(request: Request, caller: Caller, command: commands.Re
 
     Raise SecondFactorOnlyForOfficials, OldPasswordWrong, SecondFactorWrong or TooManyRequests.
     """
-    node, authenticator, attempt = get_service_node(request), get_authenticator(request), build_caller_attempt(caller)
+    node, authenticator, attempt = (
+        get_service_node(request),
+        get_authenticator(request),
+        build_password_reentry_attempt(caller),
+    )
     work = await node.begin_unit_of_work()
     account = await accounts.load_account_by_id(work, caller.account)
     if not account.official_roles:

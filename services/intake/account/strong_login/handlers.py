@@ -6,7 +6,7 @@ from uuid import UUID
 
 from services.intake.account import accounts
 from services.intake.account.domain import Account
-from services.intake.account.notices import publish_account_change_notices
+from services.intake.account.notices import emit_account_changed_events
 from services.intake.account.refusals import UnknownAccount
 from services.intake.account.strong_login import codes, tickets
 from services.intake.account.strong_login.commands import ConfirmEnrolment
@@ -26,14 +26,14 @@ async def load_second_factor(work: UnitOfWork, account: UUID) -> SecondFactor:
     return await work.find_aggregate(SecondFactor, SecondFactor.create_id(account)) or SecondFactor(account)
 
 
-async def load_ticket_holder(
+async def load_account_of_login_ticket(
     work: UnitOfWork, secret: bytes, purpose: TicketPurpose, ticket: str
 ) -> tuple[Account, SecondFactor]:
     """Return the account and the second factor for which a ticket was issued, or raise LoginTicketNoLongerValid."""
     with suppress(UnknownAccount):
-        account = await accounts.load_account_by_id(work, tickets.read_ticket_account(ticket))
+        account = await accounts.load_account_by_id(work, tickets.read_account_id_from_login_ticket(ticket))
         factor = await load_second_factor(work, account.account)
-        tickets.verify_ticket(secret, purpose, account, factor, ticket)
+        tickets.verify_login_ticket(secret, purpose, account, factor, ticket)
         return account, factor
     raise LoginTicketNoLongerValid
 
@@ -45,14 +45,14 @@ async def confirm_enrolment(
 
     Raise LoginTicketNoLongerValid or SecondFactorWrong.
     """
-    account, factor = await load_ticket_holder(work, secret, TicketPurpose.ENROL, command.ticket)
+    account, factor = await load_account_of_login_ticket(work, secret, TicketPurpose.ENROL, command.ticket)
     totp_secret = tickets.derive_totp_secret(secret, command.ticket)
     factor.enrol(
         Personal(person=account.account, text=totp_secret),
         codes.find_totp_step(totp_secret, command.code),
         tuple(map(codes.compute_recovery_code_digest, recovery_codes)),
     )
-    await publish_account_change_notices(work, account, ["second-factor-set"])
+    await emit_account_changed_events(work, account, ["second-factor-set"])
     work.save_aggregate(factor)
     return str(account.account)
 
@@ -72,7 +72,7 @@ async def use_second_factor_code(work: UnitOfWork, account: UUID, code: str) -> 
 async def replace_recovery_codes(work: UnitOfWork, account: UUID, recovery_codes: Sequence[str]) -> str:
     factor = await load_second_factor(work, account)
     factor.replace_recovery_codes(tuple(map(codes.compute_recovery_code_digest, recovery_codes)))
-    await publish_account_change_notices(
+    await emit_account_changed_events(
         work, await accounts.load_account_by_id(work, account), ["recovery-codes-replaced"]
     )
     work.save_aggregate(factor)
@@ -83,7 +83,7 @@ async def remove_second_factor(work: UnitOfWork, account: UUID) -> str:
     """Remove the account's second factor and tell the holder. Raise UnknownAccount or NoSecondFactor."""
     holder, factor = await accounts.load_account_by_id(work, account), await load_second_factor(work, account)
     factor.remove()
-    await publish_account_change_notices(work, holder, ["second-factor-removed"])
+    await emit_account_changed_events(work, holder, ["second-factor-removed"])
     work.save_aggregate(factor)
     return str(account)
 

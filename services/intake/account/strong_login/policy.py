@@ -35,17 +35,17 @@ async def load_offices_with_strong_login(work: UnitOfWork) -> RoleScopes:
     return scopes
 
 
-def get_role_scopes(account: Account) -> RoleScopes:
+def get_offices_of_non_exempt_roles(account: Account) -> RoleScopes:
     return {get_grant_scope(grant) for grant in account.grants if grant.role not in ROLES_EXEMPT_FROM_STRONG_LOGIN}
 
 
 async def is_strong_login_required(work: UnitOfWork, account: Account) -> bool:
-    """Return True if a password alone must not open this account."""
-    scopes = get_role_scopes(account)
+    """Return True if this account's holder must log in with more than a password, such as a second factor."""
+    scopes = get_offices_of_non_exempt_roles(account)
     return bool(scopes and scopes & await load_offices_with_strong_login(work))
 
 
-async def is_password_rule_enforced(work: UnitOfWork, account: Account) -> bool:
+async def is_strong_password_required(work: UnitOfWork, account: Account) -> bool:
     """Return True if the `strong-login` policy is on at a provider where this account has a role or a case.
 
     For an account with no role and no case, return True if any provider has the policy on, because the account may
@@ -53,6 +53,6 @@ async def is_password_rule_enforced(work: UnitOfWork, account: Account) -> bool:
     """
     if not (covered := await load_offices_with_strong_login(work)):
         return False
-    scopes = get_role_scopes(account)
+    scopes = get_offices_of_non_exempt_roles(account)
     scopes.update([(await load_case(work, case)).registered.provider for case in account.related_application_ids])
     return not scopes or bool(scopes & covered)

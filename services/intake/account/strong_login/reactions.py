@@ -1,7 +1,7 @@
 """When the `strong-login` policy is switched on, end the affected officials' sessions that had no second factor."""
 
 from services.intake.account import accounts, sessions
-from services.intake.account.strong_login.policy import get_role_scopes, load_offices_with_strong_login
+from services.intake.account.strong_login.policy import get_offices_of_non_exempt_roles, load_offices_with_strong_login
 from shared.case.policies import Policy
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -14,7 +14,7 @@ OFFICIALS_BY_LOGIN_METHOD_SQL = """select distinct sessions.account from session
 
 
 async def when_strong_login_is_switched_on_then_end_password_sessions(work: UnitOfWork, row: EventRow) -> None:
-    """End the password-only sessions of the officials whom the policy now covers, which revokes their access tokens at once.
+    """End the password-only sessions of officials who now need a second factor. This revokes their access tokens at once.
 
     The sessions are deleted outside the reaction's transaction. That is safe, because a repeat finds nothing to do.
     """
@@ -23,5 +23,7 @@ async def when_strong_login_is_switched_on_then_end_password_sessions(work: Unit
         return
     covered = await load_offices_with_strong_login(work)
     for (account,) in await work.store.pool.fetch(OFFICIALS_BY_LOGIN_METHOD_SQL, LoginWay.PASSWORD):
-        if covered & get_role_scopes(await accounts.load_account_by_current_or_former_id(work, account)):
+        if covered & get_offices_of_non_exempt_roles(
+            await accounts.load_account_by_current_or_former_id(work, account)
+        ):
             await sessions.revoke_sessions(work.store.pool, account, None, LoginWay.PASSWORD)

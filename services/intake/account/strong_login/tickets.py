@@ -19,9 +19,9 @@ from services.intake.account.strong_login.domain import SecondFactor
 from services.intake.account.strong_login.refusals import LoginTicketNoLongerValid
 from shared.identity.digests import compute_keyed_digest
 
-TICKET_LIFETIME = timedelta(minutes=15)
+LOGIN_TICKET_LIFETIME = timedelta(minutes=15)
 """How long a login ticket is valid. The user must have time to install an authenticator app."""
-TICKET_PATTERN = re.compile(
+LOGIN_TICKET_PATTERN = re.compile(
     r"(?P<payload>(?P<account>[0-9a-f]{32})\.(?P<expiry>[0-9]{1,12})\.[0-9a-f]{32})\.[0-9a-f]{64}"
 )
 TOTP_SECRET_BYTES = 20
@@ -32,20 +32,25 @@ class TicketPurpose(StrEnum):
     ENROL = "enrol"
 
 
-def issue_ticket(secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor) -> str:
-    payload = f"{account.account.hex}.{int(time() + TICKET_LIFETIME.total_seconds())}.{secrets.token_hex(16)}"
-    return _sign_ticket(secret, purpose, account, factor, payload)
+def issue_login_ticket(secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor) -> str:
+    payload = f"{account.account.hex}.{int(time() + LOGIN_TICKET_LIFETIME.total_seconds())}.{secrets.token_hex(16)}"
+    return _sign_login_ticket(secret, purpose, account, factor, payload)
 
 
-def read_ticket_account(ticket: str) -> UUID:
-    """Return the account that a ticket claims to be for. Raise LoginTicketNoLongerValid if it is malformed or expired."""
-    return UUID(_parse_ticket(ticket)["account"])
+def read_account_id_from_login_ticket(ticket: str) -> UUID:
+    """Return the account id in a login ticket, without verifying the ticket.
+
+    Raise LoginTicketNoLongerValid if it is malformed or expired.
+    """
+    return UUID(_parse_login_ticket(ticket)["account"])
 
 
-def verify_ticket(secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor, ticket: str) -> None:
-    """Raise LoginTicketNoLongerValid unless the ticket was issued for this purpose and is still valid."""
+def verify_login_ticket(
+    secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor, ticket: str
+) -> None:
+    """Raise LoginTicketNoLongerValid unless the login ticket was issued for this purpose and is still valid."""
     if not hmac.compare_digest(
-        ticket, _sign_ticket(secret, purpose, account, factor, _parse_ticket(ticket)["payload"])
+        ticket, _sign_login_ticket(secret, purpose, account, factor, _parse_login_ticket(ticket)["payload"])
     ):
         raise LoginTicketNoLongerValid
 
@@ -55,13 +60,15 @@ def derive_totp_secret(secret: bytes, ticket: str) -> str:
     return b32encode(bytes.fromhex(compute_keyed_digest(secret, "totp-secret", ticket))[:TOTP_SECRET_BYTES]).decode()
 
 
-def _parse_ticket(ticket: str) -> re.Match[str]:
-    match = TICKET_PATTERN.fullmatch(ticket)
+def _parse_login_ticket(ticket: str) -> re.Match[str]:
+    match = LOGIN_TICKET_PATTERN.fullmatch(ticket)
     if match is None or int(match["expiry"]) < time():
         raise LoginTicketNoLongerValid
     return match
 
 
-def _sign_ticket(secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor, payload: str) -> str:
+def _sign_login_ticket(
+    secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor, payload: str
+) -> str:
     state = str(account.credential), str(factor.version)
     return f"{payload}.{compute_keyed_digest(secret, 'login-ticket', purpose, *state, payload)}"

@@ -25,11 +25,11 @@ from shared.texts.strict_yaml import YamlKeyPath
 from shared.validation_messages import describe_validation_errors
 
 AMOUNT_FIELDS = ("mci", "tenge", "valid")
-DEFAULT_BY_FIELD = {"up_to": False, "family": False, "required": True}
+DEFAULT_VALUE_BY_YAML_FIELD = {"up_to": False, "family": False, "required": True}
 """The default of each YAML field whose default is not null. A field that has its default is left out of the file."""
 
 
-def drop_notes_on_original_act(data: Values) -> None:
+def drop_keys_specific_to_original_act(data: Values) -> None:
     """Remove from a copied procedure the keys that describe only the legal text of the original act.
 
     These keys list the original's contradictions, and the other places in its text that describe the same actions.
@@ -41,18 +41,18 @@ def drop_notes_on_original_act(data: Values) -> None:
             action.pop(key, None)
 
 
-def apply_values(data: Values, values: ProcedureValues, pointer: str = "/values") -> Procedure:
-    """Write the requested values into a procedure's YAML data, in place, and return the resulting procedure.
+def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, pointer: str = "/values") -> Procedure:
+    """Write the requested amounts and other settings into a procedure's YAML data, in place, and return the resulting procedure.
 
     `values.requisites` is not written, because organisations' details are in another file. All errors are raised
     together, each attached to its request field under the JSON pointer `pointer`.
     """
     procedure, given = Procedure.model_validate(data), values.model_dump(mode="json", exclude_unset=True)
     current = read_procedure_values(procedure, {})
-    _raise_errors(pointer, _find_unknown_values(current, given))
+    _raise_field_errors_under_pointer(pointer, _find_values_not_in_procedure(current, given))
     if "gives" in current:
-        _update_entries(data["gives"]["what"], current["gives"], given.get("gives", {}))
-    _update_entries(data["documents"], current["documents"], given.get("documents", {}))
+        _update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
+    _update_list_entries_by_code(data["documents"], current["documents"], given.get("documents", {}))
     for key, start in (("asks", {}), ("total", {"from": {"moment": "receipt"}})):
         if given.get(key) is not None:
             data[key] = data.get(key) or start
@@ -63,7 +63,7 @@ def apply_values(data: Values, values: ProcedureValues, pointer: str = "/values"
         data["means"]["at_most"]["percent"] = means.pop("percent", current["means"]["percent"])
         _write_changed_fields_into_rule(data["means"], current["means"], means)
     _update_time_limits(data, procedure, current["terms"], given.get("terms", {}))
-    _raise_errors(pointer, _find_incomplete_values(data, procedure, given))
+    _raise_field_errors_under_pointer(pointer, _find_incomplete_values(data, procedure, given))
     return _validate_procedure(data, pointer)
 
 
@@ -80,11 +80,11 @@ def merge_official_details(current: Values, values: ProcedureValues) -> dict[str
     }
 
 
-def _raise_errors(pointer: str, errors: Iterator[tuple[str, Refused]]) -> None:
+def _raise_field_errors_under_pointer(pointer: str, errors: Iterator[tuple[str, Refused]]) -> None:
     raise_combined_request_errors(error.attach_to_field(pointer + field) for field, error in errors)
 
 
-def _find_unknown_values(current: Values, given: Values) -> Iterator[tuple[str, Refused]]:
+def _find_values_not_in_procedure(current: Values, given: Values) -> Iterator[tuple[str, Refused]]:
     for part in ("gives", "asks", "means"):
         if given.get(part) and part not in current:
             yield f"/{part}", refusals.ValueNotInProcedure()
@@ -104,7 +104,7 @@ def _find_unknown_values(current: Values, given: Values) -> Iterator[tuple[str, 
             yield f"/terms/{key}/paragraph", refusals.ValueNotInProcedure()
 
 
-def _update_entries(entries: list[Values], current: Values, given: Values) -> None:
+def _update_list_entries_by_code(entries: list[Values], current: Values, given: Values) -> None:
     """Change, add and remove entries of a list, such as benefits, by their codes."""
     entries[:] = [entry for entry in entries if given.get(entry["code"], entry) is not None]
     entries += [{"code": code} for code, fields in given.items() if fields is not None and code not in current]
@@ -122,9 +122,9 @@ def _write_changed_fields_into_rule(rule: Values, current: Mapping[str, Any] | N
     if any(map(given.get, AMOUNT_FIELDS)):
         given = dict.fromkeys(AMOUNT_FIELDS) | given
     for name, value in given.items():
-        if value == (current or DEFAULT_BY_FIELD).get(name):
+        if value == (current or DEFAULT_VALUE_BY_YAML_FIELD).get(name):
             continue
-        if value == DEFAULT_BY_FIELD.get(name):
+        if value == DEFAULT_VALUE_BY_YAML_FIELD.get(name):
             rule.pop(name, None)
         else:
             rule[name] = value
@@ -189,7 +189,7 @@ def _validate_procedure(data: Values, pointer: str) -> Procedure:
         (_find_request_field_pointer(data, loc), refusals.ValueContradictsProcedure(what=message))
         for loc, message in faults
     )
-    _raise_errors(pointer, errors)
+    _raise_field_errors_under_pointer(pointer, errors)
     return procedure
 
 

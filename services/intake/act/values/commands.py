@@ -20,8 +20,8 @@ from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 MAX_ENTRIES_PER_FIELD = 100
 _MCI_UNIT_PATTERN = re.compile(r"(мрп|аек|mci)$", re.IGNORECASE)
 _NUMBER_PATTERN = re.compile(r"-?[0-9]*\.?[0-9]+")
-_AMBIGUOUS_MULTIPLE_PATTERN = re.compile(r"[1-9][0-9]*\.[0-9]{2}0")
-_TYPED_PARAGRAPH_PATTERN = re.compile(
+_AMBIGUOUS_MCI_AMOUNT_PATTERN = re.compile(r"[1-9][0-9]*\.[0-9]{2}0")
+_PARAGRAPH_REFERENCE_PATTERN = re.compile(
     r"(?:(?:annex|прил\w*\.?) ?(?P<annex>\d+),? ?|(?P<qosymsha>\d+)-қосымша,? ?)?"
     r"(?:§|п\.?|пункт)? ?(?P<number>\d[\d.-]*?)\.?(?:-тармақ)?",
     re.IGNORECASE,
@@ -33,7 +33,7 @@ def format_plain_number(number: Decimal) -> str:
     return f"{number.normalize():f}"
 
 
-def _parse_index_multiple(value: object) -> object:
+def _parse_amount_in_calculation_indices(value: object) -> object:
     """Normalise a typed number of monthly calculation indices (MCI), the unit in which acts state amounts.
 
     The text may have a decimal comma, spaces between thousands, and the unit's name at the end.
@@ -43,14 +43,14 @@ def _parse_index_multiple(value: object) -> object:
     text = _MCI_UNIT_PATTERN.sub("", normalize_pasted_text(value)).replace(" ", "").replace(",", ".")
     if not _NUMBER_PATTERN.fullmatch(text):
         raise InvalidMultiple
-    if _AMBIGUOUS_MULTIPLE_PATTERN.fullmatch(text):
+    if _AMBIGUOUS_MCI_AMOUNT_PATTERN.fullmatch(text):
         raise AmbiguousMultiple
     return text
 
 
 def _parse_paragraph_reference(text: str) -> str:
     """Convert a typed paragraph reference, such as `9.6` or «приложение 1, §7», to the form `§9.6` or `annex 1 §7`."""
-    if match := _TYPED_PARAGRAPH_PATTERN.fullmatch(normalize_pasted_text(text)):
+    if match := _PARAGRAPH_REFERENCE_PATTERN.fullmatch(normalize_pasted_text(text)):
         annex = match["annex"] or match["qosymsha"]
         paragraph = f"{f'annex {annex} ' if annex else ''}§{match['number']}"
         if re.fullmatch(PARAGRAPH_REFERENCE_PATTERN, paragraph, re.ASCII) and not re.search(r"\d{4}", paragraph):
@@ -58,14 +58,16 @@ def _parse_paragraph_reference(text: str) -> str:
     raise InvalidParagraph
 
 
-_AS_PLAIN_NUMBER = PlainSerializer(format_plain_number, return_type=str)
+_PLAIN_NUMBER_SERIALIZER = PlainSerializer(format_plain_number, return_type=str)
 CalculationIndexMultiple = Annotated[
     Decimal,
     Field(gt=0, lt=10**7, decimal_places=3, examples=["20"]),
-    BeforeValidator(_parse_index_multiple),
-    _AS_PLAIN_NUMBER,
+    BeforeValidator(_parse_amount_in_calculation_indices),
+    _PLAIN_NUMBER_SERIALIZER,
 ]
-Tenge = Annotated[Decimal, Field(gt=0, lt=10**12, decimal_places=2, examples=["150000"]), PARSE_TENGE, _AS_PLAIN_NUMBER]
+Tenge = Annotated[
+    Decimal, Field(gt=0, lt=10**12, decimal_places=2, examples=["150000"]), PARSE_TENGE, _PLAIN_NUMBER_SERIALIZER
+]
 _PrintedText = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1, pattern=STORABLE_TEXT_PATTERN)]
 TitleText = Annotated[_PrintedText, Field(max_length=1000), PRINTABLE_TEXT_VALIDATOR]
 OfficialDetailText = Annotated[_PrintedText, Field(max_length=200), PRINTABLE_TEXT_VALIDATOR]

@@ -12,7 +12,11 @@ from services.intake.act.archive import ACT_FILE_NAME
 from services.intake.act.commands import CopyLegalActForRegion
 from services.intake.act.regional_copy import find_first_working_day
 from services.intake.act.values import review_marks
-from services.intake.act.values.changes import apply_values, drop_notes_on_original_act, merge_official_details
+from services.intake.act.values.changes import (
+    apply_requested_values_to_procedure,
+    drop_keys_specific_to_original_act,
+    merge_official_details,
+)
 from services.intake.act.values.commands import ProcedureValues
 from services.intake.act.values.current import Values, read_procedure_values
 from services.intake.act.values.refusals import ValueNotInProcedure
@@ -38,12 +42,12 @@ def list_keys_needing_review(path: Path) -> list[str]:
     """
     return [
         part
-        for file in (path, *_list_shared_files(path.parent))
+        for file in (path, *_list_files_shared_by_all_procedures(path.parent))
         for part in review_marks.list_keys_with_review_mark(file)
     ]
 
 
-def write_values_of_copy(folder: Path, procedure: str, command: CopyLegalActForRegion) -> None:
+def write_regional_values_into_copied_act(folder: Path, procedure: str, command: CopyLegalActForRegion) -> None:
     """Write a region's own settings into a new copy of an act, and remove the keys that describe the original's legal text."""
     others = [code for code in dict.fromkeys(command.also) if code != procedure]
     if unknown := sorted(command.also_values.keys() - set(others)):
@@ -71,18 +75,21 @@ def write_procedure_values(
     """
     folder, data = path.parent, load_yaml_file(path)
     if is_new_copy or "contradictions" in review_marks.list_keys_with_review_mark(path):
-        drop_notes_on_original_act(data)
+        drop_keys_specific_to_original_act(data)
     before = Procedure.model_validate(data)
-    current, after = read_procedure_values(before, requisites), apply_values(data, values, pointer)
+    current, after = (
+        read_procedure_values(before, requisites),
+        apply_requested_values_to_procedure(data, values, pointer),
+    )
     update_yaml_file(path, data)
     _write_official_details(
         folder, after.provider.code, merge_official_details(dump_official_details(current, requisites), values)
     )
     _drop_outdated_display_names(folder, before, after)
-    _raise_paragraph_counts_for_citations(folder, before, after)
+    _extend_paragraph_counts_to_new_citations(folder, before, after)
     confirmed = review_marks.list_reviewed_keys(current, values)
     review_marks.remove_review_marks(path, lambda part: values.compared or part in confirmed)
-    for file in _list_shared_files(folder) if values.compared else ():
+    for file in _list_files_shared_by_all_procedures(folder) if values.compared else ():
         review_marks.remove_review_marks(file, bool)
 
 
@@ -103,7 +110,7 @@ def write_act_effective_date(folder: Path, since: date) -> None:
             update_yaml_file(path, data)
 
 
-def _list_shared_files(folder: Path) -> list[Path]:
+def _list_files_shared_by_all_procedures(folder: Path) -> list[Path]:
     return [folder / ACT_FILE_NAME, *folder.glob(DISPLAY_NAMES_FILE)]
 
 
@@ -143,7 +150,7 @@ def _get_document_and_benefit_titles(procedure: Procedure) -> dict[tuple[str, st
     return benefits | {("documents", document.code): document.title for document in procedure.documents}
 
 
-def _raise_paragraph_counts_for_citations(folder: Path, before: Procedure, after: Procedure) -> None:
+def _extend_paragraph_counts_to_new_citations(folder: Path, before: Procedure, after: Procedure) -> None:
     """Increase the numbers of paragraphs and list items that `act.yaml` declares, to include the newly cited paragraphs.
 
     Otherwise the linter would report that a cited paragraph does not exist.

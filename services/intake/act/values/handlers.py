@@ -13,7 +13,11 @@ from services.intake.act.handlers import publish_legal_act
 from services.intake.act.parsing import parse_act_archive
 from services.intake.act.regional_copy import PROCEDURE_KEYS_EXEMPT_FROM_REVIEW, switch_to_local_reference_amounts
 from services.intake.act.values import files
-from services.intake.act.values.changes import apply_values, drop_notes_on_original_act, merge_official_details
+from services.intake.act.values.changes import (
+    apply_requested_values_to_procedure,
+    drop_keys_specific_to_original_act,
+    merge_official_details,
+)
 from services.intake.act.values.commands import AmendProcedureValues, CheckProcedureValues, ProcedureValues
 from services.intake.act.values.current import list_parties_printed_on_documents, read_procedure_values
 from services.intake.act.values.lines import ProcedureValuesDescriber
@@ -47,11 +51,11 @@ async def preview_procedure_values(
     marked = await asyncio.to_thread(_list_archive_keys_needing_review, archive, data["code"]) if archive else None
     is_amendable = marked is not None
     if check.takeover or "contradictions" in (marked or ()):
-        drop_notes_on_original_act(data)
+        drop_keys_specific_to_original_act(data)
     if check.takeover:
         switch_to_local_reference_amounts(data)
         marked = _list_keys_copied_unchanged(latest.edition)
-    procedure = await asyncio.to_thread(apply_values, data, check.values)
+    procedure = await asyncio.to_thread(apply_requested_values_to_procedure, data, check.values)
     requisites = {} if check.takeover else await _load_official_details_by_party(work, latest.edition)
     values = read_procedure_values(procedure, _apply_official_detail_changes(procedure, requisites, check.values))
     today = get_date_in_act_time_zone(latest, work.now)
@@ -70,8 +74,8 @@ async def preview_procedure_values(
         for_list=procedure.people is not None,
         mci=describer.convert_to_tenge(Decimal(1)),
         values=values,
-        lines=describer.build_lines(values),
-        uncompared=describer.build_review_headings(marked or ()),
+        lines=describer.describe_each_setting(values),
+        uncompared=describer.build_headings_of_settings_to_review(marked or ()),
     )
 
 
@@ -91,7 +95,9 @@ async def amend_values(work: UnitOfWork, acting: ActorContext, code: str, comman
     if command.since and (command.since < first_day or (until and command.since >= until)):
         raise AmendmentOutsideAct
     requisites = await _load_official_details_by_party(work, latest)
-    if amended := await asyncio.to_thread(_amend_archive, archive, latest.procedure.code, command, requisites):
+    if amended := await asyncio.to_thread(
+        _build_amended_act_archive, archive, latest.procedure.code, command, requisites
+    ):
         await publish_legal_act(work, acting, await parse_act_archive(amended), amended, ())
     return code
 
@@ -138,10 +144,10 @@ def _list_archive_keys_needing_review(archive: bytes, procedure: str) -> list[st
         return files.list_keys_needing_review(path) if path else None
 
 
-def _amend_archive(
+def _build_amended_act_archive(
     archive: bytes, procedure: str, command: AmendProcedureValues, requisites: dict[str, PartyOfficialDetails]
 ) -> bytes | None:
-    """Return the amended archive, or None if no file changes."""
+    """Return the legal act's ZIP archive with the procedure's changed settings written into it, or None if no file changes."""
     with TemporaryDirectory(prefix="reglament-act-") as temp_dir:
         folder = unpack_act_bytes(archive, Path(temp_dir))
         if (path := files.find_procedure_file(folder, procedure)) is None:

@@ -14,7 +14,7 @@ from services.intake.act.values.commands import format_plain_number
 from services.intake.act.values.current import TimeLimitEntry, Values, list_time_limits
 from services.intake.act.values.review_marks import ACTION_KEY_PREFIX
 from services.intake.act.values.schemas import ValueLineResponse
-from services.intake.lint.durations import to_duration
+from services.intake.lint.durations import convert_time_limit_to_duration
 from services.intake.lint.finding import ProcedureLintInput
 from services.intake.lint.report import lint_procedure
 from shared.calendar.reason import BABEL_LOCALES
@@ -58,8 +58,8 @@ class ProcedureValuesDescriber:
     day: date
     language: Language
 
-    def build_lines(self, values: Values) -> dict[str, ValueLineResponse]:
-        """Return a description of each setting, by its path in `values`. `values` must have been read from `self.edition`."""
+    def describe_each_setting(self, values: Values) -> dict[str, ValueLineResponse]:
+        """Describe each setting of the procedure in words, keyed by its path in `values`, which must come from `self.edition`."""
         procedure = self.edition.procedure
         lines = {
             f"gives/{b.code}": self._describe_benefit(b) for b in (procedure.gives.what if procedure.gives else ())
@@ -71,7 +71,7 @@ class ProcedureValuesDescriber:
         }
         lines["total"] = ValueLineResponse(
             title=self._render_text("total"),
-            says=self._format_term(procedure.total.term) if procedure.total else self._render_text("not-set"),
+            says=self._format_time_limit(procedure.total.term) if procedure.total else self._render_text("not-set"),
             hint=self._describe_time_limit_start(procedure.total.runs_from if procedure.total else None),
         )
         for document in procedure.documents:
@@ -85,12 +85,12 @@ class ProcedureValuesDescriber:
             lines[f"requisites/{party}"] = ValueLineResponse(
                 title=title, says=", ".join(texts) or self._render_text("blank")
             )
-        for key, finding in self._iter_findings():
+        for key, finding in self._iter_time_limit_lint_findings():
             if key in lines:
                 lines[key].findings.append(finding)
         return lines
 
-    def build_review_headings(self, marked: Iterable[str]) -> dict[str, str]:
+    def build_headings_of_settings_to_review(self, marked: Iterable[str]) -> dict[str, str]:
         parts = (
             "steps" if key.startswith(ACTION_KEY_PREFIX) else REVIEW_HEADING_BY_YAML_KEY.get(key, "other")
             for key in marked
@@ -120,7 +120,7 @@ class ProcedureValuesDescriber:
         amount, tenge = self._describe_amount(benefit.mci, benefit.tenge)
         day = benefit.day and date.fromisoformat(f"{NON_LEAP_YEAR}-{benefit.day}")
         phrases = (
-            self._render_text("valid", term=self._format_term(benefit.valid))
+            self._render_text("valid", term=self._format_time_limit(benefit.valid))
             if benefit.valid
             else self._render_text("up-to", amount=amount)
             if benefit.up_to
@@ -128,14 +128,16 @@ class ProcedureValuesDescriber:
             benefit.every and self._render_text(f"every-{benefit.every}"),
             benefit.times and self._render_text("times", times=benefit.times),
             benefit.family and self._render_text("family"),
-            benefit.within and self._render_text("within", term=self._format_term(benefit.within)),
+            benefit.within and self._render_text("within", term=self._format_time_limit(benefit.within)),
             day and format_date(day, "d MMMM", locale=BABEL_LOCALES[self.language]),
         )
         says = ", ".join(str(phrase) for phrase in phrases if phrase)
         title = getattr(benefit.title, self.language)
-        return ValueLineResponse(title=title, says=says, hint=self._find_public_text(benefit), tenge=tenge)
+        return ValueLineResponse(
+            title=title, says=says, hint=self._find_benefit_text_on_public_page(benefit), tenge=tenge
+        )
 
-    def _find_public_text(self, benefit: BenefitDefinition) -> str | None:
+    def _find_benefit_text_on_public_page(self, benefit: BenefitDefinition) -> str | None:
         """Return what the service's public page says about a benefit instead of its title."""
         if (name := get_custom_display_names(self.edition).benefits.get(benefit.code)) is None:
             return None
@@ -150,7 +152,7 @@ class ProcedureValuesDescriber:
     def _describe_income_threshold(self) -> dict[str, ValueLineResponse]:
         if (means := self.edition.procedure.means) is None:
             return {}
-        limit, period = means.at_most, self._format_term(Term(months=means.months))
+        limit, period = means.at_most, self._format_time_limit(Term(months=means.months))
         line = ValueLineResponse(
             title=self._render_text("means"),
             says=self._render_text("threshold", percent=limit.percent, period=period),
@@ -160,7 +162,7 @@ class ProcedureValuesDescriber:
         return {"means": line}
 
     def _describe_time_limit(self, limit: TimeLimitEntry) -> ValueLineResponse:
-        says = self._format_term(limit.term)
+        says = self._format_time_limit(limit.term)
         if limit.action is None:
             return ValueLineResponse(title=self._render_text("corrections"), says=says)
         title = getattr(limit.action.title, self.language)
@@ -186,7 +188,7 @@ class ProcedureValuesDescriber:
             )
         return self._render_text(f"from-{start.moment if start else 'receipt'}")
 
-    def _iter_findings(self) -> Iterator[tuple[str, str]]:
+    def _iter_time_limit_lint_findings(self) -> Iterator[tuple[str, str]]:
         """Yield (setting's key, message) for each linter finding that the operator can fix by changing a time limit."""
         report = lint_procedure(ProcedureLintInput(self.edition.act, self.edition.procedure))
         for finding in report.undeclared_lint_findings:
@@ -194,7 +196,9 @@ class ProcedureValuesDescriber:
                 case "sum":
                     yield (
                         "total",
-                        self._describe_time_limit_sums([int(number) for number in finding.numbers.split("/")[1:]]),
+                        self._warn_that_time_limits_do_not_add_up(
+                            [int(number) for number in finding.numbers.split("/")[1:]]
+                        ),
                     )
                 case "no-total" if finding.numbers:
                     message = message_in_language(self.language, finding.message)
@@ -204,21 +208,21 @@ class ProcedureValuesDescriber:
                 case "two-terms" | "untimed-outcome":
                     yield f"terms/{finding.subject}", self._render_text(finding.rule, paragraphs=finding.paragraphs)
 
-    def _describe_time_limit_sums(self, sums: list[int]) -> str:
+    def _warn_that_time_limits_do_not_add_up(self, sums: list[int]) -> str:
         """Return the warning that the steps' time limits do not add up to the limit for the whole service.
 
         `sums` has one sum for each way of counting that disagrees with that limit.
         """
         assert self.edition.procedure.total
-        unit = to_duration(self.edition.procedure.total.term).scale
-        longest = self._format_term(Term.model_construct(None, **{unit: max(1, *sums)}))
+        unit = convert_time_limit_to_duration(self.edition.procedure.total.term).scale
+        longest = self._format_time_limit(Term.model_construct(None, **{unit: max(1, *sums)}))
         return self._render_text("sum", sum=longest if len(sums) == 1 else f"{min(sums)}–{longest}")
 
     def _get_party_title(self, party: str) -> str:
         title: str = getattr(get_participant_title(self.edition, party), self.language)
         return title[0].upper() + title[1:]
 
-    def _format_term(self, term: Term) -> str:
+    def _format_time_limit(self, term: Term) -> str:
         return str(getattr(format_time_limit(term), self.language))
 
     def _render_text(self, name: str, **params: object) -> str:

@@ -15,7 +15,7 @@ class ValueNotInProcedure(Refused):
 
 
 class ValueNeedsTitle(Refused):
-    """A benefit or document that the procedure does not have yet was given without a title."""
+    """A new benefit or document cannot be added to the procedure without a title."""
 
     status = 422
     field = "/values"
@@ -66,7 +66,7 @@ class ValueContradictsProcedure(Refused):
 
 
 class AmendmentOutsideAct(Refused):
-    """The amendment's first day is not a day on which the act is in force."""
+    """The procedure cannot be amended from this day, because its legal act is not in force on that day."""
 
     status = 422
     field = "/since"

@@ -38,7 +38,7 @@ from shared.web.table_uploads import (
     save_upload,
 )
 
-MAX_TABLE_MEGABYTES = 5
+MAX_STAFF_SPREADSHEET_MEGABYTES = 5
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/accounts/imports", tags=["staff"])
 
@@ -48,7 +48,7 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/accounts/imports", tags=["staff"
     status_code=201,
     summary="Open accounts and grant roles from a table",
     dependencies=[Depends(ConcurrencyLimit(2, retry_after_seconds=5))],
-    openapi_extra=declare_upload_size_limit(MAX_TABLE_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_STAFF_SPREADSHEET_MEGABYTES),
 )
 async def import_staff_table(
     request: Request,
@@ -67,13 +67,13 @@ async def import_staff_table(
     if by.optional_key is None:
         raise DryRunSucceeded(would_write=True)
     try:
-        checked, rows_by_iin = await _read_table(by, file)
+        checked, rows_by_iin = await _read_staff_spreadsheet(by, file)
         table = handlers.StaffImport(rows_by_iin, parse_confirmed_iins(same_people), new_codes)
         accepted = await by.execute(handlers.import_staff, table)
     except TableHasInvalidRows as wrong:
         refused = WrongStaffTable(problems=len(wrong.checked.problems))
         return build_cell_errors_response(request, refused, wrong)  # type: ignore[return-value]
-    people = await _describe_people(by, table, handlers.parse_import_results(accepted.id), language)
+    people = await _describe_imported_accounts(by, table, handlers.parse_import_results(accepted.id), language)
     counts = Counter(person.change for person in people)
     return StaffImportResponse(
         id="staff",
@@ -100,7 +100,7 @@ async def download_staff_template(request: Request, caller: OperatorCaller, lang
     return Response(content, media_type=XLSX_MEDIA_TYPE, headers=headers)
 
 
-async def _read_table(
+async def _read_staff_spreadsheet(
     by: CommandRequest, upload: UploadFile
 ) -> tuple[TableValidationResult, dict[str, list[StaffRow]]]:
     """Validate the uploaded staff spreadsheet. Return the validation result and the rows by IIN, or raise TableHasInvalidRows."""
@@ -118,7 +118,7 @@ async def _read_table(
     return checked, rows_by_iin
 
 
-async def _describe_people(
+async def _describe_imported_accounts(
     by: CommandRequest, table: handlers.StaffImport, outcomes: list[handlers.PersonImportResult], language: Language
 ) -> list[ImportedOfficialResponse]:
     """Return the current state of each imported account, and log the operator's access to the accounts that already existed.

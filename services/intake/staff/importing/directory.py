@@ -20,7 +20,7 @@ ROLES_WITHOUT_OFFICE = (Role.AUDITOR, Role.EVALUATOR)
 IMPORTABLE_ROLES = frozenset({*ROLES_REQUIRING_PROVIDER, *COMMISSION_OR_COUNCIL_ROLES, *ROLES_WITHOUT_OFFICE})
 
 
-def normalize_title(text: str) -> str:
+def normalize_role_or_office_title(text: str) -> str:
     """Normalise a role's or office's title for comparison, ignoring case, punctuation and the special Kazakh letters."""
     return " ".join(re.findall(r"[^\W_]+", normalize_to_russian_letters(re.sub("['’]", "", text))))
 
@@ -40,7 +40,7 @@ class OfficeDirectory:
     providers: frozenset[str]
     current: frozenset[str]
 
-    def find_grant(self, role: Role, office: str) -> AccountRoleGrant:
+    def find_role_grant_at_named_office(self, role: Role, office: str) -> AccountRoleGrant:
         """Return the grant of a role at the office that a spreadsheet cell names.
 
         Raise a TableImportError if the office is missing, unknown or ambiguous, or does not fit the role.
@@ -51,7 +51,11 @@ class OfficeDirectory:
             return AccountRoleGrant(role=role)
         if role in ROLES_WITHOUT_OFFICE:
             raise refusals.RoleHasNoOffice(role=role)
-        named = {office} if office in self.roles_by_office else self.codes_by_name.get(normalize_title(office))
+        named = (
+            {office}
+            if office in self.roles_by_office
+            else self.codes_by_name.get(normalize_role_or_office_title(office))
+        )
         if not named:
             raise refusals.UnknownStaffOffice
         named = named & self.current or named
@@ -71,7 +75,7 @@ def build_office_directory(editions: Sequence[RegulationEdition], now: datetime)
     codes_by_name = defaultdict[str, set[str]](set)
     for code, title in (entry for edition in editions for entry in _iter_office_titles(edition)):
         for name in (code, *title.text_by_language.values()):
-            codes_by_name[normalize_title(name)].add(code)
+            codes_by_name[normalize_role_or_office_title(name)].add(code)
     return OfficeDirectory(
         dict(codes_by_name),
         roles_by_office,
@@ -83,8 +87,8 @@ def build_office_directory(editions: Sequence[RegulationEdition], now: datetime)
 def list_office_choices(editions: Iterable[RegulationEdition], language: Language) -> list[str]:
     """Return the entries of the staff template's drop-down list of offices: each title, or the code if a title is not unique."""
     titles = {code: getattr(title, language) for code, title in build_provider_and_office_titles(editions).items()}
-    counts = Counter(map(normalize_title, titles.values()))
-    return [title if counts[normalize_title(title)] == 1 else code for code, title in titles.items()]
+    counts = Counter(map(normalize_role_or_office_title, titles.values()))
+    return [title if counts[normalize_role_or_office_title(title)] == 1 else code for code, title in titles.items()]
 
 
 def _iter_office_titles(edition: RegulationEdition) -> Iterator[tuple[str, TrilingualName]]:

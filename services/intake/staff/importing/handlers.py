@@ -13,11 +13,11 @@ from uuid import uuid4
 from services.intake.account import accounts
 from services.intake.account.domain import Account
 from services.intake.account.grants import require_no_self_grant
-from services.intake.account.handlers import publish_name_of_official
+from services.intake.account.handlers import emit_official_named_event_if_changed
 from services.intake.account.notices import save_account
 from services.intake.account.password_codes import PASSWORD_CODE_LIFETIME
 from services.intake.staff.importing.table import StaffRow
-from services.intake.staff.lookup import must_hide_holder_identity
+from services.intake.staff.lookup import must_hide_name_and_email_of_account
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.identity.names import can_be_same_person
@@ -73,9 +73,11 @@ async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImpor
     await work.prefetch_events([str(account.account) for account in opened])
     outcomes = []
     for account, (iin, rows) in zip(opened, table.rows_by_iin.items(), strict=True):
-        outcomes.append(_update_account(work, account, rows, iin in table.confirmed_iins, table.new_codes))
+        outcomes.append(
+            _grant_roles_and_issue_password_code(work, account, rows, iin in table.confirmed_iins, table.new_codes)
+        )
         if not outcomes[-1].name_differs:
-            await publish_name_of_official(work, account)
+            await emit_official_named_event_if_changed(work, account)
             await save_account(work, account)
     return json.dumps(outcomes)
 
@@ -96,17 +98,17 @@ async def _find_conflicts_with_account(
             await require_no_self_grant(work, acting.caller, account, row.grants)
         except SelfGrantForbidden as refused:
             problems.append((row.role_at, refused.code()))
-    is_doubtful = first.iin not in table.confirmed_iins and _has_other_name(account, first.name)
-    if is_doubtful and not await must_hide_holder_identity(work, acting.caller, account):
+    is_doubtful = first.iin not in table.confirmed_iins and _does_account_have_different_name(account, first.name)
+    if is_doubtful and not await must_hide_name_and_email_of_account(work, acting.caller, account):
         problems.append((first.name_at, NameDiffersFromKnown.code()))
     return [TableErrorWithLocation(at.sheet, at.cell, code, {}, at.heading) for at, code in problems]
 
 
-def _has_other_name(account: Account, name: str) -> bool:
+def _does_account_have_different_name(account: Account, name: str) -> bool:
     return not can_be_same_person((account.name.text if account.name else None) or "", name)
 
 
-def _update_account(
+def _grant_roles_and_issue_password_code(
     work: UnitOfWork, account: Account, rows: Sequence[StaffRow], is_confirmed: bool, new_codes: bool
 ) -> PersonImportResult:
     """Grant one person the roles in their spreadsheet rows, and issue a one-time code if they have no password.
@@ -114,7 +116,7 @@ def _update_account(
     Change nothing if the account has a wholly different name that the operator has not confirmed. The IIN may be
     mistyped, and the roles would then go to an unrelated citizen.
     """
-    if not is_confirmed and _has_other_name(account, rows[0].name):
+    if not is_confirmed and _does_account_have_different_name(account, rows[0].name):
         return PersonImportResult("unchanged", None, name_differs=True)
     is_new, held = bool(account.pending_events), account.grants
     if account.name is None:

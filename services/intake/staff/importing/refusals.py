@@ -5,7 +5,7 @@ from shared.tables.refusals import TableImportError
 
 
 class WrongStaffTable(Refused):
-    """The table has wrong cells, each of which is listed. No account was changed."""
+    """The staff spreadsheet was not imported, because it has invalid cells. Each is listed, and no account was changed."""
 
     status = 422
     field = "/file"
@@ -13,7 +13,7 @@ class WrongStaffTable(Refused):
 
 
 class UnknownStaffRole(TableImportError):
-    """The cell is neither the code nor the title of a role."""
+    """A role cell in the staff spreadsheet holds neither the code nor the title of a role."""
 
 
 class RoleNotImportable(TableImportError):
@@ -23,7 +23,7 @@ class RoleNotImportable(TableImportError):
 
 
 class UnknownStaffOffice(TableImportError):
-    """The cell is neither the code nor the title of a provider, an office or a settlement."""
+    """An office cell in the staff spreadsheet holds neither the code nor the title of a provider, an office or a settlement."""
 
 
 class AmbiguousStaffOffice(TableImportError):

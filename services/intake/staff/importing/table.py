@@ -11,7 +11,7 @@ from services.intake.staff.importing.directory import (
     IMPORTABLE_ROLES,
     OfficeDirectory,
     list_office_choices,
-    normalize_title,
+    normalize_role_or_office_title,
 )
 from services.intake.staff.posts import list_required_staff_positions
 from shared.identity.names import can_be_same_person
@@ -32,7 +32,7 @@ from shared.web.printed_text import require_printable_text
 
 MAX_STAFF_ROWS = 1000
 """The most rows in one staff spreadsheet. They are imported in one transaction, and all subscriptions wait until it ends."""
-MAX_NAME_LENGTH = 200
+MAX_PERSON_NAME_LENGTH = 200
 _SHEET_NAME = TrilingualName(kk="Қызметкерлер", ru="Сотрудники", en="Staff")
 
 
@@ -69,21 +69,21 @@ def _load_table_definition() -> TableDefinition:
     person = [column for column in shared if column.code in ("iin", *people.NAME_COLUMN_CODES)]
     numbering = [column for column in shared if column.code == "position"]
     columns = (*person, *own.columns, *numbering)
-    return replace(table, columns=columns, readers={**table.readers, "roles": _read_roles})
+    return replace(table, columns=columns, readers={**table.readers, "roles": _parse_roles_cell})
 
 
 @cache
 def _load_roles_by_name() -> dict[str, Role]:
     titles, others = load_display_names("roles"), _load_columns_file().roles
     return {
-        normalize_title(name): role
+        normalize_role_or_office_title(name): role
         for role in ACCOUNT_ROLES
         for name in (role, *titles[role].model_dump().values(), *others.get(role, ()))
     }
 
 
-def _read_roles(cell: CellValue) -> list[Role]:
-    names = [name for part in re.split("[,;]", people.words(cell)) if (name := normalize_title(part))]
+def _parse_roles_cell(cell: CellValue) -> list[Role]:
+    names = [name for part in re.split("[,;]", people.words(cell)) if (name := normalize_role_or_office_title(part))]
     if not names:
         raise EmptyCell
     if not _load_roles_by_name().keys() >= set(names):
@@ -107,11 +107,11 @@ class _StaffRowParser:
         if self.rows > MAX_STAFF_ROWS:
             raise TooManyRows(rows=MAX_STAFF_ROWS)
         values = row.read_values([column for column in _load_table_definition().columns if column.reads])
-        name, grants = self._read_name(row, values), self._find_grants(row, values)
+        name, grants = self._read_name(row, values), self._find_role_grants_in_row(row, values)
         if name and "iin" in values:
             here = (name, row.get_cell_address_with_sheet("iin"))
             first_name, first_cell = self.first_name_and_cell_by_iin.setdefault(values["iin"], here)
-            if not _is_same_name(name, first_name):
+            if not _can_names_belong_to_same_person(name, first_name):
                 row.add_error("iin", refusals.IinRepeatedWithOtherName(other=first_cell))
         if row.errors:
             return None
@@ -130,29 +130,29 @@ class _StaffRowParser:
             if not values[code] and code != "patronymic":
                 row.add_error(code, EmptyCell())
         try:
-            if len(name) > MAX_NAME_LENGTH:
-                raise CellTooLong(characters=MAX_NAME_LENGTH)
+            if len(name) > MAX_PERSON_NAME_LENGTH:
+                raise CellTooLong(characters=MAX_PERSON_NAME_LENGTH)
             require_printable_text(name)
         except Refused as refused:
             row.add_error(codes[0], refused)
         return name
 
-    def _find_grants(self, row: TableRowReader, values: dict[str, str]) -> tuple[AccountRoleGrant, ...]:
+    def _find_role_grants_in_row(self, row: TableRowReader, values: dict[str, str]) -> tuple[AccountRoleGrant, ...]:
         if "office" in row.cells and "office" not in values:  # the cell has its own error
             return ()
         office, grants = values.get("office", ""), []
-        if office and "role" not in values and normalize_title(office) not in self.offices.codes_by_name:
+        if office and "role" not in values and normalize_role_or_office_title(office) not in self.offices.codes_by_name:
             row.add_error("office", refusals.UnknownStaffOffice())
         has_column = any(column.code == "office" for column in row.headings.columns.values())
         for role in values.get("role", ()):
             try:
-                grants.append(self.offices.find_grant(Role(role), office))
+                grants.append(self.offices.find_role_grant_at_named_office(Role(role), office))
             except Refused as refused:
                 row.add_error("office" if has_column else "role", refused)
         return tuple(grants)
 
 
-def _is_same_name(first: str, second: str) -> bool:
+def _can_names_belong_to_same_person(first: str, second: str) -> bool:
     """Return whether two names can belong to one person: every word of the shorter name must match a word of the longer.
 
     A shared surname is not enough, because relatives often work in the same village.
