@@ -77,10 +77,11 @@ def test_gost_certificates_of_all_256_lengths_are_read(monkeypatch: pytest.Monke
 
 
 @pytest.mark.exhaustive
-@pytest.mark.parametrize("kind", ["gost", "rsa"])
-def test_certificates_of_all_lengths_verify(kind: str) -> None:
+@pytest.mark.parametrize(("kind", "shortest"), [("gost", 300), ("rsa", 1)])
+def test_certificates_of_all_lengths_verify(kind: str, shortest: int) -> None:
+    """Short names skip some certificate lengths, because DER's length fields grow. Only RSA is fast enough for them."""
     root = FakeAuthority(kind).root
-    assert len({use_every_part(root, length) % 256 for length in range(1, 290)}) == 256
+    assert len({use_every_part(root, length) % 256 for length in range(shortest, 556)}) == 256
 
 
 def test_responder_with_an_empty_no_check_extension_is_understood() -> None:
