@@ -15,12 +15,13 @@ _MAX_SOCKET_PATH_BYTES = 95  # the kernel's limit is 107, and the server adds a 
 def choose_socket_folder(folder: Path) -> Path:
     """Return the folder for PostgreSQL's Unix socket, normally next to the data.
 
-    If that path is too long for a socket, return a short path derived from it.
+    If that path is too long for a socket, return a folder in TMPDIR, or in /tmp if that is too long as well.
     """
-    default_folder = folder / "socket"
-    if len(os.fsencode(default_folder / SOCKET_FILE_NAME)) <= _MAX_SOCKET_PATH_BYTES:
-        return default_folder
-    return Path(tempfile.gettempdir()) / f"reglament-{hashlib.sha256(os.fsencode(folder)).hexdigest()[:16]}"
+    name = f"reglament-{hashlib.sha256(os.fsencode(folder)).hexdigest()[:16]}"
+    for candidate in (folder / "socket", Path(tempfile.gettempdir()) / name):
+        if len(os.fsencode(candidate / SOCKET_FILE_NAME)) <= _MAX_SOCKET_PATH_BYTES:
+            return candidate
+    return Path("/tmp") / name  # noqa: S108 - `make_private_folder` refuses a folder that somebody else has created
 
 
 def make_private_folder(folder: Path) -> None:

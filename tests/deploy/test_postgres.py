@@ -159,9 +159,14 @@ class TestUnusualEnvironment:
 
 
 class TestLongSocketPath:
-    async def test_long_path_uses_a_temporary_short_socket_folder(self, home: Path) -> None:
+    @pytest.mark.parametrize("is_temporary_folder_long", [False, True])
+    async def test_long_path_uses_a_temporary_short_socket_folder(
+        self, home: Path, is_temporary_folder_long: bool, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
         detour = home / ("long" * 30)
         detour.symlink_to(home)
+        if is_temporary_folder_long:
+            monkeypatch.setattr("tempfile.tempdir", str(detour))
         server = EmbeddedPostgres(detour)
         with server:
             assert len(str(server.socket)) < 95
