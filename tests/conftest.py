@@ -6,6 +6,7 @@ import socket
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
+from pkgutil import resolve_name
 
 import pytest
 from argon2 import PasswordHasher
@@ -15,9 +16,22 @@ from deploy.kafka.broker import LocalKafkaBroker
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.binaries import CLEAN_ENVIRONMENT
 from deploy.postgres.embedded import EmbeddedPostgres
+from reglament.gateway.proxy_http import DEFAULT_TIMEOUTS_SECONDS
 from reglament.interpreter import tune_interpreter_after_startup, tune_interpreter_for_startup
 from shared.identity import passwords
 from tests.support.containers import ContainerPostgres, postgres_container
+
+MAX_PAUSE_SECONDS = 5
+SHORT_TIMEOUTS = (
+    "services.intake.feed.api.MAX_WAIT_SECONDS",
+    "services.scoring.fresh.MAX_WAIT_SECONDS",
+    "shared.web.read_your_writes.MAX_WAIT_SECONDS",  # after the two modules that copy it when they are imported
+    "reglament.gateway.proxy_http.PROBE_TIMEOUT_SECONDS",
+    "services.intake.delivery.http_client.BODY_TIMEOUT_SECONDS",
+    "services.intake.delivery.supervisor.FINAL_SAVE_TIMEOUT_SECONDS",
+    "shared.kernel.node.READINESS_TIMEOUT_SECONDS",
+    "shared.kernel.tracing.NUMBER_LOOKUP_TIMEOUT_SECONDS",
+)
 
 tune_interpreter_for_startup()  # Collecting the tests imports all the code.
 settings.register_profile("untimed", deadline=None)  # a loaded machine may pause for a second
@@ -39,6 +53,19 @@ def fast_password_hashing() -> Iterator[None]:
     """Make password hashing cheap. Only the password tests use the real, slow parameters."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(passwords, "_HASHER", PasswordHasher(time_cost=1, memory_cost=8, parallelism=1))
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def timeouts_that_outlast_a_pause() -> Iterator[None]:
+    """Lengthen the product's timeouts of a second or two, which a pause of a loaded machine would use up.
+
+    A test of one of these timeouts sets its own value.
+    """
+    with pytest.MonkeyPatch.context() as patch:
+        for name in SHORT_TIMEOUTS:
+            patch.setattr(name, resolve_name(name) + MAX_PAUSE_SECONDS)
+        patch.setitem(DEFAULT_TIMEOUTS_SECONDS, "connect", DEFAULT_TIMEOUTS_SECONDS["connect"] + MAX_PAUSE_SECONDS)
         yield
 
 

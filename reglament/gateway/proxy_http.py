@@ -47,6 +47,7 @@ DEFAULT_TIMEOUTS_SECONDS = {"connect": 2.0, "pool": 5.0, "write": 30.0, "read": 
 CONSISTENCY_CHECK_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": CONSISTENCY_CHECK_TIMEOUT_SECONDS}
 IMPORT_AND_REBUILD_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 3600.0}
 DOWNLOAD_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 600.0}
+PROBE_TIMEOUT_SECONDS = 2.0
 DOWNLOAD_PATH_PATTERN = re.compile(r"\.(xlsx|pdf|zip)$|/(papers|pay-lists|documents)/|/(archive|paper|papers)$")
 # Shorter than the services' keep-alive, so that a request rarely uses a connection that was just closed.
 KEEPALIVE_SECONDS = 3.0
@@ -93,7 +94,7 @@ class ServiceProxy:
         failing: dict[str, str] = {}
         for url in self.upstreams.iter_urls_round_robin():
             with suppress(*CONNECT_ERRORS, *TRANSPORT_ERRORS, ValueError):
-                extensions = {"timeout": dict.fromkeys(DEFAULT_TIMEOUTS_SECONDS, 2.0)}
+                extensions = {"timeout": dict.fromkeys(DEFAULT_TIMEOUTS_SECONDS, PROBE_TIMEOUT_SECONDS)}
                 response = await self._probes.request("GET", f"{url}/ready", extensions=extensions)
                 if response.status == 200:
                     return None

@@ -86,9 +86,9 @@ class SpanSender(SpanProcessor):
             self._buffer.append(span)
 
     def force_flush(self, timeout_millis: int = 0) -> bool:  # noqa: ARG002 - the SDK's signature
-        """Send the buffered spans, stopping at the first failure. Return True if all were sent."""
+        """Send the buffered spans, stopping at the first failure. Return True if the latest batch arrived."""
         with self._send_lock:
-            is_reachable = True
+            is_reachable = bool(self._buffer) or self._was_reachable
             while is_reachable and self._buffer:
                 batch = [self._buffer.popleft() for _ in range(min(SPANS_PER_BATCH, len(self._buffer)))]
                 is_reachable = self._exporter.export(batch) is SpanExportResult.SUCCESS

@@ -23,9 +23,7 @@ CONSISTENCY_TOKEN_PATTERN = re.compile(r"([a-z]+:[^@\s]{1,100})@([1-9][0-9]{0,8}
 STALE_READ_HEADER = "Reglament-Behind"
 
 
-async def wait_for_consistency_token(
-    store: EventStore, projection_name: str | None, token: str, timeout_seconds: float = MAX_WAIT_SECONDS
-) -> bool:
+async def wait_for_consistency_token(store: EventStore, projection_name: str | None, token: str) -> bool:
     """Wait until the read model has the event named by a read-your-writes token. Return False on timeout.
 
     If no read model is named, wait for the event store instead. Raises InvalidAfterQueryParameter if the token is invalid.
@@ -36,7 +34,7 @@ async def wait_for_consistency_token(
     wakeup = asyncio.Event()
     store.reader_wakeups.add(wakeup)
     try:
-        async with asyncio.timeout(timeout_seconds):
+        async with asyncio.timeout(MAX_WAIT_SECONDS):
             while not await has_reached_stream_version(store, projection_name, token_match[1], int(token_match[2])):
                 await wait_for_wakeup(
                     wakeup, POLL_INTERVAL_SECONDS

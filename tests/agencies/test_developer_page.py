@@ -1,6 +1,5 @@
 """The webhook receivers and the Kafka excerpt on the page for an agency's developer."""
 
-import socket
 from base64 import b64encode
 from datetime import UTC, datetime, timedelta
 
@@ -8,6 +7,7 @@ import httpx
 import pytest
 from standardwebhooks import Webhook
 
+from deploy.kafka.addresses import find_free_ports
 from tests.support.doc_examples import find_code_block, start_code_block
 from tests.support.examples import EXAMPLES_FOLDER
 from tests.support.waiting import eventually
@@ -25,8 +25,7 @@ def sign(*secrets: str, age: timedelta = timedelta()) -> dict[str, str]:
 @pytest.mark.server
 @pytest.mark.parametrize("language", ["js", "python"])
 async def test_receiver_takes_only_fresh_events_with_its_signature(language: str) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as unused:
-        port = unused.getsockname()[1]
+    [port] = find_free_ports(1)
 
     async def post(headers: dict[str, str], body: str = BODY) -> int:
         return (await http.post(f"http://127.0.0.1:{port}/", content=body, headers=headers)).status_code

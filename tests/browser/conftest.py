@@ -4,17 +4,18 @@ from collections.abc import AsyncIterator
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import Browser
+from playwright.async_api import Browser, expect
 
 from tests.browser.chromium import launch_chromium
 from tests.browser.sample_pages import MARKUP_INPUT, SamplePage, prepare_sample_pages
-from tests.browser.visitors import Visitors
+from tests.browser.visitors import ACTION_TIMEOUT_MILLISECONDS, Visitors
 from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
 async def browser() -> AsyncIterator[Browser]:
+    expect.set_options(timeout=ACTION_TIMEOUT_MILLISECONDS)  # the default is five seconds
     async with launch_chromium() as browser:
         yield browser
 

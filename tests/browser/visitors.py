@@ -12,6 +12,7 @@ from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
 from shared.texts.languages import Language
 
 VIEWPORT_HEIGHT_BY_WIDTH = {360: 740, 1280: 900}
+ACTION_TIMEOUT_MILLISECONDS = 20_000
 PAGE_CLOSE_TIMEOUT_SECONDS = 10
 """Chromium occasionally never confirms that a page closed. Such a page is closed later with its browser context."""
 
@@ -46,7 +47,7 @@ class Visitors:
         number = self.numbers.get(handle, "")
         if number not in self._contexts:
             self._contexts[number] = context = await self.browser.new_context(base_url=self.url, **self.options)
-            context.set_default_timeout(20_000)
+            context.set_default_timeout(ACTION_TIMEOUT_MILLISECONDS)
             if number:
                 page = await context.new_page()
                 await self.log_in(page, handle)

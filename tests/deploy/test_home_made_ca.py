@@ -26,6 +26,7 @@ from shared.eds import download
 from shared.telemetry.span_sender import SpanSender
 from shared.transport.cluster import KafkaCluster
 from tests.support.certificates import create_self_signed_certificate
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 HOST = "127.0.0.1"
 
@@ -151,10 +152,13 @@ async def test_watch_command_websocket(server: TlsServer, trusted: bool) -> None
         await watch._open_socket(f"wss://{HOST}:{server.port}")
 
 
-def test_trace_exporter(server: TlsServer, trusted: bool) -> None:
+def test_trace_exporter(server: TlsServer, trusted: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+    if trusted:  # Otherwise the exporter retries until its timeout.
+        monkeypatch.setattr("shared.telemetry.span_sender.SEND_TIMEOUT_SECONDS", TEST_TIMEOUT_SECONDS)
     sender = SpanSender(server.url)
     try:
         sender.create_tracer("intake").start_span("example").end()
         assert sender.force_flush() == trusted
+        assert sender.force_flush() == trusted, "having nothing to send says nothing new about the collector"
     finally:
         sender.shutdown()

@@ -3,7 +3,6 @@
 import asyncio
 import os
 import signal
-import socket
 import subprocess
 import sys
 import time
@@ -13,6 +12,7 @@ from typing import NamedTuple, Self
 
 import httpx
 
+from deploy.kafka.addresses import find_free_ports
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 REGLAMENT_EXECUTABLE = Path(sys.executable).with_name("reglament")
@@ -142,8 +142,8 @@ class SystemProcess:
 
 
 def find_free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return int(listener.getsockname()[1])
+    """Return a port that the OS gives to no other socket while the process starts or is down."""
+    return find_free_ports(1)[0]
 
 
 def find_process_tree(pid: int) -> set[ProcessIdentity]:

@@ -1,6 +1,7 @@
 """Tests of login by certificate: signing intake's challenge logs the user in as the certificate's holder."""
 
-from datetime import UTC, datetime, timedelta
+import json
+from datetime import datetime, timedelta
 
 import pytest
 
@@ -89,7 +90,8 @@ class TestLoginChallenge:
     async def test_challenge_expires_after_five_minutes(
         self, visitor: OnlineApplicant, seconds: int, status: int, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        text, later = await visitor.get_challenge(), datetime.now(UTC) + timedelta(seconds=seconds)
+        text = await visitor.get_challenge()
+        later = datetime.fromisoformat(json.loads(text)["at"]) + timedelta(seconds=seconds)
         monkeypatch.setattr(
             certificate_login, "datetime", type("Later", (datetime,), {"now": staticmethod(lambda _: later)})
         )

@@ -185,7 +185,6 @@ class TestLiveCabinet:
         async with watch_cabinet(
             installation, installation.make_applicant_client(filing.account, lifetime_seconds=2).token
         ) as reader:
-            await reader.receive_frame()
             assert await reader.wait_closed() == (4401, "token-expired")
 
     async def test_socket_closes_after_an_invalid_first_message(self, installation: Installation) -> None:

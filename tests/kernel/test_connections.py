@@ -8,6 +8,7 @@ import pytest
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from shared.kernel.postgres import connections
+from shared.kernel.postgres.watched_connection import WatchedConnection
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from tests.support.postgres_proxy import PostgresProxy, run_proxy
@@ -44,10 +45,13 @@ async def test_session_timeouts_override_the_servers_settings(scratch_database: 
     assert actual_settings == ["1min", "10s", "0"]
 
 
-async def test_query_to_vanished_host_times_out_and_next_query_reconnects(
-    scratch_database: ScratchDatabase, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(connections, "QUERY_TIMEOUT_SECONDS", 0.5)
+def shorten_query_timeout(connection: WatchedConnection) -> None:
+    """Shorten the timeout of this connection alone, so that connecting and the queries that must succeed have time."""
+    assert connection._config.command_timeout == connections.QUERY_TIMEOUT_SECONDS
+    connection._config = connection._config._replace(command_timeout=0.05)
+
+
+async def test_query_to_vanished_host_times_out_and_next_query_reconnects(scratch_database: ScratchDatabase) -> None:
     proxy = PostgresProxy(scratch_database.postgres)
     async with run_proxy(proxy) as port:
         pool = await connections.open_pool(
@@ -55,7 +59,9 @@ async def test_query_to_vanished_host_times_out_and_next_query_reconnects(
             1,
             asyncpg.Record,
         )
-        assert await pool.fetchval("select 1") == 1
+        async with pool.acquire() as connection:
+            assert await connection.fetchval("select 1") == 1
+            shorten_query_timeout(connection)
         proxy.freeze_connections()
         with pytest.raises(TRANSIENT_ERRORS):
             await pool.fetchval("select 2")
@@ -65,11 +71,10 @@ async def test_query_to_vanished_host_times_out_and_next_query_reconnects(
 
 @pytest.mark.parametrize("in_transaction", [False, True])
 async def test_one_timeout_discards_all_idle_connections(
-    scratch_database: ScratchDatabase, monkeypatch: pytest.MonkeyPatch, in_transaction: bool
+    scratch_database: ScratchDatabase, in_transaction: bool
 ) -> None:
     """After a failover, every idle connection is silent. Only one request should have to wait for the timeout."""
     proxy = PostgresProxy(scratch_database.postgres)
-    monkeypatch.setattr(connections, "QUERY_TIMEOUT_SECONDS", 2.0)
     async with run_proxy(proxy) as port:
         dsn = f"postgresql://{scratch_database.name}@127.0.0.1:{port}/{get_database_name(scratch_database.name)}"
         pool = await connections.open_pool(dsn, 3, asyncpg.Record)
@@ -78,6 +83,7 @@ async def test_one_timeout_discards_all_idle_connections(
 
         async def query_silent_server() -> None:
             async with pool.acquire() as connection, connection.transaction() if in_transaction else nullcontext():
+                shorten_query_timeout(connection)
                 proxy.freeze_connections()
                 await connection.fetchval("select 1")
 

@@ -340,7 +340,19 @@ class TestStartedNode:
         assert [r.stream for r in await read_all_events(store) if r.type == "loan.opened"] == ["loan:abai-2"]
         assert await has_dead_letter_count(store, 0)
 
-    async def test_failed_loop_is_restarted_and_reported_meanwhile(self, node: ServiceNode) -> None:
+    async def test_failed_loop_is_reported_until_its_restart(
+        self, node: ServiceNode, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        async def fail() -> None:
+            raise ZeroDivisionError
+
+        monkeypatch.setattr("shared.kernel.node.RESTART_BACKOFF_SECONDS", (3600, 3600))
+        node.loops["relay"] = fail
+        await node.start()
+        await eventually(lambda: is_failing(node))
+        assert await node.check_readiness() == {"relay": "ZeroDivisionError"}
+
+    async def test_failed_loop_is_restarted(self, node: ServiceNode) -> None:
         runs = 0
         restarted = asyncio.Event()
 
@@ -354,8 +366,6 @@ class TestStartedNode:
 
         node.loops["relay"] = fails_once
         await node.start()
-        await eventually(lambda: is_failing(node))
-        assert await node.check_readiness() == {"relay": "ZeroDivisionError"}
         await asyncio.wait_for(restarted.wait(), TEST_TIMEOUT_SECONDS)
         assert await node.check_readiness() == {}
 

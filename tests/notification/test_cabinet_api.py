@@ -86,6 +86,10 @@ class TestReadingApplications:
 
 
 class TestReadYourWrites:
+    @pytest.fixture
+    def short_wait(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.setattr("shared.web.read_your_writes.MAX_WAIT_SECONDS", 0.1)
+
     async def test_read_with_after_token_waits_for_the_event(
         self, cabinet_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
     ) -> None:
@@ -99,6 +103,7 @@ class TestReadYourWrites:
         assert (response.status_code, response.json()["version"]) == (200, 1)
         assert "Reglament-Behind" not in response.headers
 
+    @pytest.mark.usefixtures("short_wait")
     async def test_response_is_marked_behind_if_the_event_does_not_arrive(
         self, cabinet_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
     ) -> None:
@@ -108,6 +113,7 @@ class TestReadYourWrites:
         response = await cabinet_client.get(f"/applications/{story.subject}?after=intake:{story.subject}@2")
         assert (response.status_code, response.headers["Reglament-Behind"]) == (200, "true")
 
+    @pytest.mark.usefixtures("short_wait")
     async def test_application_that_has_not_arrived_gives_404_with_retry_after(
         self, cabinet_client: httpx.AsyncClient, story: CaseStory
     ) -> None:
@@ -117,16 +123,16 @@ class TestReadYourWrites:
         assert "Retry-After" not in (await cabinet_client.get(path)).headers
 
     async def test_event_after_a_version_gap_counts_as_not_yet_projected(
-        self, harness: NotificationHarness, story: CaseStory
+        self, harness: NotificationHarness, story: CaseStory, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         await story.register()
         story.hold_back_events = True
         missing, newest = await story.admit(), await story.request_withdrawal(harness.clock.at)
         await story.deliver(newest)
         await harness.wait_until_idle()
-        assert not await wait_for_consistency_token(
-            harness.store, "cabinet", f"intake:{story.subject}@3", timeout_seconds=0.01
-        )
+        with monkeypatch.context() as patch:
+            patch.setattr("shared.web.read_your_writes.MAX_WAIT_SECONDS", 0.01)
+            assert not await wait_for_consistency_token(harness.store, "cabinet", f"intake:{story.subject}@3")
         await story.deliver(missing)
         assert await wait_for_consistency_token(harness.store, "cabinet", f"intake:{story.subject}@3")
 

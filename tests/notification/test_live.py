@@ -28,7 +28,7 @@ from shared.web.live_socket import WebSocketTimingSettings
 from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import CaseStory
 from tests.support.apis import reuse_routes
-from tests.support.sockets import receive_frame, wait_for_close
+from tests.support.sockets import receive_frame, record_socket_expiries, renew_token, wait_for_close
 from tests.support.waiting import eventually
 
 ALIYA = UUID(int=101)
@@ -244,11 +244,13 @@ class TestLiveCabinet:
         async with server.open_socket(token=make_token(ALIYA, Role.APPLICANT, seconds=2)) as ws:
             assert await wait_for_close(ws) == (4401, "token-expired")
 
-    async def test_renewed_token_keeps_the_socket_open(self, server: CabinetServer, story: CaseStory) -> None:
-        async with server.open_socket(token=make_token(ALIYA, Role.APPLICANT, seconds=2)) as ws:
+    async def test_renewed_token_keeps_the_socket_open(
+        self, server: CabinetServer, story: CaseStory, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        expiries = record_socket_expiries(monkeypatch)
+        async with server.open_socket(token=make_token(ALIYA, Role.APPLICANT, seconds=300)) as ws:
             await receive_frame(ws)
-            await ws.send(json.dumps({"token": make_token(ALIYA, Role.APPLICANT)}))
-            await asyncio.sleep(2.5)
+            await renew_token(ws, make_token(ALIYA, Role.APPLICANT, seconds=900), *expiries)
             await story.admit()
             assert (await receive_frame(ws))["version"] > 1
 
@@ -291,7 +293,8 @@ class TestLiveCabinet:
 
     async def test_idle_socket_gets_a_ping_with_its_cursor(self, harness: NotificationHarness) -> None:
         async with serve_cabinet(harness, FAST_HEARTBEAT_SETTINGS) as busy, busy.open_socket() as ws:
-            last = await receive_frame(ws)
+            while "ping" in (last := await receive_frame(ws)):  # the state may take longer than a heartbeat
+                pass
             ping = await receive_frame(ws)
         assert set(ping) == {"ping", "cursor"}
         assert ping["cursor"] == last["cursor"]

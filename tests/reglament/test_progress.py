@@ -1,10 +1,10 @@
 """Tests of the line that shows a command's long work."""
 
 import sys
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from io import StringIO
+from types import SimpleNamespace
 
 import pytest
 import typer
@@ -27,11 +27,12 @@ class Terminal(StringIO):
 
 def redraw_after(seconds: float) -> None:
     assert progress._display
-    progress._display.redraw(time.monotonic() + seconds)
+    progress._display.redraw(seconds)
 
 
 @pytest.fixture(autouse=True)
-def no_drawing_thread(monkeypatch: pytest.MonkeyPatch) -> None:
+def stopped_clock_and_no_drawing_thread(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(progress, "time", SimpleNamespace(monotonic=lambda: 0.0))
     monkeypatch.setattr(ProgressDisplay, "_redraw_until_idle", lambda _: None)
     monkeypatch.setenv("TERM", "xterm")
 

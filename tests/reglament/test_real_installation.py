@@ -20,6 +20,7 @@ from reglament.client.client import Answered, Client
 from reglament.demo.environment import FictionalApplicant
 from reglament.demo.people import make_valid_iin_or_bin
 from reglament.storage.home import InstallationHome
+from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.procedure.editions import load_all_editions
 from tests.faults.process import SystemProcess
 from tests.intake.archives import TOBYL_ACT_DIR
@@ -174,7 +175,8 @@ class TestRealInstallationBehaviour:
             registered = await clerk.command("/api/intake/v1/applications", package)
             await executor.command(f"/api/intake/v1/applications/{registered['id']}/admission", {})
             application = await executor.get(f"/api/intake/v1/applications/{registered['id']}")
-            assert application["number"].startswith(f"INV/{started_at.year}/")
+            years = {at.astimezone(DEFAULT_TIME_ZONE).year for at in (started_at, datetime.now(UTC))}
+            assert application["number"].startswith(tuple(f"INV/{year}/" for year in years))
             assert application["custodian"] == "commission"
             assert datetime.fromisoformat(application["registered_at"]) >= started_at
 

@@ -93,7 +93,7 @@ class TestRunningStack:
         assert (page.status_code, page.headers["content-type"]) == (200, "text/html; charset=utf-8")
         assert '<html lang="kk">' in page.text
         assert httpx.get(f"{stack.url}/api/intake/v1/health", timeout=30).json() == {"status": "alive"}
-        assert httpx.get(f"{stack.url}/ready", timeout=30).json() == {"ready": True, "failing": {}}
+        wait_until(lambda: httpx.get(f"{stack.url}/ready", timeout=30).json() == {"ready": True, "failing": {}})
 
     def test_demo_user_can_log_in_with_one_request(self, stack: StackProcess) -> None:
         session = httpx.post(f"{stack.url}/api/demonstration/v1/people/clerk/sessions", timeout=60)

@@ -12,7 +12,8 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed
 
 from reglament.http_server import bind_socket, serve_app
-from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from shared.web.live_socket import LiveUpdateWebSocket
+from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually
 
 
 @asynccontextmanager
@@ -22,6 +23,25 @@ async def open_live_socket(app: FastAPI, path: str, **hello: str) -> AsyncIterat
         async with serve_app(app, listener), connect(url, max_size=None) as socket:
             await socket.send(json.dumps(hello))
             yield socket
+
+
+def record_socket_expiries(monkeypatch: pytest.MonkeyPatch) -> list[asyncio.Timeout]:
+    """Return a list that collects, for each socket served from now on, the timer that closes it when its token expires."""
+    expiries, receive_renewals = list[asyncio.Timeout](), LiveUpdateWebSocket._receive_token_renewals
+
+    def record_expiry(socket: LiveUpdateWebSocket, caller: Any, expiry: asyncio.Timeout, authorize: Any) -> Any:
+        expiries.append(expiry)
+        return receive_renewals(socket, caller, expiry, authorize)
+
+    monkeypatch.setattr(LiveUpdateWebSocket, "_receive_token_renewals", record_expiry)
+    return expiries
+
+
+async def renew_token(socket: ClientConnection, token: str, expiry: asyncio.Timeout) -> None:
+    """Send a token that lasts at least a minute longer, and wait until the server has postponed the socket's expiry."""
+    before = expiry.when()
+    await socket.send(json.dumps({"token": token}))
+    await eventually(lambda: asyncio.sleep(0, expiry.when() > before + 60))
 
 
 async def receive_frame(socket: ClientConnection) -> dict[str, Any]:

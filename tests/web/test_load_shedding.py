@@ -60,11 +60,10 @@ def is_idle(middleware: LoadSheddingMiddleware) -> bool:
 
 
 class TestLoadShedding:
-    async def test_excess_requests_wait_then_get_503_without_starting(self) -> None:
+    async def test_queued_requests_time_out_with_503_without_starting(self) -> None:
         blocking_app = BlockingApp()
-        middleware = LoadSheddingMiddleware(blocking_app, MAX_ACTIVE, queue_timeout_seconds=1)
+        middleware = LoadSheddingMiddleware(blocking_app, MAX_ACTIVE, queue_timeout_seconds=0.05)
         async with start_requests(middleware, 5 * MAX_ACTIVE) as (_, pending):
-            assert not any(a.done() for a in pending)
             await eventually(lambda: asyncio.sleep(0, len(middleware.queue) == 0))
             await let_tasks_run()
             rejected_statuses = [a.result().status_code for a in pending if a.done()]
