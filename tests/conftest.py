@@ -30,7 +30,7 @@ SHORT_TIMEOUTS = (
     "services.intake.delivery.http_client.BODY_TIMEOUT_SECONDS",
     "services.intake.delivery.supervisor.FINAL_SAVE_TIMEOUT_SECONDS",
     "shared.kernel.node.READINESS_TIMEOUT_SECONDS",
-    "shared.kernel.tracing.NUMBER_LOOKUP_TIMEOUT_SECONDS",
+    "shared.kernel.tracing.CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS",
 )
 
 tune_interpreter_for_startup()  # Collecting the tests imports all the code.
