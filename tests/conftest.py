@@ -27,8 +27,8 @@ SHORT_TIMEOUTS = (
     "services.scoring.fresh.MAX_WAIT_SECONDS",
     "shared.web.read_your_writes.MAX_WAIT_SECONDS",  # after the two modules that copy it when they are imported
     "reglament.gateway.proxy_http.PROBE_TIMEOUT_SECONDS",
-    "services.intake.delivery.http_client.BODY_TIMEOUT_SECONDS",
-    "services.intake.delivery.supervisor.FINAL_SAVE_TIMEOUT_SECONDS",
+    "services.intake.delivery.http_client.RESPONSE_BODY_TIMEOUT_SECONDS",
+    "services.intake.delivery.supervisor.FINAL_PROGRESS_SAVE_TIMEOUT_SECONDS",
     "shared.kernel.node.READINESS_TIMEOUT_SECONDS",
     "shared.kernel.tracing.CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS",
 )
