@@ -10,10 +10,11 @@ from pathlib import Path
 import pytest
 from starlette.types import Receive, Scope, Send
 
-from reglament.client.connection import NotServing, connected, may_go_by_proxy, opened
+from reglament.client.connection import NotServing, connected, opened
 from reglament.storage.home import InstallationHome
 from shared.eds import download
 from shared.eds.refusals import CertificateRevocationStatusUnknown
+from shared.proxy import may_use_http_proxy
 from shared.telemetry import span_sender
 from tests.architecture.sources import list_sources
 from tests.stack.gateway_helpers import running_app, send_response
@@ -125,7 +126,7 @@ async def test_revocation_check_names_an_unusable_proxy(scheme: str, monkeypatch
     ],
 )
 def test_only_encrypted_remote_urls_may_use_a_proxy(url: str, allowed: bool) -> None:
-    assert may_go_by_proxy(url) is allowed
+    assert may_use_http_proxy(url) is allowed
 
 
 def test_unusable_proxy_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
