@@ -3,6 +3,7 @@ installation.
 """
 
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -31,8 +32,10 @@ from services.scoring.sheet.facts import (
 from services.scoring.sheet.result import ComputedSheetPart
 from shared.procedure.editions import InvalidRegulation, RegulationFileFault
 from shared.texts.languages import Language
+from shared.texts.sentences import message_in_language, translate_message
 
 EXIT_NOT_ENOUGH_DATA = 3
+INDENT = " " * 10
 
 
 class HypotheticalReportedValue(StrictReportedDataModel):
@@ -51,13 +54,13 @@ def score_and_print_evaluation_sheet(sheet: str, facts: Path, change: Path | Non
     read, edition = load_input_or_exit(lambda: _load_reported_data_and_regulation(sheet, facts), as_json)
     scored = score_sheet_part(edition, sheet, read)
     changed = change and load_input_or_exit(
-        lambda: _score_with_hypothetical_value(edition, sheet, read, change), as_json
+        lambda: _score_with_hypothetical_value(edition, sheet, read, change, language), as_json
     )
     result = _evaluation_sheet_to_json(scored, language) | ({} if changed is None else {"if": changed})
     if as_json:
         print_json(result)
     else:
-        print_lines(_format_evaluation_sheet(result))
+        print_lines(_format_evaluation_sheet(result, language))
     return EXIT_NOT_ENOUGH_DATA if scored.total is None else 0
 
 
@@ -73,7 +76,7 @@ def _load_reported_data_and_regulation(sheet: str, path: Path) -> tuple[StateBod
 
 
 def _score_with_hypothetical_value(
-    edition: ScoringRulesEdition, sheet: str, facts: StateBodyReportedData, path: Path
+    edition: ScoringRulesEdition, sheet: str, facts: StateBodyReportedData, path: Path, language: Language
 ) -> dict[str, Any]:
     """Return the rows of the evaluation sheet whose scores would change with a hypothetical fact, and the new total
     score.
@@ -94,14 +97,16 @@ def _score_with_hypothetical_value(
     other = replace_reported_fact(organisation, change.fact)
     changes = find_sheet_rows_with_changed_score(edition, sheet, facts.period, tallies, organisation, other)
     others = (*(o for o in merge_organisations_by_business_id(facts.organisations) if o.bin != other.bin), other)
-    total = score_sheet_part(edition, sheet, facts.model_copy(update={"organisations": others})).total
+    rescored = score_sheet_part(edition, sheet, facts.model_copy(update={"organisations": others}))
+    reasons = {row.number: getattr(row.because, language) for row in rescored.rows}
     return {
         "organisation": organisation.bin,
         "fact": change.fact.key,
         "rows": [
             {"row": c.row, "before": _score_to_json(*c.before), "after": _score_to_json(*c.after)} for c in changes
         ],
-        "total": total,
+        "because": {c.row: reasons[c.row] for c in changes},
+        "total": rescored.total,
     }
 
 
@@ -121,18 +126,36 @@ def _score_to_json(outcome: str | None, points: int | None) -> dict[str, Any]:
     return {"outcome": outcome, "points": points}
 
 
-def _format_evaluation_sheet(result: dict[str, Any]) -> Iterator[str]:
+def _format_evaluation_sheet(result: dict[str, Any], language: Language) -> Iterator[str]:
+    localise = partial(message_in_language, language)
     for row in result["rows"]:
-        points = "–" if row["points"] is None else row["points"]
-        yield f"{row['number']:<4} {points:>2}/{row['max']}  {row['criterion']}"
-        yield f"          {row['because']}"
-        if row["organisations"]:
-            yield f"          {' '.join(row['organisations'])}"
-    yield f"     {'–' if result['total'] is None else result['total']:>2}/{result['max']}"
-    for gap in result["missing"]:
-        yield f"{gap['row']:<4} {gap['organisation'] or '–'}  {gap['fact']} ({gap['why']}): {gap['what']} ← {gap['from']}"
+        yield f"{row['number']:<4} {_format_points(row['points']):>2}/{row['max']}  {row['criterion']}"
+        yield INDENT + row["because"]
+        if bins := row["organisations"]:
+            yield INDENT + localise(translate_message("Organisations (BIN): {bins}", bins=", ".join(bins)))
+    yield f"     {_format_points(result['total']):>2}/{result['max']} {localise(translate_message('Total'))}"
+    if result["missing"]:
+        yield "\n" + localise(translate_message("Facts that are still needed:"))
+        yield from (line for gap in result["missing"] for line in _format_missing_fact(gap, language))
     if "if" in result:
+        yield "\n" + localise(translate_message("With the changed fact:"))
         for row in result["if"]["rows"]:
-            before, after = (f"{at['outcome'] or '–'} ({at['points']})" for at in (row["before"], row["after"]))
-            yield f"{row['row']:<4} {before} → {after}"
-        yield f"     → {result['if']['total']}/{result['max']}"
+            before, after = (_format_points(row[moment]["points"]) for moment in ("before", "after"))
+            yield f"{row['row']:<4} {before:>2} → {after}  {result['if']['because'][row['row']]}"
+        before, after = _format_points(result["total"]), _format_points(result["if"]["total"])
+        yield f"     {before:>2} → {after} {localise(translate_message('Total'))}"
+
+
+def _format_missing_fact(gap: dict[str, Any], language: Language) -> Iterator[str]:
+    yield f"{gap['row']:<4} {gap['what']} ({gap['fact']})"
+    problem = (
+        translate_message("Reports contradict each other")
+        if gap["why"] == "contradictory"
+        else translate_message("Not reported")
+    )
+    message = translate_message("{problem}. Source: {source}", problem=problem, source=gap["from"])
+    yield INDENT + (f"{gap['organisation']}: " if gap["organisation"] else "") + message_in_language(language, message)
+
+
+def _format_points(points: int | None) -> str:
+    return "–" if points is None else str(points)

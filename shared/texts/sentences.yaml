@@ -180,8 +180,9 @@ on the path: {kk: "жол бойынша", ru: "по пути"}
 no term: {kk: "мерзімсіз", ru: "без срока"}
 no moment: {kk: "сәті айтылмаған", ru: "момент не назван"}
 receipt: {kk: "құжаттар қабылданғаннан", ru: "от приёма документов"}
-call-close: {kk: "науқан жабылғаннан", ru: "от закрытия приёма заявок"}
-the last that it waits for: {kk: "күткенінің соңғысынан", ru: "от последнего, чего оно ждёт"}
+the close of the call: {kk: "науқан жабылғаннан", ru: "от закрытия приёма заявок"}
+the last step that it waits for: {kk: "күтетін қадамдарының соңғысынан", ru: "от последнего из шагов, которых оно ждёт"}
+"the benefit's fixed day": {kk: "көмек берілетін атаулы күннен", ru: "от дня, к которому назначена помощь"}
 "the first {step}": {kk: "алғашқы {step} қадамынан", ru: "от первого {step}"}
 "the latest {step}": {kk: "соңғы {step} қадамынан", ru: "от последнего {step}"}
 
@@ -235,3 +236,12 @@ the last that it waits for: {kk: "күткенінің соңғысынан", ru
 "within counts from the day of the event: let the form ask for {field}": {kk: "within оқиға күнінен есептеледі: нысанға {field} өрісін қосыңыз", ru: "within считается со дня события: добавьте в форму поле {field}"}
 "the hours must begin before they end": {kk: "жұмыс уақытының басы соңынан бұрын тұрады", ru: "начало рабочего времени стоит раньше его конца"}
 "everybody on a list gets one fixed amount, once: leave out every and up_to": {kk: "тізімдегі әркім жазылған бір соманы бір рет алады: every мен up_to сөздерін алып тастаңыз", ru: "каждый в списке получает одну названную сумму один раз: уберите every и up_to"}
+
+# -- the labels of `reglament score`
+"Organisations (BIN): {bins}": {kk: "Ұйымдар (БСН): {bins}", ru: "Организации (БИН): {bins}"}
+Total: {kk: "Барлығы", ru: "Итого"}
+"Facts that are still needed:": {kk: "Жетіспейтін мәліметтер:", ru: "Недостающие сведения:"}
+"With the changed fact:": {kk: "Мәлімет өзгерген жағдайда:", ru: "С изменёнными сведениями:"}
+Reports contradict each other: {kk: "Мәліметтер бір-біріне қайшы", ru: "Сведения противоречат друг другу"}
+Not reported: {kk: "Мәлімет берілмеген", ru: "Не представлено"}
+"{problem}. Source: {source}": {kk: "{problem}. Дереккөзі – {source}", ru: "{problem}. Источник – {source}"}

@@ -1,6 +1,7 @@
 """Tests that a change to any field between two editions is described in words."""
 
 import json
+import re
 from collections.abc import Callable, Iterator
 from typing import Any, get_args
 
@@ -8,10 +9,17 @@ import pytest
 from pydantic import BaseModel
 
 from reglament.law.procedures.compare import compare_regulation_editions
-from reglament.law.procedures.wording import DIFF_PHRASES_BY_MODEL_AND_FIELD, MODELS_COMPARED_AS_ONE_VALUE
+from reglament.law.procedures.wording import (
+    LABEL_BY_FIELD,
+    LABEL_BY_MODEL_AND_FIELD,
+    MODELS_COMPARED_AS_ONE_VALUE,
+    format_value,
+)
 from shared.procedure.act import LegalAct, RegulationEdition
+from shared.procedure.basics import TimeLimitStartPoint
 from shared.procedure.editions import load_all_editions
 from shared.procedure.format import Procedure
+from shared.texts.languages import LANGUAGES
 
 COUNCIL = load_all_editions()["shymkent-2019/infrastructure"]
 Change = Callable[[dict[str, Any], dict[str, Any]], object]
@@ -36,37 +44,48 @@ def step(p: dict[str, Any], action: int, step_index: int) -> dict[str, Any]:
 
 CHANGE_CASES: list[tuple[str, Change, list[tuple[str, str]]]] = [
     ("the zone", lambda a, p: a.update(zone="Asia/Atyrau"),
-     [("everybody", "the act counts time in the zone Asia/Atyrau, not Asia/Almaty")]),
+     [("everybody", "act, time zone: changed from Asia/Almaty to Asia/Atyrau")]),
     ("the end of the act", lambda a, p: a["in_force"].update(until="2021-02-01"),
-     [("everybody", "the interval in force of the act ends before 2021-02-01, not 2021-01-07")]),
+     [("everybody", "act, period in force, first day no longer in force: changed from 2021-01-07 to 2021-02-01")]),
     ("the provider", lambda a, p: p["provider"].update(code="shymkent-economy"),
-     [("everybody", "the provider of the procedure is called shymkent-economy, not shymkent-entrepreneurship")]),
+     [("everybody", "procedure, provider, code: changed from shymkent-entrepreneurship to shymkent-economy")]),
     ("a paragraph", lambda a, p: p["actions"][1].update(paragraph="annex 2 §5.7"),
-     [("head", "assign (annex 2 §5.7) is stated in annex 2 §5.7, not annex 2 §5.2")]),
+     [("head", "action assign (annex 2 §5.7), paragraph: changed from annex 2 §5.2 to annex 2 §5.7")]),
     ("an actor", lambda a, p: p["actions"][1].update(actor="executor"),
-     [("executor", "assign (annex 2 §5.2) is done by executor, not head")]),
+     [("executor", "action assign (annex 2 §5.2), actor: changed from head to executor")]),
     ("an assumption", lambda a, p: step(p, 0, 0).update(assumed=True),
-     [("chancellery", "step register of register (annex 2 §5.1) is assumed: yes, not no")]),
+     [("chancellery", "action register (annex 2 §5.1), step register, assumed: changed from no to yes")]),
     ("what a step waits for", lambda a, p: step(p, 5, 1).update(after=["prepare-result", "sign-protocol"]),
-     [("executor", "step issue of extract (annex 2 §5.6) comes after prepare-result, sign-protocol, not prepare-result")]),
+     [("executor", "action extract (annex 2 §5.6), step issue, preceding steps: "
+                   "changed from prepare-result to prepare-result, sign-protocol")]),
     ("who signs", lambda a, p: p["body"]["signers"].update(who="all"),
-     [("commission", "the signers of the body of the procedure are of the members all, not present")]),
+     [("commission", "procedure, deciding body, signers, members who sign: changed from present to all")]),
     ("the quorum", lambda a, p: p["body"]["rules"]["quorum"].update(more_than="0.6"),
-     [("commission", "the quorum of the rules of the body of the procedure is more than 0.6, not 0.5")]),
+     [("commission", "procedure, deciding body, voting rules, quorum, share to exceed: changed from 0.5 to 0.6")]),
     ("a time limit by outcome", lambda a, p: p["actions"][2]["other_terms"][0].update(term={"working_days": 3}),
-     [("executor", "time limit by outcome check.refused of check (annex 2 §5.3) is 3 working days, not 2 working days")]),
+     [("executor", "action check (annex 2 §5.3), time limit for the outcome check.refused, time limit: "
+                   "changed from 2 working days to 3 working days")]),
     ("a contradiction that is gone", lambda a, p: p.update(contradictions=p["contradictions"][:2]),
-     [("everybody", "contradiction subsidies of the procedure is gone")]),
+     [("everybody", "procedure, contradiction subsidies: removed")]),
     ("a question of the form", lambda a, p: p["form"]["project"]["properties"]["title"].update(maxLength=50),
-     [("applicant", "maxLength of title of properties of the project fields of the form of the procedure is 50, not 300")]),
+     [("applicant", "procedure, form, project schema properties title maxLength: changed from 300 to 50")]),
     ("a title", lambda a, p: p["title"].update(en="Support"),
-     [("everybody", f"the title of the procedure in English is Support, not {COUNCIL.edition.procedure.title.en}")]),
+     [("everybody", f'procedure, title, in English: changed from "{COUNCIL.edition.procedure.title.en}" to "Support"')]),
     ("a total that is stated now", lambda a, p: p.update(
         total={"term": {"working_days": 12}, "from": {"moment": "receipt"}, "paragraph": "annex 2 §5"}),
-     [("applicant", "the procedure has the stated total: is stated in annex 2 §5; is 12 working days; runs from receipt")]),
+     [("applicant", "procedure, total time limit: added "
+                    "(paragraph: annex 2 §5; time limit: 12 working days; start of the time limit: receipt)")]),
     ("the order of the actions", lambda a, p: p["actions"].insert(0, p["actions"].pop(1)),
-     [("everybody", "the order of each action of the procedure is assign, register, check, sitting, protocol, extract, "
-                    "not register, assign, check, sitting, protocol, extract")]),
+     [("everybody", "action order: changed from register, assign, check, sitting, protocol, extract "
+                    "to assign, register, check, sitting, protocol, extract")]),
+    ("the paragraphs of a part", lambda a, p: a["paragraphs"].update({"annex 9": 12}),
+     [("everybody", "act, number of paragraphs in annex 9: set to 12")]),
+    ("the default part", lambda a, p: a.update(unnamed_part="annex 2"),
+     [("everybody", "act, part meant when a citation names none: changed from act to annex 2")]),
+    ("a value that is gone", lambda a, p: a["in_force"].pop("until"),
+     [("everybody", "act, period in force, first day no longer in force: removed (was 2021-01-07)")]),
+    ("a new office", lambda a, p: a.update(offices={"fire": {"assumed": True, "title": dict.fromkeys(LANGUAGES, "Fire")}}),
+     [("everybody", 'act, office fire: added (assumed: yes; title: "Fire")')]),
 ]  # fmt: skip
 
 
@@ -82,11 +101,19 @@ class TestEditionDiff:
             p["actions"][1]["code"] = "naming"
 
         (gone, new) = describe_change(rename_action)
-        assert gone == ("head", "action assign (annex 2 §5.2) of the procedure is gone")
+        assert gone == ("head", "action assign (annex 2 §5.2): removed")
         assert new[0] == "head"
-        assert new[1].startswith(
-            "action naming (annex 2 §5.2) of the procedure is new: is stated in annex 2 §5.2; is done by head;"
+        assert new[1].startswith("action naming (annex 2 §5.2): added (paragraph: annex 2 §5.2; actor: head;")
+
+    @pytest.mark.parametrize("code", sorted(load_all_editions()))
+    def test_every_bundled_procedure_can_be_compared_with_another(self, code: str) -> None:
+        other = load_all_editions()[code].edition
+        changes = compare_regulation_editions(COUNCIL.edition, other) + compare_regulation_editions(
+            other, COUNCIL.edition
         )
+        assert [
+            c for c in changes if not re.fullmatch(r"[^:]+: (added|set to|removed|changed from)\b.*", c.description)
+        ] == []
 
     def test_identical_editions_have_no_differences(self) -> None:
         assert describe_change(lambda a, p: None) == []
@@ -107,8 +134,11 @@ def _iter_nested_models(annotation: Any) -> Iterator[type[BaseModel]]:
 
 
 class TestDiffWording:
-    @pytest.mark.parametrize(
-        "model", sorted(set(_iter_nested_models(LegalAct | Procedure)), key=str), ids=lambda m: m.__name__
-    )
-    def test_diff_has_wording_for_every_model_field(self, model: type[BaseModel]) -> None:
-        assert DIFF_PHRASES_BY_MODEL_AND_FIELD[model].keys() == model.model_fields.keys()
+    def test_labels_match_the_fields_of_the_format(self) -> None:
+        fields = {(model, name) for model in _iter_nested_models(LegalAct | Procedure) for name in model.model_fields}
+        assert LABEL_BY_MODEL_AND_FIELD.keys() <= fields
+        assert {name for _, name in fields - LABEL_BY_MODEL_AND_FIELD.keys()} == LABEL_BY_FIELD.keys()
+
+    def test_every_starting_moment_has_its_own_words(self) -> None:
+        moments = get_args(get_args(TimeLimitStartPoint.model_fields["moment"].annotation)[0])
+        assert len({format_value(TimeLimitStartPoint(moment=moment)) for moment in moments}) == len(moments) > 1

@@ -375,7 +375,7 @@ class TestProceduresCommand:
     def test_show_includes_portal_steps_and_contradictions(self) -> None:
         output = run_cli("procedures", "show", "shymkent-2019/new-business-ideas").stdout
         assert "annex 1 §5.4 convene" in output
-        assert "3 working days from call-close" in output
+        assert "3 working days from the close of the call" in output
         assert "portal p6 (annex 1 §11.10)" in output
         assert "in use from-the-close (annex 1 §5.4)" in output
 
@@ -421,7 +421,9 @@ class TestProceduresCommand:
         )
         result = run_cli("procedures", "diff", "karaganda-2019/new-business-ideas", new)
         assert result.exit_code == 0
-        assert result.stdout.splitlines() == ["executor: check (§5.2) has 4 hours, not 2 working days"]
+        assert result.stdout.splitlines() == [
+            "executor: action check (§5.2), time limit: changed from 2 working days to 4 hours"
+        ]
 
     def test_diff_of_the_same_edition_reports_no_change(self) -> None:
         code = "atyrau-2019/grants"

@@ -79,7 +79,7 @@ class TestScoreWithCompleteFacts:
         assert result.exit_code == 0
         assert "1     0/2  Fewer organisations with a negative financial result" in result.stdout
         assert "14/16" in result.stdout
-        assert nth_bin(0) in result.stdout
+        assert f"Organisations (BIN): {nth_bin(0)}" in result.stdout
 
     def test_score_if_shows_what_a_changed_fact_would_alter(self, folder: Path) -> None:
         path = write_facts_file(
@@ -95,7 +95,11 @@ class TestScoreWithCompleteFacts:
         before, after = {"outcome": "not-fewer", "points": 0}, {"outcome": "none", "points": 2}
         assert data["if"]["rows"] == [{"row": "1", "before": before, "after": after}]
         assert data["if"]["total"] == 16
-        assert "not-fewer (0) → none (2)" in run_cli("score", "llp-interests", path, "--if", change).stdout
+        *_, total, _, heading, row, new_total = run_cli(
+            "score", "llp-interests", path, "--if", change
+        ).stdout.splitlines()
+        assert (total, heading, new_total) == ("     14/16 Total", "With the changed fact:", "     14 → 16 Total")
+        assert row.startswith("1     0 → 2  No organisation with a negative financial result")
 
 
 class TestReadmeExample:
@@ -134,11 +138,19 @@ class TestScoreWithMissingFacts:
             }
         ]
 
-    def test_score_lists_contradictory_facts(self, folder: Path) -> None:
+    @pytest.mark.parametrize(
+        ("lang", "problem"),
+        [
+            ("en", "Reports contradict each other. Source: the organisation"),
+            ("ru", "Сведения противоречат друг другу. Источник – организация"),
+            ("kk", "Мәліметтер бір-біріне қайшы. Дереккөзі – ұйым"),
+        ],
+    )
+    def test_score_lists_contradictory_facts(self, lang: str, problem: str, folder: Path) -> None:
         path = write_facts_file(folder, build_organisation_json(0, "llp-interests", also=[LOSS]))
-        result = run_cli("score", "llp-interests", path)
+        result = run_cli("score", "llp-interests", path, "--lang", lang)
         assert result.exit_code == 3
-        assert "net-result:2022 (contradictory)" in result.stdout
+        assert f"(net-result:2022)\n          {nth_bin(0)}: {problem}" in result.stdout
 
     @pytest.mark.parametrize(
         "part", ["state-institutions", "state-enterprises", "joint-stock-companies", "llp-interests"]

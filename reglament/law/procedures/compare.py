@@ -1,4 +1,7 @@
-"""Describe in English what changed between two editions of a procedure, and who is affected."""
+"""Describe in English what changed between two editions of a procedure, and who is affected.
+
+Each description names the place, from the outside in, and then the change: "act, time zone: changed from A to B".
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
@@ -7,12 +10,13 @@ from pydantic import BaseModel
 
 from reglament.law.procedures.wording import (
     AFFECTED_PARTY_BY_CHANGED_FIELD,
-    DIFF_PHRASES_BY_MODEL_AND_FIELD,
-    MODELS_COMPARED_AS_ONE_VALUE,
     format_value,
+    get_field_label,
     get_list_item_name,
+    is_compared_field_by_field,
 )
 from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import TrilingualName
 from shared.procedure.format import PrescribedAction, Procedure
 
 
@@ -33,10 +37,7 @@ def compare_regulation_editions(old: RegulationEdition, new: RegulationEdition) 
     They are listed in the order of the fields in the file format.
     """
     return [
-        *(
-            RegulationEditionChange("everybody", description)
-            for description in diff_models("the act", old.act, new.act)
-        ),
+        *(RegulationEditionChange("everybody", description) for description in _diff_models("act", old.act, new.act)),
         *(
             change
             for name in Procedure.model_fields
@@ -51,71 +52,50 @@ def _diff_procedure_field(name: str, old: Procedure, new: Procedure) -> Iterator
         actors = {a.code: str(a.actor) for a in (*old_value, *new_value)}
         yield from (
             RegulationEditionChange(actors.get(code, "everybody"), description)
-            for code, description in _diff_list("the procedure", "action", old_value, new_value)
+            for code, description in _diff_list("action", old_value, new_value)
         )
     else:
         yield from (
             RegulationEditionChange(AFFECTED_PARTY_BY_CHANGED_FIELD.get(name, "everybody"), description)
-            for description in _diff_field("the procedure", Procedure, name, old_value, new_value)
+            for description in _diff_values(f"procedure, {get_field_label(Procedure, name)}", old_value, new_value)
         )
 
 
-def diff_models(owner: str, old: BaseModel, new: BaseModel) -> Iterator[str]:
-    for name in type(new).model_fields:
-        yield from _diff_field(owner, type(new), name, getattr(old, name), getattr(new, name))
+def _diff_models(place: str, old: BaseModel, new: BaseModel) -> Iterator[str]:
+    model = type(new)
+    for name in model.model_fields:
+        old_value, new_value = getattr(old, name), getattr(new, name)
+        if model is TrilingualName:
+            old_value, new_value = f'"{old_value}"', f'"{new_value}"'
+        yield from _diff_values(f"{place}, {get_field_label(model, name)}", old_value, new_value)
 
 
-def _diff_field(owner: str, model: type[BaseModel], name: str, old_value: Any, new_value: Any) -> Iterator[str]:
-    phrase = DIFF_PHRASES_BY_MODEL_AND_FIELD[model][name]
-    if old_value == new_value:
+def _diff_values(place: str, old: Any, new: Any) -> Iterator[str]:
+    if old == new:
         return
-    if _is_compared_field_by_field(old_value) and _is_compared_field_by_field(new_value):
-        yield from diff_models(f"{phrase} of {owner}", old_value, new_value)
-    elif _are_all_compared_field_by_field(
-        (*old_value, *new_value) if isinstance(old_value, tuple) and isinstance(new_value, tuple) else ()
-    ):
-        yield from (description for _, description in _diff_list(owner, phrase, old_value, new_value))
-    elif isinstance(old_value, dict) and isinstance(new_value, dict):
-        yield from _diff_dict(f"{phrase} of {owner}", old_value, new_value)
-    elif _is_compared_field_by_field(old_value) or _is_compared_field_by_field(new_value):
-        yield f"{owner} {'has' if new_value else 'no longer has'} {phrase}: {format_value(new_value or old_value)}"
+    if is_compared_field_by_field(old) and is_compared_field_by_field(new):
+        yield from _diff_models(place, old, new)
+    elif isinstance(old, tuple) and isinstance(new, tuple) and all(map(is_compared_field_by_field, (*old, *new))):
+        yield from (description for _, description in _diff_list(place, old, new))
+    elif isinstance(old, dict) and isinstance(new, dict):
+        for key in old | new:
+            yield from _diff_values(f"{place} {key}", old.get(key), new.get(key))
+    elif old in (None, ()):
+        yield f"{place}: {'added' if is_compared_field_by_field(new) else 'set to'} {format_value(new)}"
+    elif new in (None, ()):
+        yield f"{place}: removed" + ("" if is_compared_field_by_field(old) else f" (was {format_value(old)})")
     else:
-        yield f"{owner} {phrase} {format_value(new_value)}, not {format_value(old_value)}"
+        yield f"{place}: changed from {format_value(old)} to {format_value(new)}"
 
 
-def _diff_list(
-    owner: str, noun: str, old_value: Sequence[BaseModel], new_value: Sequence[BaseModel]
-) -> Iterator[tuple[str, str]]:
+def _diff_list(place: str, old: Sequence[BaseModel], new: Sequence[BaseModel]) -> Iterator[tuple[str, str]]:
     """Yield (name, description) for each list item that was removed, added or changed, and report a changed order."""
-    before, after = {get_list_item_name(i): i for i in old_value}, {get_list_item_name(i): i for i in new_value}
-    yield from (
-        (code, f"{noun} {_format_item_label(i)} of {owner} is gone") for code, i in before.items() if code not in after
-    )
-    yield from (
-        (code, f"{noun} {_format_item_label(i)} of {owner} is new: {format_value(i)}")
-        for code, i in after.items()
-        if code not in before
-    )
-    for code in (code for code in after if code in before):
-        where = (
-            _format_item_label(after[code])
-            if isinstance(after[code], PrescribedAction)
-            else f"{noun} {_format_item_label(after[code])} of {owner}"
-        )
-        yield from ((code, description) for description in diff_models(where, before[code], after[code]))
+    before, after = {get_list_item_name(i): i for i in old}, {get_list_item_name(i): i for i in new}
+    for name, item in (before | after).items():
+        for description in _diff_values(f"{place} {_format_item_label(item)}", before.get(name), after.get(name)):
+            yield name, description
     if before.keys() == after.keys() and list(before) != list(after):
-        yield "", f"the order of each {noun} of {owner} is {', '.join(after)}, not {', '.join(before)}"
-
-
-def _diff_dict(owner: str, old_value: dict[str, Any], new_value: dict[str, Any]) -> Iterator[str]:
-    for key in dict.fromkeys((*old_value, *new_value)):
-        before, after = old_value.get(key), new_value.get(key)
-        if isinstance(before, dict) and isinstance(after, dict):
-            yield from _diff_dict(f"{key} of {owner}", before, after)
-        elif isinstance(before, BaseModel) and isinstance(after, BaseModel):
-            yield from diff_models(f"{key} of {owner}", before, after)
-        elif before != after:
-            yield f"{key} of {owner} is {format_value(after)}, not {format_value(before)}"
+        yield "", f"{place} order: changed from {', '.join(before)} to {', '.join(after)}"
 
 
 def _format_item_label(item: BaseModel) -> str:
@@ -123,17 +103,5 @@ def _format_item_label(item: BaseModel) -> str:
 
     An action's label includes its legal paragraph, such as `check (§5.2)`.
     """
-    paragraph = getattr(item, "paragraph", None)
-    return (
-        f"{get_list_item_name(item)} ({paragraph})"
-        if paragraph and isinstance(item, PrescribedAction)
-        else get_list_item_name(item)
-    )
-
-
-def _is_compared_field_by_field(value: Any) -> bool:
-    return isinstance(value, BaseModel) and not isinstance(value, MODELS_COMPARED_AS_ONE_VALUE)
-
-
-def _are_all_compared_field_by_field(values: Sequence[Any]) -> bool:
-    return bool(values) and all(map(_is_compared_field_by_field, values))
+    name = get_list_item_name(item)
+    return f"{name} ({item.paragraph})" if isinstance(item, PrescribedAction) and item.paragraph else name

@@ -16,7 +16,12 @@ def describe_time_limit_start(moment: TimeLimitStartPoint | None) -> TranslatedM
     if moment is None:
         return translate_message("no moment")
     if moment.moment:
-        return translate_message({"ready": "the last that it waits for"}.get(moment.moment, moment.moment))
+        return {
+            "receipt": translate_message("receipt"),
+            "call-close": translate_message("the close of the call"),
+            "ready": translate_message("the last step that it waits for"),
+            "day": translate_message("the benefit's fixed day"),
+        }[moment.moment]
     return (
         translate_message("the first {step}", step=moment.first)
         if moment.first
