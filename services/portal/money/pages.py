@@ -9,7 +9,7 @@ import asyncio
 
 from starlette.responses import Response
 
-from services.portal.api_client import none_if_forbidden_or_not_found
+from services.portal.api_client import JSON_MEDIA_TYPE, none_if_forbidden_or_not_found
 from services.portal.visit import PageRoute, PortalRequestContext
 
 PAYMENTS_PATH = "/api/commission/v1/payments"
@@ -17,26 +17,37 @@ ENTITLEMENTS_PATH = "/api/commission/v1/entitlements"
 CONFIRMATIONS_PATH = "/api/commission/v1/confirmations"
 ORDERS_PATH = "/api/commission/v1/orders"
 ROWS_PER_PAGE = 25
+RELOAD_SECONDS = 2
 
 
 async def payments_page(visit: PortalRequestContext) -> Response:
+    """Show a provider's payments.
+
+    A long pay list may take longer to reach the read model than the API waits for `after`. The page then leaves out the
+    outdated sums and reloads itself. It names the URL to reload, because the script removes `after` from the address.
+    """
     query, path = visit.request.query_params, f"{PAYMENTS_PATH}/{visit.request.path_params['provider']}"
     part, after = query.get("part", ""), query.get("after")
     details, rows, commands, queue = await asyncio.gather(
-        visit.api.get(path, after=after),
+        visit.api.send_request("GET", path, {"Accept": JSON_MEDIA_TYPE}, params={"after": after} if after else None),
         visit.api.get(f"{path}/entitlements", part=part, cursor=query.get("from"), limit=ROWS_PER_PAGE, after=after),
         visit.api.get(f"{path}/commands", after=after),
         none_if_forbidden_or_not_found(visit.api.get(f"{path}/confirmations")),
     )
-    return visit.render_page(
+    is_outdated = "Reglament-Behind" in details.headers
+    page = visit.render_page(
         "money/payments.html",
-        found=details,
+        found=details.json(),
+        is_outdated=is_outdated,
         part=part,
         rows=rows["items"],
         next=rows["next"],
         commands=commands,
         queue=queue,
     )
+    if is_outdated:
+        page.headers["Refresh"] = f"{RELOAD_SECONDS}; url=?{query}"
+    return page
 
 
 async def download_payment_list(visit: PortalRequestContext) -> Response:

@@ -3,6 +3,7 @@ to-be-paid: {kk: "Төленуге тиіс: {0}", ru: "К выплате: {0}",
 recipients: {kk: "{0} алушы", ru: "{0} получатель|{0} получателя|{0} получателей", en: "{0} recipient|{0} recipients"}
 applicant-erased: {kk: "Бұл адамның деректері жойылған", ru: "Данные этого человека удалены", en: "This person's data was erased"}
 all-is-paid: {kk: "Бүгін төленетін ештеңе жоқ", ru: "На сегодня выплачивать нечего", en: "No payments are due today"}
+payments-being-counted: {kk: "Сомалар қайта есептеліп жатыр", ru: "Суммы пересчитываются", en: "The sums are being recalculated"}
 payments-due: {kk: "Төленуге тиіс", ru: "К выплате", en: "Due"}
 payments-unbanked: {kk: "Шоты жоқ", ru: "Без счёта", en: "Without a bank account"}
 payments-goods: {kk: "Заттай беріледі", ru: "В натуральной форме", en: "In kind"}
