@@ -27,6 +27,7 @@ from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.tls import allow_self_made_certificate_authority
 from shared.transport.workarounds.closed_connections import detect_closed_connections
 from shared.transport.workarounds.cluster_identity import fetch_cluster_id, get_open_kafka_connections
+from shared.transport.workarounds.missing_controller import report_missing_controller
 from shared.transport.workarounds.silent_connections import detect_silent_connections
 
 detect_closed_connections()
@@ -168,7 +169,8 @@ async def create_missing_topics(cluster: KafkaCluster, topics: Sequence[NewTopic
 async def _request_topic_creation(admin: AIOKafkaAdminClient, topics: Sequence[NewTopic]) -> None:
     """Create the topics, ignoring those that already exist. Raises KafkaError."""
     try:
-        response = await admin.create_topics(topics)
+        with report_missing_controller(admin):
+            response = await admin.create_topics(topics)
     except TimeoutError as timeout:  # aiokafka raises this when it cannot reach a broker
         raise NodeNotReadyError from timeout
     for topic, code, *_ in response.topic_errors:

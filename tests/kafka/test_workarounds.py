@@ -26,7 +26,7 @@ from faststream import ExceptionMiddleware
 from faststream.kafka import KafkaBroker
 
 from shared.transport.broker import create_broker
-from shared.transport.cluster import open_admin_client
+from shared.transport.cluster import CLUSTER_NOT_READY_ERRORS, _request_topics, open_admin_client
 from shared.transport.workarounds import producer_shutdown
 from shared.transport.workarounds.closed_connections import unpatched_kafka_send
 from shared.transport.workarounds.consumer_health import close_connections, fetch_task_has_ended
@@ -136,6 +136,23 @@ class TestFetchSessions:
         monkeypatch.setattr(consumer._client, "send", recording_send)
         await wait_until(fetched_three_times)
         assert set(session_ids) == {0}
+
+
+class TestMissingController:
+    @pytest.fixture
+    async def admin(self) -> AIOKafkaAdminClient:
+        """Return an unconnected admin client whose metadata never names a controller."""
+        admin = AIOKafkaAdminClient()
+        admin._client.force_metadata_update = AsyncMock()
+        return admin
+
+    async def test_aiokafka_raises_attribute_error(self, admin: AIOKafkaAdminClient) -> None:
+        with pytest.raises(AttributeError, match="nodeId"):
+            await admin.create_topics([])
+
+    async def test_topic_creation_reports_an_error_that_is_retried(self, admin: AIOKafkaAdminClient) -> None:
+        with pytest.raises(CLUSTER_NOT_READY_ERRORS):
+            await _request_topics(admin, [])
 
 
 class TestPollErrors:
