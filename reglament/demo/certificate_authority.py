@@ -14,7 +14,7 @@ from reglament.demo.people import DEMO_APPLICANT, DEMO_USERS
 from shared.calendar.clock import Clock
 from shared.eds.notary import SignatureVerifier
 from shared.eds.trust import DEMO_EXTENSION_OID, SignatureTrustConfig, load_trust_config
-from shared.kernel.runtime.demonstration_clock import DemonstrationClock
+from shared.kernel.node import ServiceNode
 
 DEMO_CERTIFICATE_AUTHORITY_NAME = "КӨРСЕТІЛІМНІҢ КУӘЛАНДЫРУШЫ ОРТАЛЫҒЫ"
 INDIVIDUAL_KEY_USAGE_OIDS = ("1.2.398.3.3.4.1.1",)
@@ -77,13 +77,14 @@ class DemoCertificateAuthority:
         return self._holders[number, bin_]
 
 
-def build_signature_verifier(clock: Clock, secret: bytes) -> SignatureVerifier:
+def build_signature_verifier(node: ServiceNode, secret: bytes) -> SignatureVerifier:
     """Build the verifier of digital signatures.
 
     A demo trusts its own certificate authority. Other installations trust the authorities listed in the operator's
     trust file. Raises InvalidRegulation if that file is invalid.
     """
-    demonstration = isinstance(clock, DemonstrationClock)
     return SignatureVerifier(
-        DemoCertificateAuthority(secret, clock).trust_configuration if demonstration else load_trust_config()
+        DemoCertificateAuthority(secret, node.clock).trust_configuration
+        if node.is_demonstration
+        else load_trust_config()
     )

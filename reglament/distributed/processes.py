@@ -39,7 +39,6 @@ from shared.contracts.topics import SERVICES, topics_read_by
 from shared.identity.digests import derive_portal_signing_key
 from shared.identity.source_address import SourceAddressMiddleware
 from shared.kernel.node import ServiceNode
-from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.restore_guard import RestoredBehind
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from shared.telemetry.exporting import export_spans
@@ -120,7 +119,7 @@ async def run_api(service: str, settings: Settings) -> None:
     async with _open_service_node(service, settings) as node:
         notifications = partial(send_and_receive_commit_notifications, node.store)
         node.start_background_loops({"bells": notifications, **node.loops_in_every_process})
-        answering = build_service_apps(node, settings, build_signature_verifier(node.clock, settings.secret))
+        answering = build_service_apps(node, settings, build_signature_verifier(node, settings.secret))
         await _serve_http(
             settings,
             PrefixRouter(
@@ -145,9 +144,9 @@ async def run_worker(service: str, settings: Settings) -> None:
             )
         await node.start()
         if service == "intake":
-            notary = build_signature_verifier(node.clock, settings.secret)
+            notary = build_signature_verifier(node, settings.secret)
             await begin(node, settings.secret, notary, KafkaTransport(cluster))
-            if isinstance(node.clock, DemonstrationClock):
+            if node.is_demonstration:
                 await add_demo_register(node)
         await _serve_http(
             settings, build_health_and_demo_app(SystemClock(), settings, partial(find_readiness_problems, node))

@@ -57,7 +57,7 @@ class EmbeddedSystem:
         await self._connect_services()
         for node in self.nodes.values():
             await node.start()
-        notary = build_signature_verifier(clock, self.home.secret)
+        notary = build_signature_verifier(self.nodes["intake"], self.home.secret)
         await begin(self.nodes["intake"], self.home.secret, notary, KafkaTransport(self.cluster))
         return self._build_gateway(clock, notary)
 

@@ -59,20 +59,21 @@ class RuleWithLegalSource(RegulationModel):
         return self
 
 
-@published_as("After")
-class StepPrecondition(RegulationModel):
-    """A precondition: a step that must be complete, with any outcome (`check`) or a specific one (`check.admitted`)."""
+class StepReference(RegulationModel):
+    """The base of models that a regulation file writes as a step's code, optionally followed by a dot and a result.
+
+    A subclass adds one optional field, which holds that result.
+    """
 
     step: Code
-    outcome: Code | None = None
 
     @model_validator(mode="before")
     @classmethod
-    def parse_precondition_text(cls, value: Any) -> Any:
+    def parse_text(cls, value: Any) -> Any:
         if not isinstance(value, str):
             return value
-        step, _, outcome = value.partition(".")
-        return {"step": step, "outcome": outcome or None}
+        step, _, result = value.partition(".")
+        return dict(zip(cls.model_fields, (step, result or None), strict=True))
 
     @classmethod
     def __get_pydantic_json_schema__(cls, core: Any, handler: GetJsonSchemaHandler) -> dict[str, Any]:
@@ -82,7 +83,14 @@ class StepPrecondition(RegulationModel):
         return {"type": "string", "pattern": STEP_OUTCOME_PATTERN, "description": inspect.cleandoc(cls.__doc__ or "")}
 
     def __str__(self) -> str:
-        return f"{self.step}.{self.outcome}" if self.outcome else self.step
+        return ".".join(part for _, part in self if part)
+
+
+@published_as("After")
+class StepPrecondition(StepReference):
+    """A precondition: a step that must be complete, with any outcome (`check`) or a specific one (`check.admitted`)."""
+
+    outcome: Code | None = None
 
 
 @published_as("Moment")

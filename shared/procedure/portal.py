@@ -2,46 +2,32 @@
 paragraph.
 """
 
-import inspect
-from typing import Any, Literal, Self
+from typing import Literal, Self
 
-from pydantic import GetJsonSchemaHandler, model_validator
+from pydantic import model_validator
 
 from shared.contracts.schema_names import published_as
-from shared.procedure.basics import STEP_OUTCOME_PATTERN, Code, Paragraph, RegulationModel, TrilingualName
+from shared.procedure.basics import (
+    Code,
+    Paragraph,
+    RegulationModel,
+    StepReference,
+    TrilingualName,
+)
 from shared.texts.sentences import translate_message
 
 PortalSystem = Literal["applicant", "portal", "payment-gateway", "state-database", "gateway", "provider"]
 
 
 @published_as("Way")
-class PortalStepTransition(RegulationModel):
+class PortalStepTransition(StepReference):
     """A link from an earlier step in the e-government portal's workflow.
 
     Write the earlier step's code, such as `p1` (process 1). If that step is a yes/no condition, add the answer, such as
     `c1.yes` or `c1.no` (condition 1).
     """
 
-    step: Code
     answer: Literal["yes", "no"] | None = None
-
-    @model_validator(mode="before")
-    @classmethod
-    def parse_transition_text(cls, value: Any) -> Any:
-        if not isinstance(value, str):
-            return value
-        step, _, answer = value.partition(".")
-        return {"step": step, "answer": answer or None}
-
-    @classmethod
-    def __get_pydantic_json_schema__(cls, core: Any, handler: GetJsonSchemaHandler) -> dict[str, Any]:
-        """Describe the text that a regulation file has, or the object that the API returns."""
-        if handler.mode == "serialization":
-            return handler(core)
-        return {"type": "string", "pattern": STEP_OUTCOME_PATTERN, "description": inspect.cleandoc(cls.__doc__ or "")}
-
-    def __str__(self) -> str:
-        return f"{self.step}.{self.answer}" if self.answer else self.step
 
 
 class PortalStep(RegulationModel):

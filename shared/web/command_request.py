@@ -85,6 +85,10 @@ class CommandRequest:
             )
         return await execute_command(self.request, self.optional_key, self.event_actor, run_command_handler, label)
 
+    async def begin_unit_of_work(self) -> UnitOfWork:
+        """Start a unit of work in the caller's name, for a route that works between or outside its commands."""
+        return await get_service_node(self.request).begin_unit_of_work(self.event_actor)
+
     def build_command_label(self, handler: Callable[..., object]) -> CommandLabel:
         """Return the command's name and application id for its tracing span."""
         return CommandLabel(get_command_name(handler), get_application_id_in_path(self.request.scope))

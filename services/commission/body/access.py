@@ -48,7 +48,7 @@ def can_see_deciding_body(caller: Caller, body: DecidingBody, *days: date) -> bo
     The caller needs either a seat on one of `days`, or a role that may read the provider's sittings. A seat does not
     count when an external portal calls, because a portal acts only for applicants.
     """
-    seated = any(t.account == caller.account and t.is_seat_held_on(day) for t in body.tenures for day in days)
+    seated = any(t.account == caller.account and t.includes_day(day) for t in body.tenures for day in days)
     return (seated and caller.portal is None) or can_read_case_part(caller, CasePart.SITTINGS, CaseScope(body.provider))
 
 

@@ -15,6 +15,7 @@ from services.commission.body.refusals import (
     RemovalDateBeforeAppointment,
     WrongDecidingBodyForApplication,
 )
+from shared.calendar.period import DayPeriod
 from shared.contracts.personal import Personal
 from shared.contracts.schema_names import published_as
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
@@ -51,7 +52,7 @@ class DecidingBodyMembership(BaseModel):
     secretary: UUID | None = None
 
 
-class CommissionMembershipPeriod(BaseModel):
+class CommissionMembershipPeriod(BaseModel, DayPeriod):
     """The period in which a person holds a position in a commission or council.
 
     `until` is the first day after that period.
@@ -63,9 +64,6 @@ class CommissionMembershipPeriod(BaseModel):
     seat: DecidingBodySeat
     since: date
     until: date | None = None
-
-    def is_seat_held_on(self, day: date) -> bool:
-        return self.since <= day and (self.until is None or day < self.until)
 
     def is_seat_held_on_or_after(self, since: date) -> bool:
         """Return whether the person holds the position on `since` or on any later day.
@@ -214,7 +212,7 @@ class DecidingBody(Aggregate):
 
     def get_membership_on_day(self, day: date) -> DecidingBodyMembership:
         """Return the members, chair, deputy chair and secretary of the commission or council on that day."""
-        tenures = [t for t in self.tenures if t.is_seat_held_on(day)]
+        tenures = [t for t in self.tenures if t.includes_day(day)]
         holder_by_seat = {t.seat: t.account for t in tenures if t.seat is not DecidingBodySeat.MEMBER}
         return DecidingBodyMembership(
             members=tuple(dict.fromkeys(t.account for t in tenures if t.seat in POSITIONS_WITH_VOTING_RIGHT)),

@@ -30,7 +30,6 @@ from services.commission.entitlement.updates import load_benefit_recipients
 from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.kernel.commands.idempotency import find_previous_command_result
-from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.check import TableHasInvalidRows, iter_row_batches, read_validated_rows
 from shared.tables.check_process import validate_table_in_subprocess
 from shared.tables.people import reject_names_differing_from_stored
@@ -58,7 +57,7 @@ class BenefitStopTableUpload:
         Raises IdempotencyKeyReused, TableHasInvalidRows, CheckFailed, or an error from recording a row.
         """
         payer = await handlers.load_payer_and_check_benefit_stop_reason(
-            await self._begin_unit_of_work(), self.by.actor_context, self.provider, self.ground
+            await self.by.begin_unit_of_work(), self.by.actor_context, self.provider, self.ground
         )
         if self.by.optional_key is None:
             raise DryRunSucceeded(would_write=True)
@@ -101,10 +100,10 @@ class BenefitStopTableUpload:
         nothing.
         """
         names, differing = KnownRecipientNameLookup(self._secret, self.provider), list[BenefitStopTableEntry]()
-        for subject in await names.find_batches_of_undecided_lists(await self._begin_unit_of_work()):
-            await names.load_recipient_list_batch(await self._begin_unit_of_work(), subject)
+        for subject in await names.find_batches_of_undecided_lists(await self.by.begin_unit_of_work()):
+            await names.load_recipient_list_batch(await self.by.begin_unit_of_work(), subject)
         for batch in iter_row_batches(self._read_validated_rows(rows), TABLE_ROWS_PER_COMMAND):
-            work = await self._begin_unit_of_work()
+            work = await self.by.begin_unit_of_work()
             await require_no_own_benefit(work, self.by.actor_context.identity, self.provider, [e.iin for e in batch])
             if named := [entry for entry in batch if entry.name]:
                 differing += await names.find_rows_with_differing_names(work, named)
@@ -132,7 +131,7 @@ class BenefitStopTableUpload:
 
     async def _load_names_of_stopped_recipients(self, numbers: list[str]) -> list[StoppedPerson]:
         """Look up the name of the benefit recipient for each IIN, and record the official's access in the access log."""
-        work, people, applications = await self._begin_unit_of_work(), [], set()
+        work, people, applications = await self.by.begin_unit_of_work(), [], set()
         marks = [compute_person_pseudonym(self._secret, number) for number in numbers]
         recipients = await load_benefit_recipients(work, self.provider, marks)
         for number, mark in zip(numbers, marks, strict=True):
@@ -141,6 +140,3 @@ class BenefitStopTableUpload:
                 applications.add(benefit[0].application)
         await log_data_access(self.by.request, self.by.actor_context.caller, applications)
         return people
-
-    async def _begin_unit_of_work(self) -> UnitOfWork:
-        return await get_service_node(self.by.request).begin_unit_of_work(self.by.event_actor)

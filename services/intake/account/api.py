@@ -376,7 +376,7 @@ async def erase_account(request: Request, account: UUID, by: OperatorRequestWith
     """
     node = get_service_node(request)
     await node.execute_command(partial(erasure.close_account, account=account), by.event_actor)
-    await erasure.delete_personal_data(await node.begin_unit_of_work(by.event_actor), account)
+    await erasure.delete_personal_data(await by.begin_unit_of_work(), account)
     accepted = await by.execute(erasure.publish_applicant_erased, account)
     await node.vault.purge_deleted_keys()
     return accepted

@@ -23,7 +23,7 @@ class RecipientListCopy(RecipientListImport):
 
         Raise NoEarlierRecipientList, ListNamesUploader, or a refusal from the import commands.
         """
-        work = await self._begin_unit_of_work()
+        work = await self.by.begin_unit_of_work()
         loading = handlers.load_earlier_recipient_list(work, self.by.actor_context, self.application)
         earlier = await self.by.own_case_guard.run_handler(work, loading)
         positions = await self._list_positions_to_copy(earlier)
@@ -54,7 +54,7 @@ class RecipientListCopy(RecipientListImport):
         """Yield each person who was not erased, with their position in the list. One batch is in memory at a time."""
         for index in range(earlier.parts):
             stream = RecipientListBatch.create_id(earlier.application, index + 1)
-            batch = await (await self._begin_unit_of_work()).load_aggregate(RecipientListBatch, stream)
+            batch = await (await self.by.begin_unit_of_work()).load_aggregate(RecipientListBatch, stream)
             for position, entry in enumerate(batch.people, index * RECIPIENTS_PER_BATCH):
                 if entry.number.text:
                     fields = {name: getattr(entry, name) for name in ("number", "name", "address", "account", "unit")}

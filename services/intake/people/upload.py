@@ -44,9 +44,6 @@ class RecipientListImport:
     secret: bytes
     application: UUID
 
-    async def _begin_unit_of_work(self) -> UnitOfWork:
-        return await get_service_node(self.by.request).begin_unit_of_work(self.by.event_actor)
-
     async def _run_handler(self, handler: Callable[..., Awaitable[str]], *args: object) -> None:
         async def run_in_unit_of_work(work: UnitOfWork) -> str:
             running = handler(work, self.by.actor_context, *args)
@@ -71,7 +68,7 @@ class RecipientListUpload(RecipientListImport):
             file = Path(folder) / "table"
             file_digest, rows_path = await asyncio.to_thread(save_upload, upload.file, file), file.with_name("rows")
             await upload.close()
-            work = await self._begin_unit_of_work()
+            work = await self.by.begin_unit_of_work()
             case = await load_case(work, self.application)
             act_sum, act_mci = await calculate_sum_per_person(work, case), get_mci_per_person(case)
             checked = await validate_table_in_subprocess(
@@ -102,7 +99,7 @@ class RecipientListUpload(RecipientListImport):
         The official's permission is checked first, because the error reveals something about the stored names. A
         resumed upload is not checked again.
         """
-        work = await self._begin_unit_of_work()
+        work = await self.by.begin_unit_of_work()
         if await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(self.application)):
             return
         loading = handlers.load_case_during_document_check(work, self.by.actor_context, self.application)
@@ -110,9 +107,9 @@ class RecipientListUpload(RecipientListImport):
         comparison = SubmittedNameChecker(self.secret)
         unconfirmed = (row for row in read_validated_people(rows_path) if row.number not in self.confirmed_iins)
         for rows in iter_row_batches(unconfirmed, RECIPIENTS_PER_BATCH):
-            await comparison.compare_with_accounts(await self._begin_unit_of_work(), {r.number: r.name for r in rows})
+            await comparison.compare_with_accounts(await self.by.begin_unit_of_work(), {r.number: r.name for r in rows})
         for batch in comparison.names_by_list_batch:
-            await comparison.compare_with_recipient_list_batch(await self._begin_unit_of_work(), batch)
+            await comparison.compare_with_recipient_list_batch(await self.by.begin_unit_of_work(), batch)
         if comparison.differing:
             locations = (row.location for row in read_validated_people(rows_path) if row.number in comparison.differing)
             await asyncio.to_thread(reject_names_differing_from_stored, locations)
