@@ -11,19 +11,14 @@ from deploy.kafka.agencies import find_event_types_published_unencrypted
 from reglament.demo.register import when_question_is_asked_then_answer_as_demo_register
 from reglament.operator_files import validate_operator_files
 from services.commission import main as commission
-from services.commission.mailed_result import load_mailed_documents as load_commission_result
 from services.expertise import main as expertise
 from services.intake import main as intake
-from services.intake.application.documents_api import load_mailed_documents as load_intake_result
 from services.notification import main as notification
-from services.notification.result_mail.documents import load_mailed_documents as load_notification_result
 from services.portal import main as portal
 from services.scoring import main as scoring
 from shared.address import is_public_address_https
 from shared.calendar.clock import Clock
 from shared.contracts.questions import QuestionAsked
-from shared.contracts.result_mail import ResultCopyOrdered
-from shared.documents.result_copies import ResultCopier, ResultDocumentsLoader
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
@@ -38,11 +33,6 @@ NODE_BUILDER_BY_SERVICE = {
     "commission": commission.build,
     "notification": notification.build,
     "scoring": scoring.build,
-}
-RESULT_LOADER_BY_SERVICE: dict[str, ResultDocumentsLoader] = {
-    "intake": load_intake_result,
-    "commission": load_commission_result,
-    "notification": load_notification_result,
 }
 
 
@@ -64,9 +54,7 @@ def build_service_node(service: str, store: EventStore, vault: KeyVault, clock: 
     validate_operator_files()
     node = NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
     node.unencrypted_events = find_event_types_published_unencrypted()
-    if loader := RESULT_LOADER_BY_SERVICE.get(service):
-        copier = ResultCopier(loader, secret, specimens=node.is_demonstration)
-        node.reactions = {**node.reactions, ResultCopyOrdered.name(): copier.when_copy_is_ordered_then_publish_files}
+    node.document_secret = secret
     if service == "intake" and node.is_demonstration:
         node.reactions = {**node.reactions, QuestionAsked.name(): when_question_is_asked_then_answer_as_demo_register}
     return node

@@ -15,6 +15,7 @@ from shared.documents.codes import IssuedDocument, derive_document_lookup_code, 
 from shared.documents.issuing import build_sealed_pdf
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
@@ -27,16 +28,21 @@ ResultDocumentsLoader = Callable[[UnitOfWork, Case, bytes, bool], Awaitable[dict
 """Returns a service's documents of an ended case's result, by location. It also gets the secret and `specimen`."""
 
 
+def add_result_copy_reaction(node: ServiceNode, load_documents: ResultDocumentsLoader) -> None:
+    """Make a service that issues result documents publish them when a copy is ordered for e-mail."""
+    reaction = _ResultCopier(node, load_documents).when_copy_is_ordered_then_publish_files
+    node.reactions = {**node.reactions, ResultCopyOrdered.name(): reaction}
+
+
 @dataclass(frozen=True, slots=True)
-class ResultCopier:
+class _ResultCopier:
     """Handles `ResultCopyOrdered` by publishing a case's result documents as events.
 
     They are the same files as a download.
     """
 
+    node: ServiceNode
     load_documents: ResultDocumentsLoader
-    secret: bytes
-    specimens: bool
 
     async def when_copy_is_ordered_then_publish_files(self, work: UnitOfWork, row: EventRow) -> None:
         order = work.parse_event(ResultCopyOrdered, row)
@@ -47,17 +53,18 @@ class ResultCopier:
             raise EventDependencyMissing(case.subject)
         if case.is_erased:
             return
-        documents = await self.load_documents(work, case, self.secret, self.specimens)
+        documents = await self.load_documents(work, case, self.node.document_secret, self.node.is_demonstration)
         files = {d.kind: await self._build_result_pdf(work, d, location) for location, d in documents.items()}
         for part in _split_files_into_events(work, case, files):
             work.record_integration_event(str(order.files), part)
 
     async def _build_result_pdf(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
         """Return the PDF of a case's result document. If it was never issued before, also register its verification code."""
-        code = derive_document_lookup_code(self.secret, location)
-        digest = hash_document_lookup_code(self.secret, code)
+        secret = self.node.document_secret
+        code = derive_document_lookup_code(secret, location)
+        digest = hash_document_lookup_code(secret, code)
         issued = await work.find_aggregate(IssuedDocument, IssuedDocument.create_id(digest))
-        content = await build_sealed_pdf(work, self.secret, replace(document, code=code), issued)
+        content = await build_sealed_pdf(work, secret, replace(document, code=code), issued)
         if issued is None:
             work.save_aggregate(IssuedDocument(digest, location))
         return content
