@@ -73,7 +73,7 @@ def serve_installation(
 @track_progress("Starting PostgreSQL")
 def _start_postgres(home: Path, is_temporary: bool, servers: ExitStack) -> PostgresCluster:
     """Start the bundled server, or prepare the operator's own. A temporary installation always gets the bundled one."""
-    if not is_temporary and (external := find_external_postgres(home)):
+    if not is_temporary and (external := asyncio.run(find_external_postgres(home))):
         servers.enter_context(lock_home(home))
         asyncio.run(prepare_external_postgres(home, external))
         return external

@@ -41,7 +41,7 @@ class LocalServers:
         access = home / "postgres-access"
         access.write_text(PG_HBA_RULES)
         self.home = home
-        self.postgres = find_external_postgres(home) or EmbeddedPostgres(home, access)
+        self.postgres = asyncio.run(find_external_postgres(home)) or EmbeddedPostgres(home, access)
         self._home_lock = contextlib.ExitStack()
         self.brokers = BrokerCluster(home / "brokers", brokers, kafka_password, agency_listener)
         self._ports: tuple[int, ...] = ()

@@ -35,7 +35,7 @@ from reglament.storage.backup_encryption import (
     encrypt_to_file,
     parse_public_keys,
 )
-from reglament.storage.external_postgres import require_no_foreign_databases, should_ignore_postgres_host
+from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
@@ -63,8 +63,8 @@ async def create_backup(
     require_installation(home)
     keys, is_full = parse_public_keys(encrypt_to), set(services) == set(SERVICES)
     _require_matching_encryption(folder, is_encrypted=bool(keys), is_full=is_full)
-    ignore_host = await should_ignore_postgres_host(home)
-    with open_postgres(home, ignore_host=ignore_host) as cluster:
+    external = await find_external_postgres(home, may_have_moved=True)
+    with open_postgres(home, ignore_host=external is None) as cluster:
         await require_connection(cluster)
         if isinstance(cluster, Settings):
             await require_no_foreign_databases(home, cluster)

@@ -41,45 +41,40 @@ To move them, take a backup and restore it into a new home folder (docs/operatio
 """
 
 
-def find_external_postgres(home: Path) -> Settings | None:
+async def find_external_postgres(home: Path, *, may_have_moved: bool = False) -> Settings | None:
     """Return the settings of the server in POSTGRES_HOST, or None if this installation uses the bundled server.
 
-    Raises InstallationHomeUnusable or ConfigurationError.
+    A home that has bundled databases keeps them, with a warning. Under Docker, however, such a home may now serve the
+    other server, and its bundled data is then outdated. Backups and restores pass `may_have_moved` to check for that.
+    Raises InstallationHomeUnusable, ConfigurationError or RequirementsNotMet.
     """
     if not os.environ.get("POSTGRES_HOST"):
         require_bundled_postgres_in_use(home)
         return None
-    if EmbeddedPostgres(home).data.exists():
+    if EmbeddedPostgres(home).data.exists() and not (may_have_moved and await _may_use_postgres_host(home)):
         sys.stderr.write(BUNDLED_DATABASES_WARNING.format(home=home))
         return None
     given = read_postgres_settings(home)
     return given.model_copy(update={"secrets": home / SECRETS_FOLDER, "postgres_admin_password": given.admin_password})
 
 
-async def should_ignore_postgres_host(home: Path) -> bool:
-    """Return True, and print a warning, if this installation uses the bundled PostgreSQL although POSTGRES_HOST is set.
+async def _may_use_postgres_host(home: Path) -> bool:
+    """Return False if the server in POSTGRES_HOST certainly is not the one that a home with bundled databases uses.
 
-    Under Docker, a home that once ran the bundled server may now serve the one in POSTGRES_HOST, and its bundled data is
-    then outdated. So the stopped bundled server is used only if the other one certainly lacks this home's databases.
-    Raises RequirementsNotMet if the other server cannot be asked.
+    Raises RequirementsNotMet if that server cannot be asked, and the bundled one is not running.
     """
-    bundled = EmbeddedPostgres(home)
-    if os.environ.get("POSTGRES_HOST", "") in ("", str(bundled.socket)) or not bundled.data.exists():
-        return False
-    server = read_postgres_settings(home)
+    bundled, server = EmbeddedPostgres(home), read_postgres_settings(home)
     try:
-        if not await _try_service_login(server):
-            return False
-        if bundled.owner_pid is None and await _may_hold_this_installations_databases(home, server):
-            return False
+        if server.postgres_host == str(bundled.socket) or not await _try_service_login(server):
+            return True
+        return bundled.owner_pid is None and await _may_hold_this_installations_databases(home, server)
     except CONNECTION_ERRORS as error:
-        if bundled.owner_pid is None:
-            raise RequirementsNotMet(
-                f"PostgreSQL, connection: the server in POSTGRES_HOST can't be reached ({error});"
-                f" to use the bundled server in {home}, unset POSTGRES_HOST"
-            ) from None
-    sys.stderr.write(BUNDLED_DATABASES_WARNING.format(home=home))
-    return True
+        if bundled.owner_pid is not None:
+            return False
+        raise RequirementsNotMet(
+            f"PostgreSQL, connection: the server in POSTGRES_HOST can't be reached ({error});"
+            f" to use the bundled server in {home}, unset POSTGRES_HOST"
+        ) from None
 
 
 def read_postgres_settings(home: Path) -> Settings:

@@ -25,9 +25,9 @@ from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.external_postgres import (
     claim_databases_for_installation,
+    find_external_postgres,
     require_own_databases,
     require_usable_server,
-    should_ignore_postgres_host,
 )
 from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
@@ -83,7 +83,8 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
     _require_backup_of_same_installation(backup, home)
     if pid := find_home_owner(home):
         raise BackupOrRestoreError(f"{home} is in use by a running installation (process {pid}); stop it first")
-    with open_postgres(home, new=True, ignore_host=await should_ignore_postgres_host(home)) as postgres:
+    external = await find_external_postgres(home, may_have_moved=True)
+    with open_postgres(home, new=True, ignore_host=external is None) as postgres:
         if isinstance(postgres, Settings):
             await require_usable_server(postgres)
             await require_own_databases(home, postgres)

@@ -21,7 +21,6 @@ from reglament.storage.external_postgres import (
     find_external_postgres,
     prepare_external_postgres,
     save_server_address_in_home,
-    should_ignore_postgres_host,
 )
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import InstallationHomeUnusable
@@ -54,18 +53,18 @@ def variables(own_postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch) -
 
 
 async def prepare(home: Path) -> Settings:
-    server = find_external_postgres(InstallationHome.open(home).path)
+    server = await find_external_postgres(InstallationHome.open(home).path)
     assert server is not None
     await prepare_external_postgres(home, server)
     return server
 
 
-def test_home_with_bundled_databases_keeps_them(
+async def test_home_with_bundled_databases_keeps_them(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     EmbeddedPostgres(tmp_path).data.mkdir(parents=True)
     monkeypatch.setenv("POSTGRES_HOST", "127.0.0.1")
-    assert find_external_postgres(tmp_path) is None
+    assert await find_external_postgres(tmp_path) is None
     assert "POSTGRES_HOST is ignored" in capsys.readouterr().err
 
 
@@ -77,10 +76,10 @@ async def test_service_is_not_restored_from_another_installations_backup(tmp_pat
         await restore_service(InstallationHome.open(tmp_path / "home").path, tmp_path / "backup", "intake")
 
 
-def test_forgotten_variable_does_not_start_an_empty_installation(tmp_path: Path) -> None:
+async def test_forgotten_variable_does_not_start_an_empty_installation(tmp_path: Path) -> None:
     save_server_address_in_home(tmp_path, Settings(postgres_host="127.0.0.1", postgres_prefix="grants_"))
     with pytest.raises(InstallationHomeUnusable, match=r"set POSTGRES_HOST=127.0.0.1 .* POSTGRES_PREFIX=grants_"):
-        find_external_postgres(tmp_path)
+        await find_external_postgres(tmp_path)
 
 
 @pytest.mark.exhaustive
@@ -152,11 +151,11 @@ class TestOnServer:
         await prepare(tmp_path / "docker")
         (tmp_path / "docker" / SERVER_RECORD_FILE).unlink()
         EmbeddedPostgres(tmp_path / "docker").data.mkdir(parents=True)
-        assert not await should_ignore_postgres_host(tmp_path / "docker")
+        assert await find_external_postgres(tmp_path / "docker", may_have_moved=True)
         (
             tmp_path / "docker" / "secrets" / "postgres-intake"
         ).unlink()  # A backup needs only the administrator's password.
-        assert not await should_ignore_postgres_host(tmp_path / "docker")
+        assert await find_external_postgres(tmp_path / "docker", may_have_moved=True)
 
         with EmbeddedPostgres(home := InstallationHome.open(tmp_path / "bundled").path) as bundled:
             await stores.prepare_databases(bundled, False)
