@@ -1,4 +1,4 @@
-"""Translations of error messages about regulation files.
+"""Translations of error messages about regulation files, and of the labels that `reglament score` prints.
 
 The messages are written in English in the code. The English text is the key of the translations in `sentences.yaml`.
 """

@@ -52,8 +52,9 @@ FROM_HOME_SAMPLE = [
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Installation]:
-    def build_strict_notary(clock: Any, secret: bytes) -> SignatureVerifier:
-        return SignatureVerifier(replace(DemoCertificateAuthority(secret, clock).trust_configuration, signatures="eds"))
+    def build_strict_notary(node: Any, secret: bytes) -> SignatureVerifier:
+        trust = DemoCertificateAuthority(secret, node.clock).trust_configuration
+        return SignatureVerifier(replace(trust, signatures="eds"))
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("reglament.embedded.system.build_signature_verifier", build_strict_notary)
