@@ -26,7 +26,7 @@ from faststream import ExceptionMiddleware
 from faststream.kafka import KafkaBroker
 
 from shared.transport.broker import create_broker
-from shared.transport.cluster import CLUSTER_NOT_READY_ERRORS, _request_topics, open_admin_client
+from shared.transport.cluster import CLUSTER_NOT_READY_ERRORS, _request_topic_creation, open_admin_client
 from shared.transport.workarounds import producer_shutdown
 from shared.transport.workarounds.closed_connections import unpatched_kafka_send
 from shared.transport.workarounds.consumer_health import close_connections, fetch_task_has_ended
@@ -152,7 +152,7 @@ class TestMissingController:
 
     async def test_topic_creation_reports_an_error_that_is_retried(self, admin: AIOKafkaAdminClient) -> None:
         with pytest.raises(CLUSTER_NOT_READY_ERRORS):
-            await _request_topics(admin, [])
+            await _request_topic_creation(admin, [])
 
 
 class TestPollErrors:

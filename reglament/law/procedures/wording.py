@@ -229,7 +229,9 @@ def format_value(value: Any) -> str:
 
 
 def _format_list_item(item: Any) -> str:
-    return f"{get_list_item_name(item)} {format_value(item)}" if is_compared_field_by_field(item) else format_value(item)
+    return (
+        f"{get_list_item_name(item)} {format_value(item)}" if is_compared_field_by_field(item) else format_value(item)
+    )
 
 
 def _format_fields(record: BaseModel) -> str:
