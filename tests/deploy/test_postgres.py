@@ -161,9 +161,9 @@ class TestUnusualEnvironment:
 class TestLongSocketPath:
     @pytest.mark.parametrize("is_temporary_folder_long", [False, True])
     async def test_long_path_uses_a_temporary_short_socket_folder(
-        self, home: Path, is_temporary_folder_long: bool, monkeypatch: pytest.MonkeyPatch
+        self, home: Path, tmp_path: Path, is_temporary_folder_long: bool, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        detour = home / ("long" * 30)
+        detour = tmp_path / ("long" * 30)
         detour.symlink_to(home)
         if is_temporary_folder_long:
             monkeypatch.setattr("tempfile.tempdir", str(detour))
