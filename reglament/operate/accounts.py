@@ -128,7 +128,7 @@ def reset_second_factor(account: AccountArgument, as_json: JsonOutputOption = Fa
 
 @app.command("revoke")
 def revoke_roles(account: AccountArgument, role: RolesOption, as_json: JsonOutputOption = False) -> None:
-    """Revoke roles from an account. A user who is logged in keeps the roles for a few more minutes."""
+    """Revoke roles from an account. They stop working within five seconds, even if the user is logged in."""
     grants = [_parse_role_grant(r) for r in role]
 
     async def send_revoke_requests(client: "Client") -> dict[str, Any]:

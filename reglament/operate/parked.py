@@ -1,5 +1,6 @@
 """`reglament parked`: list, show, retry and discard dead letters (parked events and Kafka records)."""
 
+from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -68,7 +69,11 @@ def show_dead_letter(
         matching = [h for h in deferred if (h["reader"], h["subject"]) == (what, subject)]
         return [{**h, "fact": events.get(h["fact"], h["fact"])} for h in matching]
 
-    print_result(call_api(fetch_details), as_json, format_indented_json)
+    print_result(
+        _call_dead_letter_route(fetch_details),
+        as_json,
+        lambda details: format_indented_json(details) if details else "Nothing is parked for this reader and subject.",
+    )
 
 
 @app.command("retry")
@@ -86,7 +91,9 @@ def retry_dead_letter(
     For a Kafka record: `retry SERVICE RECORD`.
     """
     path = f"parked/{what}/{subject}/retry" if subject else f"records/parked/{what}/retry"
-    print_result(call_api(lambda client: client.command(f"/api/{service}/v1/{path}")), as_json, lambda _: "Done.")
+    print_result(
+        _call_dead_letter_route(lambda client: client.command(f"/api/{service}/v1/{path}")), as_json, lambda _: "Done."
+    )
 
 
 @app.command("discard")
@@ -104,12 +111,32 @@ def discard_dead_letter(
 
     For a Kafka record: `discard SERVICE RECORD`. The record is deleted permanently.
     """
+    if subject and not fact:
+        raise typer.BadParameter("to discard an event, also give its id, which `parked show` prints")
     path = f"parked/{what}/{subject}/{fact}" if fact else f"records/parked/{what}"
     print_result(
-        call_api(lambda client: client.command(f"/api/{service}/v1/{path}", method="DELETE")),
+        _call_dead_letter_route(lambda client: client.command(f"/api/{service}/v1/{path}", method="DELETE")),
         as_json,
         lambda _: "Done.",
     )
+
+
+def _call_dead_letter_route(request: "Callable[[Client], Awaitable[Any]]") -> Any:
+    """Run `request`, and explain an invalid record id.
+
+    A record's id is encoded like a page cursor, so the API's own message would speak of pages.
+    """
+    from reglament.client.client import Answered
+
+    async def send_request(client: "Client") -> Any:
+        try:
+            return await request(client)
+        except Answered as error:
+            if error.problem.get("code") != "bad-cursor":
+                raise
+            raise typer.BadParameter("give a record's id, or a reader and a subject, from `parked list`") from None
+
+    return call_api(send_request)
 
 
 def _format_dead_letter(entry: dict[str, Any]) -> str:

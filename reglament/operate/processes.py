@@ -82,13 +82,23 @@ def ps(as_json: JsonOutputOption = False) -> None:
 
 @app.command()
 def down(as_json: JsonOutputOption = False) -> None:
-    """Stop the running stack and wait until all its processes have exited."""
+    """Stop the running stack and wait until all its processes have exited.
+
+    It does not stop `reglament run`. If that still uses the home folder, it says so and exits with 1.
+    """
+    from deploy.postgres.home_lock import find_home_owner
     from reglament.stack.control import StackNotRunning, stop_stack
 
     try:
         stop_stack(find_data_folder())
     except StackNotRunning:
-        pass
+        if owner := find_home_owner(find_data_folder()):
+            typer.echo(
+                f"no stack is running, but process {owner} still uses {find_data_folder()}; "
+                "stop `reglament run` with Ctrl-C or systemctl",
+                err=True,
+            )
+            raise typer.Exit(1) from None
     except TimeoutError as error:
         typer.echo(str(error), err=True)
         raise typer.Exit(1) from None

@@ -117,6 +117,25 @@ class TestMaintenanceCommands:
     async def test_parked_list_is_empty_in_a_healthy_installation(self, demo: RunningDemo) -> None:
         assert demo.run_json("parked", "list", "--waiting") == []
 
+    @pytest.mark.parametrize(
+        ("arguments", "exit_code", "message"),
+        [
+            (["retry", "intake", "intake-reactions"], 2, "give a record's id"),
+            (["discard", "intake", "intake-reactions", "subject"], 2, "also give its id"),
+            (["show", "intake", "intake-reactions", "subject"], 0, "Nothing is parked"),
+        ],
+    )
+    async def test_parked_command_explains_arguments_that_name_no_dead_letter(
+        self, demo: RunningDemo, arguments: list[str], exit_code: int, message: str
+    ) -> None:
+        result = demo.run("parked", *arguments)
+        assert (result.returncode, message in result.stdout + result.stderr) == (exit_code, True)
+
+    async def test_down_does_not_claim_to_have_stopped_an_embedded_installation(self, demo: RunningDemo) -> None:
+        result = demo.run("down")
+        assert (result.returncode, result.stdout) == (1, "")
+        assert "stop `reglament run` with Ctrl-C" in result.stderr
+
     async def test_providers_and_bodies_are_listed(self, demo: RunningDemo) -> None:
         assert "karaganda-region" in {p["provider"] for p in demo.run_json("provider", "list")}
         [body] = demo.run_json("body", "list")
