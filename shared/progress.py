@@ -72,6 +72,9 @@ class ProgressDisplay:
     def add(self, progress: Progress) -> None:
         """Start showing this work's progress. If it directly follows other work, the elapsed time is not reset."""
         with self.lock:
+            if not self._under_way:
+                # An earlier prompt's line was ended by the user's Enter, which is not part of our output.
+                self._is_line_unfinished = False
             self._under_way.append(progress)
             if self._thread is None and (self.is_terminal or progress.is_logged):
                 self._started_at = self._printed_at = time.monotonic()

@@ -128,14 +128,14 @@ def create_legal_act(
     Prompts for the service provider and the act's number, dates and time zone. Everything else is copied. Marks in the
     files show what you must compare with your region's legal text.
     """
-    from reglament.law.new_act import create_legal_act_from_existing
-
     if zone is None:
         zone = typer.prompt("Time zone", DEFAULT_TIME_ZONE) if sys.stdin.isatty() else DEFAULT_TIME_ZONE
     days = {"adopted": adopted.date(), "registered": registered and registered.date(), "since": since.date()}
     name = {"kk": name_kk, "ru": name_ru, "en": name_en}
     more = {"zone": zone, "also": also or (), "units": "\n".join(unit or ())}
     with track_progress("Copying the act"):
+        from reglament.law.new_act import create_legal_act_from_existing
+
         create_legal_act_from_existing(
             folder, source, name=name, prefix=prefix, number=number, registered_as=registered_as, **more, **days
         )

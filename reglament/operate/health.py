@@ -8,6 +8,7 @@ import typer
 from reglament.operate.rest import call_api, run_async_or_exit_on_error
 from reglament.output import JsonOutputOption, print_result
 from reglament.storage.home_folder import find_data_folder
+from shared.progress import track_progress
 
 if TYPE_CHECKING:
     from deploy.requirements import ServerRequirement
@@ -60,6 +61,7 @@ def stuck(as_json: JsonOutputOption = False) -> None:
 
 
 @app.command()
+@track_progress("Loading Reglament")
 def check(as_json: JsonOutputOption = False) -> None:
     """Check that PostgreSQL, Kafka and this machine meet the requirements. Exit code 1 if they do not.
 

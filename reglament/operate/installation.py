@@ -12,6 +12,7 @@ from reglament.operate.rest import call_api, run_async_or_exit_on_error
 from reglament.output import JsonOutputOption, print_result
 from reglament.storage.home_folder import find_data_folder
 from shared.contracts.services import SERVICES, Service
+from shared.progress import track_progress
 
 app = typer.Typer(no_args_is_help=True)
 REBUILD_TIMEOUT_SECONDS = 3600.0
@@ -105,6 +106,7 @@ def _report_interruption() -> Iterator[None]:
 
 @app.command()
 @_report_interruption()
+@track_progress("Loading Reglament")
 def backup(
     to: Annotated[Path, typer.Argument(help="Target folder. An older backup is replaced once this one is complete.")],
     service: Annotated[
@@ -137,6 +139,7 @@ def backup(
 
 @app.command()
 @_report_interruption()
+@track_progress("Loading Reglament")
 def restore(
     source: Annotated[Path, typer.Argument(help="Folder written by `reglament backup`.")],
     service: Annotated[Service | None, typer.Option(help="Restore only this service.")] = None,

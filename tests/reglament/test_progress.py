@@ -1,14 +1,17 @@
 """Tests of the line that shows a command's long work."""
 
+import builtins
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, redirect_stderr, redirect_stdout
 from io import StringIO
 from types import SimpleNamespace
+from typing import Any
 
 import pytest
 import typer
 
+from reglament.cli import app
 from shared import progress
 from shared.progress import (
     ERASE_LINE_SEQUENCE,
@@ -83,6 +86,40 @@ def test_output_replaces_the_line_and_an_unfinished_line_is_not_overwritten() ->
         sys.stderr.write("Continue? ")
         redraw_after(60)
     assert terminal.getvalue().split(ERASE_LINE_SEQUENCE)[2:] == ["a difference\nContinue? "]
+
+
+def test_work_after_an_answered_prompt_shows_its_line() -> None:
+    with show_on(Terminal()) as terminal:
+        sys.stdout.write("Time zone: ")
+        with track_progress("Copying"):
+            redraw_after(2)
+    assert f"{ERASE_LINE_SEQUENCE}Copying" in terminal.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("arguments", "slow_module"),
+    [
+        (["backup", "folder"], "reglament.storage.backup"),
+        (["restore", "folder", "--check"], "reglament.storage"),
+        (["check"], "reglament.requirements_check"),
+    ],
+)
+def test_command_shows_a_line_while_it_imports_its_code(
+    monkeypatch: pytest.MonkeyPatch, arguments: list[str], slow_module: str
+) -> None:
+    import_module = builtins.__import__
+
+    def exit_at_slow_import(name: str, *args: Any, **kwargs: Any) -> Any:
+        if name == slow_module:
+            redraw_after(2)
+            raise typer.Exit
+        return import_module(name, *args, **kwargs)
+
+    monkeypatch.setattr("reglament.foreground.stop_on_sigterm", lambda: None)
+    monkeypatch.setattr(builtins, "__import__", exit_at_slow_import)
+    with show_on(Terminal()) as terminal:
+        app(arguments, standalone_mode=False)
+    assert f"{ERASE_LINE_SEQUENCE}Loading Reglament" in terminal.getvalue()
 
 
 @pytest.mark.parametrize(("is_logged", "titles"), [(False, []), (True, ["Migrating", "Migrating"])])
