@@ -36,6 +36,11 @@ from shared.transport.relay import run_outbox_relay
 
 CLOSE_TIMEOUT_SECONDS = 3.0
 """How long to wait for each database pool or HTTP client to close."""
+EMBEDDED_POOL_SIZE = 5
+"""The most connections of each service's event store. Each takes about 7 MB in PostgreSQL.
+
+All services share one core here, so more connections would not make them faster.
+"""
 
 
 @dataclass
@@ -84,7 +89,7 @@ class EmbeddedSystem:
 
     async def _build_service_node(self, service: str, clock: Clock) -> ServiceNode:
         store, vault = (
-            await stores.open_event_store(self.postgres, service),
+            await stores.open_event_store(self.postgres, service, EMBEDDED_POOL_SIZE),
             await stores.open_encryption_key_vault(self.postgres, service),
         )
         self._close_callbacks += [store.close, vault.close]

@@ -20,7 +20,7 @@ from shared.kernel.migrate import migrate
 from shared.kernel.postgres.connections import open_pool
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
-from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.event_store import POOL_SIZE, EventStore
 from shared.kernel.store.revocations import CREATE_REVOCATIONS_TABLE_SQL
 from shared.kernel.store.vault import (
     CREATE_KEYS_TABLE_SQL,
@@ -82,8 +82,8 @@ async def _repair_event_stores_after_cluster_move(cluster: PostgresCluster) -> N
         log("logs-began-anew")
 
 
-async def open_event_store(cluster: PostgresCluster, service: str) -> EventStore:
-    return await EventStore(service, cluster.build_database_dsn(get_database_name(service), service)).open()
+async def open_event_store(cluster: PostgresCluster, service: str, pool_size: int = POOL_SIZE) -> EventStore:
+    return await EventStore(service, cluster.build_database_dsn(get_database_name(service), service), pool_size).open()
 
 
 async def open_encryption_key_vault(cluster: PostgresCluster, service: str) -> KeyVault:

@@ -48,6 +48,7 @@ SELECT_HEAD_POSITION_SQL = (
     "select tx, position from events where tx < pg_snapshot_xmin(pg_current_snapshot()) and %s"
     " order by tx desc, position desc limit 1"
 )
+POOL_SIZE = 8
 NEW_EVENTS_NOTIFY_PAYLOAD = "facts"
 """Notification payload: new events were committed."""
 READ_MODELS_CHANGED_NOTIFY_PAYLOAD = "views"
@@ -206,7 +207,7 @@ class EventStore:
     `change_signals` wake loops that depend on one kind of aggregate, by that kind's `Aggregate.change_signal`.
     """
 
-    def __init__(self, service: str, dsn: str, pool_size: int = 8) -> None:
+    def __init__(self, service: str, dsn: str, pool_size: int = POOL_SIZE) -> None:
         self.service, self.dsn, self.pool_size = service, dsn, pool_size
         self.subscription_wakeups, self.reader_wakeups = set[asyncio.Event](), set[asyncio.Event]()
         self.own_event_wakeups = set[asyncio.Event]()  # for subscriptions that ignore events copied from other services
