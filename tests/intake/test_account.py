@@ -26,6 +26,14 @@ class TestNewAccount:
     def test_new_account_has_no_grants(self) -> None:
         assert make_account().access_token_grants == ()
 
+    def test_account_opened_for_a_list_records_the_list_in_its_first_event(self) -> None:
+        person, application = uuid4(), uuid4()
+        number = Personal(person=person, text="900101300017")
+        account = Account(holder="digest", account=person, number=number, listed_in=(application, 3))
+        account.record_recipient_list_entry(application, 3)
+        [opened] = account.collect_events()
+        assert opened.mutate(None).list_part_by_application == {application: 3}
+
     def test_granting_the_same_role_twice_records_one_event(self) -> None:
         account = make_account()
         account.grant_role(EXECUTOR)

@@ -109,8 +109,12 @@ async def find_or_generate_person_id(work: UnitOfWork, secret: bytes, number: st
     return account.account if account and not account.erased else uuid4()
 
 
-async def get_or_open_accounts(work: UnitOfWork, secret: bytes, numbers: Sequence[str]) -> list[Account]:
+async def get_or_open_accounts(
+    work: UnitOfWork, secret: bytes, numbers: Sequence[str], listed_in: tuple[UUID, int] | None = None
+) -> list[Account]:
     """Return the accounts with these IINs, opening any that do not exist. The caller must save them.
+
+    `listed_in` is the application and part of a list of recipients. If it is given, each account records it.
 
     Raise Conflict if one of the people is erased concurrently.
     """
@@ -125,14 +129,20 @@ async def get_or_open_accounts(work: UnitOfWork, secret: bytes, numbers: Sequenc
     await work.load_person_keys(persons)
     if not all(work.key_ring.has_key(person) for person in persons):
         raise Conflict
-    return [_open_or_reopen_account(secret, *entry) for entry in zip(numbers, persons, existing, strict=True)]
+    entries = zip(numbers, persons, existing, strict=True)
+    return [_open_or_reopen_account(secret, *entry, listed_in) for entry in entries]
 
 
-def _open_or_reopen_account(secret: bytes, number: str, person: UUID, existing: Account | None) -> Account:
+def _open_or_reopen_account(
+    secret: bytes, number: str, person: UUID, existing: Account | None, listed_in: tuple[UUID, int] | None = None
+) -> Account:
     personal_number = Personal(person=person, text=number)
     if existing is None:
-        return Account(holder=compute_iin_or_bin_digest(secret, number), account=person, number=personal_number)
+        holder = compute_iin_or_bin_digest(secret, number)
+        return Account(holder=holder, account=person, number=personal_number, listed_in=listed_in)
     existing.reopen_erased_account(person, personal_number)
+    if listed_in:
+        existing.record_recipient_list_entry(*listed_in)
     return existing
 
 

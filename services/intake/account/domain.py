@@ -40,9 +40,15 @@ class Account(Aggregate):
     """A user's account: their identity, their roles and the applications they have filed."""
 
     class AccountOpened(Aggregate.Created):
+        """An account was opened. `listed_in` holds the application and part of the list of recipients that it is for.
+
+        Such an account needs no `AddedToRecipientList` event, which halves the events of a long list's import.
+        """
+
         holder: str
         account: UUID
         number: Personal
+        listed_in: tuple[UUID, int] | None = None
 
     class AccountReopened(Aggregate.Event):
         account: UUID
@@ -142,9 +148,10 @@ class Account(Aggregate):
         return f"account:{holder}"
 
     @event(AccountOpened)
-    def __init__(self, holder: str, account: UUID, number: Personal) -> None:
+    def __init__(self, holder: str, account: UUID, number: Personal, listed_in: tuple[UUID, int] | None = None) -> None:
         self.holder = holder
         self._reset_state(account, number)
+        self.list_part_by_application.update([listed_in] if listed_in else [])
 
     def _reset_state(self, account: UUID, number: Personal) -> None:
         self.account, self.number = account, number

@@ -109,9 +109,8 @@ async def import_recipient_batch(
     """
     await load_case_during_document_check(work, acting, application)
     if await work.find_aggregate(RecipientListBatch, RecipientListBatch.create_id(application, part)) is None:
-        accounts = await get_or_open_accounts(work, secret, [person.number for person in people])
+        accounts = await get_or_open_accounts(work, secret, [person.number for person in people], (application, part))
         for account in accounts:
-            account.record_recipient_list_entry(application, part)
             work.save_aggregate(account)
         ids = [account.account for account in accounts]
         entries = tuple(_build_recipient_entry(secret, *pair) for pair in zip(ids, people, strict=True))
