@@ -84,25 +84,24 @@ def ps(as_json: JsonOutputOption = False) -> None:
 def down(as_json: JsonOutputOption = False) -> None:
     """Stop the running stack and wait until all its processes have exited.
 
-    It does not stop `reglament run`. If that still uses the home folder, it says so and exits with 1.
+    It does not stop `reglament run`. If that still uses the home folder, it says so.
     """
     from deploy.postgres.home_lock import find_home_owner
     from reglament.stack.control import StackNotRunning, stop_stack
 
+    home, outcome = find_data_folder(), "The stack is stopped."
     try:
-        stop_stack(find_data_folder())
+        stop_stack(home)
     except StackNotRunning:
-        if owner := find_home_owner(find_data_folder()):
-            typer.echo(
-                f"no stack is running, but process {owner} still uses {find_data_folder()}; "
-                "stop `reglament run` with Ctrl-C or systemctl",
-                err=True,
+        if owner := find_home_owner(home):
+            outcome = (
+                f"No stack is running, but process {owner} still uses {home}. "
+                "Stop `reglament run` with Ctrl-C or systemctl."
             )
-            raise typer.Exit(1) from None
     except TimeoutError as error:
         typer.echo(str(error), err=True)
         raise typer.Exit(1) from None
-    print_result({}, as_json, lambda _: "The stack is stopped.")
+    print_result({}, as_json, lambda _: outcome)
 
 
 @app.command()

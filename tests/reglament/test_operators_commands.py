@@ -133,8 +133,8 @@ class TestMaintenanceCommands:
 
     async def test_down_does_not_claim_to_have_stopped_an_embedded_installation(self, demo: RunningDemo) -> None:
         result = demo.run("down")
-        assert (result.returncode, result.stdout) == (1, "")
-        assert "stop `reglament run` with Ctrl-C" in result.stderr
+        assert (result.returncode, "is stopped" in result.stdout) == (0, False)
+        assert "Stop `reglament run` with Ctrl-C" in result.stdout
 
     async def test_providers_and_bodies_are_listed(self, demo: RunningDemo) -> None:
         assert "karaganda-region" in {p["provider"] for p in demo.run_json("provider", "list")}
