@@ -81,7 +81,7 @@ class SupervisedProcess:
             )
 
     def advance_process_state(self, now: float) -> None:
-        """Advance the state machine. `now` is a reading of the monotonic clock."""
+        """Start the process, note that it is ready or has exited, or signal it to stop. `now` is monotonic time."""
         if self.phase is ProcessPhase.DONE:
             return
         if self.process is None:

@@ -49,8 +49,10 @@ class Objection:
 class Hearing:
     """The applicant's chance to object before a refusal: the latest notice of the intended refusal, and the responses to it.
 
-    - `announcement`: the event, whose payload is `intent`.
-    - `told_at`, `object_until`, `refuse_from`: the announced instants, or the later ones of a delivery on paper.
+    - `announcement`: the event that announced the refusal. `intent` is its payload.
+    - `told_at`: when the applicant was told. If the notice was delivered on paper later, this and both deadlines move.
+    - `object_until`: the deadline for objections.
+    - `refuse_from`: the earliest time for the refusal.
     - `is_delivery_stated`: whether an official stated `told_at`. Otherwise it is the time of the announcement.
     - `objections`: those to every announcement for the same step, oldest first, even if the ground has changed since.
     - `waiver`: the waiver of this announcement, if any.

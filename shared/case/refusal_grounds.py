@@ -48,7 +48,10 @@ def get_refusal_ground_titles(case: Case, language: Language, at: datetime) -> d
 
 
 def require_applicable_refusal_ground(case: Case, code: str, at: datetime) -> None:
-    """Raise UnknownRefusalGround if there is no such ground at `at`, or an error that says why it does not apply."""
+    """Check that a legal ground for refusal is in force at the time `at`, and that the case's facts support it.
+
+    Raises UnknownRefusalGround, or an error that says which fact is missing.
+    """
     ground = find_refusal_ground(case.procedure, code, case.calendar.to_local_date(at))
     if ground is None:
         raise UnknownRefusalGround

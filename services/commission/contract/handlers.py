@@ -294,7 +294,7 @@ def _is_acting_as_representative(work: UnitOfWork, acting: ActorContext, case: C
 
 
 def _attribute_events_to_chancellery(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
-    """Attribute the next events to the provider's chancellery, on behalf of the applicant.
+    """Record the caller as the actor of this command's events: a chancellery clerk who acts for the applicant.
 
     Raises CallerLacksRoleInGovernmentOffice.
     """

@@ -127,10 +127,11 @@ async def _redeem_code_from_registration_receipt(work: UnitOfWork, account: Acco
 async def _redeem_issued_password_code(
     work: UnitOfWork, account: Account, code: OneTimePasswordSetupCode, password: str
 ) -> str:
-    """Set a password with a one-time code, which ends all sessions. Activate the cabinet if the holder has a case.
+    """Set a password with a one-time code, which ends all sessions. Activate the cabinet if the user has a case.
 
-    If a clerk's code comes with the account's current password, the password stays and only gains the code's offices.
-    That needs no confirmation by a second official.
+    A password that was set with a clerk's code opens only the cases of that clerk's office. If the user enters a new
+    clerk's code with their current password, the password stays and opens the new office's cases too. That needs no
+    confirmation by a second official.
     """
     offices = code.offices
     if code.application and not offices:  # issued by an earlier release

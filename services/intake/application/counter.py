@@ -39,7 +39,7 @@ def list_registering_office_codes(edition: RegulationEdition) -> tuple[str, ...]
 
 
 def list_role_scopes_for_office(edition: RegulationEdition, office: str, unit: str | None = None) -> list[str]:
-    """Return the codes (scopes) that a role grant can name to apply at this office or service provider.
+    """Return the codes (scopes) for which an official may hold a role in order to work in this office or provider.
 
     An office that exists in every town or village has one code for each of them. All these codes are returned, unless
     `unit` selects one town or village.

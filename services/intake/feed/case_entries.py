@@ -91,7 +91,10 @@ class CaseFeedEntryBuilder:
         self.deferred_payments: list[IdentifiedEvent] = []
 
     def iter_entries_from(self, first: int) -> Iterator[tuple[int, FeedEntry]]:
-        """Yield the feed entries for `events[first:]`, each with the index of the event after which it can be reported."""
+        """Yield the feed entries for `events[first:]`, each after the index of the event that completes it.
+
+        A payment's entry is held back until the case has ended, so its index can be that of a later event.
+        """
         state = self._build_case_state_after_events(first)
         has_payments = any(isinstance(body, PAYMENT_EVENT_CLASSES) for _, body in self.events[:first])
         start = 0 if has_payments and not state.end else first  # only a replay tells which payments still wait

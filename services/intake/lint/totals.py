@@ -134,9 +134,9 @@ def _does_case_continue_after_outcome(procedure: Procedure, other: OutcomeDepend
 
 
 def _are_time_units_comparable(procedure: Procedure, total: OverallTimeLimit) -> bool:
-    """Return whether the actions' time limits use the same base unit as the total time limit.
+    """Return whether the actions' time limits can be added up and compared with the total time limit.
 
-    When limits are counted in days, limits in minutes or hours are treated as zero.
+    Working days cannot be compared with calendar days. Limits in minutes or hours never prevent the comparison.
     """
     scale = convert_time_limit_to_duration(total.term).scale
     return {
