@@ -4,7 +4,7 @@ import os
 import shutil
 import socket
 import subprocess
-from collections.abc import Iterator
+from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
 from pkgutil import resolve_name
 
@@ -20,6 +20,7 @@ from reglament.gateway.proxy_http import DEFAULT_TIMEOUTS_SECONDS
 from reglament.interpreter import tune_interpreter_after_startup, tune_interpreter_for_startup
 from shared.identity import passwords
 from tests.support.containers import ContainerPostgres, postgres_container
+from tests.support.warm_stores import WarmStores
 
 MAX_PAUSE_SECONDS = 5
 SHORT_TIMEOUTS = (
@@ -114,6 +115,13 @@ def postgres(request: pytest.FixtureRequest) -> Iterator[ContainerPostgres | Emb
             yield container
     else:
         yield request.getfixturevalue("embedded_postgres")
+
+
+@pytest.fixture(scope="session")
+async def warm_stores(postgres: EmbeddedPostgres) -> AsyncIterator[WarmStores]:
+    stores = WarmStores(postgres)
+    yield stores
+    await stores.close()
 
 
 @pytest.fixture(scope="session")

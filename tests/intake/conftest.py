@@ -15,7 +15,8 @@ from shared.procedure.editions import PublishedEdition, load_all_editions
 from tests.intake.intake_client import MONDAY, SECRET, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
 from tests.support.apis import reuse_routes
-from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
+from tests.support.stores import FixedClock, open_empty_vault
+from tests.support.warm_stores import WarmStores
 
 SIGNING_KEY = Ed25519PrivateKey.generate()
 
@@ -34,15 +35,14 @@ async def intake_vault(postgres: EmbeddedPostgres) -> AsyncIterator[KeyVault]:
 
 @pytest.fixture
 async def node(
-    postgres: EmbeddedPostgres, intake_vault: KeyVault, procedures: dict[str, PublishedEdition]
+    warm_stores: WarmStores, intake_vault: KeyVault, procedures: dict[str, PublishedEdition]
 ) -> AsyncIterator[ServiceNode]:
-    store = await open_empty_store(postgres, "intake")
-    node = build(store, intake_vault, FixedClock(MONDAY))
-    await publish_editions(node, procedures.values())
-    await node.start()
-    yield node
-    await node.stop()
-    await store.close()
+    async with warm_stores.lend("intake") as store:
+        node = build(store, intake_vault, FixedClock(MONDAY))
+        await publish_editions(node, procedures.values())
+        await node.start()
+        yield node
+        await node.stop()
 
 
 @pytest.fixture

@@ -22,8 +22,9 @@ from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.texts.languages import Language
 from tests.notification.story import PROVIDER, CaseStory, utc
-from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
+from tests.support.stores import FixedClock, open_empty_vault
 from tests.support.waiting import eventually
+from tests.support.warm_stores import WarmStores
 
 SELECT_NEWEST_POSITION_SQL = (
     "select tx, position from events where subject is not null order by tx desc, position desc limit 1"
@@ -95,15 +96,14 @@ async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[KeyVault]:
 
 
 @pytest.fixture
-async def harness(postgres: EmbeddedPostgres, vault: KeyVault) -> AsyncIterator[NotificationHarness]:
-    store = await open_empty_store(postgres, "notification")
-    clock = FixedClock(utc(11, 26, 9, 5))
-    node = build(store, vault, clock)
-    del node.loops["sweep"], node.loops["remind"]
-    await node.start()
-    yield NotificationHarness(store, vault, clock, node)
-    await node.stop()
-    await store.close()
+async def harness(warm_stores: WarmStores, vault: KeyVault) -> AsyncIterator[NotificationHarness]:
+    async with warm_stores.lend("notification") as store:
+        clock = FixedClock(utc(11, 26, 9, 5))
+        node = build(store, vault, clock)
+        del node.loops["sweep"], node.loops["remind"]
+        await node.start()
+        yield NotificationHarness(store, vault, clock, node)
+        await node.stop()
 
 
 @pytest.fixture

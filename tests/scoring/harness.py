@@ -12,15 +12,15 @@ from uuid import UUID, uuid4
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from httpx import ASGITransport, AsyncClient, Response
 
-from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring import main
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.vault import DisabledKeyVault
 from tests.support.apis import reuse_routes
-from tests.support.stores import FixedClock, open_empty_store
+from tests.support.stores import FixedClock
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.warm_stores import WarmStores
 
 API_PREFIX = "/api/scoring/v1"
 SIGNING_KEY = Ed25519PrivateKey.generate()
@@ -169,17 +169,17 @@ class ScoringHarness:
 
 
 @asynccontextmanager
-async def start_scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
-    store, clock = await open_empty_store(postgres, "scoring"), FixedClock(APRIL_2023)
-    node = main.build(store, DisabledKeyVault(), clock)
-    await node.start()
-    app = reuse_routes(main.app(node, SIGNING_KEY.public_key(), b"a secret of the tests"))
-    try:
-        async with AsyncClient(transport=ASGITransport(app), base_url="http://test", timeout=60) as http:
-            yield ScoringHarness(node, http, clock)
-    finally:
-        await node.stop()
-        await store.close()
+async def start_scoring(warm_stores: WarmStores) -> AsyncIterator[ScoringHarness]:
+    async with warm_stores.lend("scoring") as store:
+        clock = FixedClock(APRIL_2023)
+        node = main.build(store, DisabledKeyVault(), clock)
+        await node.start()
+        app = reuse_routes(main.app(node, SIGNING_KEY.public_key(), b"a secret of the tests"))
+        try:
+            async with AsyncClient(transport=ASGITransport(app), base_url="http://test", timeout=60) as http:
+                yield ScoringHarness(node, http, clock)
+        finally:
+            await node.stop()
 
 
 # -- facts

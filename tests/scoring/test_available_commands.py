@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest_asyncio
 
-from deploy.postgres.embedded import EmbeddedPostgres
 from tests.scoring.harness import Json, ScoringHarness, complete_facts, net_result_fact, start_scoring
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.warm_stores import WarmStores
 
 CLINIC = "050140000011"
 SCHOOL = "050240000025"
@@ -16,9 +16,9 @@ SOURCE = {"kind": "document", "reference": "No. 7"}
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
+async def scoring(warm_stores: WarmStores) -> AsyncIterator[ScoringHarness]:
     """Start the service with one open evaluation: state institutions, 2022."""
-    async with start_scoring(postgres) as harness:
+    async with start_scoring(warm_stores) as harness:
         await harness.open_evaluation()
         yield harness
 

@@ -5,7 +5,6 @@ from uuid import UUID
 
 import pytest_asyncio
 
-from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring.evaluation.counting import (
     SheetWithOrganisationCounts,
     compute_sheet_from_read_model,
@@ -14,6 +13,7 @@ from services.scoring.evaluation.counting import (
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.sheet.edition import find_scoring_rules_for_period
 from tests.scoring.harness import APRIL_2023, ScoringHarness, start_scoring
+from tests.support.warm_stores import WarmStores
 
 EDITION = find_scoring_rules_for_period(2022)
 PART = "state-institutions"
@@ -27,8 +27,8 @@ INSERT_STANDINGS_SQL = """insert into views.organisations
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
-    async with start_scoring(postgres) as resource:
+async def scoring(warm_stores: WarmStores) -> AsyncIterator[ScoringHarness]:
+    async with start_scoring(warm_stores) as resource:
         await resource.open_evaluation()
         yield resource
 

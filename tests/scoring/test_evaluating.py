@@ -13,7 +13,6 @@ import pytest
 import pytest_asyncio
 from openpyxl import load_workbook
 
-from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring.evaluation import handlers
 from services.scoring.organisation import projections
 from shared.identity.roles import Role
@@ -32,6 +31,7 @@ from tests.scoring.harness import (
     start_scoring,
 )
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.warm_stores import WarmStores
 
 CLINIC = "050140000011"
 SCHOOL = "050240000025"
@@ -39,9 +39,9 @@ ARCHIVE = "050340000039"
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
+async def scoring(warm_stores: WarmStores) -> AsyncIterator[ScoringHarness]:
     """Start the service with one open evaluation: state institutions, 2022."""
-    async with start_scoring(postgres) as harness:
+    async with start_scoring(warm_stores) as harness:
         await harness.open_evaluation()
         yield harness
 

@@ -12,7 +12,6 @@ import pytest
 import pytest_asyncio
 from httpx import Response
 
-from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring.importing import upload
 from services.scoring.importing.check import read_validated_rows, validate_import_file
 from services.scoring.organisation.projections import ORGANISATIONS_PROJECTION
@@ -29,6 +28,7 @@ from shared.web.commands import ActorContext
 from tests.scoring.builders import make_bins
 from tests.scoring.harness import SIGNING_KEY, ScoringHarness, net_result_fact, start_scoring
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.warm_stores import WarmStores
 
 HEADINGS = (
     "bin,name,kind,region,date,reporter,source,net-result,net-result-before,"
@@ -49,8 +49,8 @@ def make_csv(*rows: str) -> bytes:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
-    async with start_scoring(postgres) as harness:
+async def scoring(warm_stores: WarmStores) -> AsyncIterator[ScoringHarness]:
+    async with start_scoring(warm_stores) as harness:
         await harness.open_evaluation()
         yield harness
 

@@ -6,19 +6,19 @@ from datetime import timedelta
 import pytest
 import pytest_asyncio
 
-from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring import fresh
 from tests.scoring.harness import ScoringHarness, complete_facts, net_result_fact, start_scoring
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.warm_stores import WarmStores
 
 CLINIC = "050140000011"
 SCHOOL = "050240000025"
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def scoring(postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[ScoringHarness]:
+async def scoring(warm_stores: WarmStores, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[ScoringHarness]:
     monkeypatch.setattr(fresh, "MAX_WAIT_SECONDS", TEST_TIMEOUT_SECONDS)
-    async with start_scoring(postgres) as harness:
+    async with start_scoring(warm_stores) as harness:
         await harness.open_evaluation()
         yield harness
 

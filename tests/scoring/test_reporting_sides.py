@@ -5,9 +5,9 @@ from uuid import UUID, uuid4
 
 import pytest_asyncio
 
-from deploy.postgres.embedded import EmbeddedPostgres
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.scoring.harness import ScoringHarness, audits_fact, complete_facts, objects_fact, start_scoring
+from tests.support.warm_stores import WarmStores
 
 CLINIC = "050140000011"
 SCHOOL = "050240000025"
@@ -15,9 +15,9 @@ SETTLEMENT = {"fact": audits_fact("cars", 3, source="Act 5"), "reason": "No. 1 w
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
+async def scoring(warm_stores: WarmStores) -> AsyncIterator[ScoringHarness]:
     """Start with two conflicting car audits of the clinic, settled in favour of the one with three violations."""
-    async with start_scoring(postgres) as harness:
+    async with start_scoring(warm_stores) as harness:
         await harness.open_evaluation()
         await harness.report(CLINIC, *complete_facts(), audits_fact("cars", 3, source="Act 5"))
         await harness.send_ok(harness.evaluator_token, harness.path("organisations", CLINIC, "settlements"), SETTLEMENT)

@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 
-from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring.evaluation import handlers
 from services.scoring.sheet.compute import score_sheet_part
 from services.scoring.sheet.edition import (
@@ -19,6 +18,7 @@ from services.scoring.table.form_row import parse_organisation_form
 from tests.scoring.builders import REPORT_METADATA, build_organisation_json, nth_bin, parse_facts
 from tests.scoring.harness import complete_facts, make_fact, net_result_fact, start_scoring
 from tests.scoring.test_scale import FOLDER
+from tests.support.warm_stores import WarmStores
 
 PART = "joint-stock-companies"
 RELEASED_DIGEST = "63e6fafb2c9dac3fd3917f96fb6980cdd0269b898100fa6c3a082167748c2520"
@@ -76,10 +76,10 @@ def test_table_row_answers_both_questions() -> None:
 
 @pytest.mark.exhaustive
 async def test_stored_sheet_counts_a_departure_unless_its_edition_is_the_first(
-    postgres: EmbeddedPostgres, first_edition: ScoringRulesEdition, monkeypatch: pytest.MonkeyPatch
+    warm_stores: WarmStores, first_edition: ScoringRulesEdition, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sold = make_fact("departure", closed_or_sold=True)
-    async with start_scoring(postgres) as scoring:
+    async with start_scoring(warm_stores) as scoring:
         await scoring.open_evaluation()
         await scoring.report(nth_bin(0), *complete_facts("-1", "-1"))
         await scoring.report(nth_bin(1), sold, net_result_fact(2021, "-1"))

@@ -1,7 +1,7 @@
 """Test databases: each event store and vault gets its own, with the same roles as in production. Also a fixed clock."""
 
 import asyncio
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -17,6 +17,7 @@ from shared.kernel.commands.aggregate import DomainEvent, EventRegistry
 from shared.kernel.commands.unit_of_work import ServiceDefinition, UnitOfWork
 from shared.kernel.migrate import migrate
 from shared.kernel.postgres.connections import open_pool
+from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.revocations import CREATE_REVOCATIONS_TABLE_SQL
 from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, KeyVault
@@ -87,6 +88,7 @@ async def create_scratch_database(postgres: EmbeddedPostgres) -> ScratchDatabase
 COUNT_OTHER_SESSIONS_SQL = (
     "select count(*) from pg_stat_activity"
     " where datname = current_database() and pid <> pg_backend_pid() and backend_type = 'client backend'"
+    " and pid <> all($1::int[])"
 )
 _issued_databases: dict[str, list[tuple[ScratchDatabase, EventStore | KeyVault]]] = {}
 """The databases handed out, by service or `vault`. Closed ones are emptied and reused, since creating one is slow."""
@@ -94,7 +96,7 @@ _issued_databases: dict[str, list[tuple[ScratchDatabase, EventStore | KeyVault]]
 
 async def open_empty_store(postgres: EmbeddedPostgres, service: str, size: int = 8) -> EventStore:
     """Open an empty event store with the kernel's and the service's migrations applied. The caller must close it."""
-    scratch_database = await _reuse_closed_database(postgres, service) or await _create_migrated_database(
+    scratch_database = await _reuse_closed_database(postgres, service) or await create_migrated_database(
         postgres, service
     )
     store = await EventStore(service, scratch_database.dsn, size).open()
@@ -118,9 +120,14 @@ def get_dsn(vault: KeyVault) -> str:
 async def _reuse_closed_database(postgres: EmbeddedPostgres, name: str) -> ScratchDatabase | None:
     issued = _issued_databases.setdefault(name, [])
     free = next((g for g in issued if g[0].postgres is postgres and g[1].pool.is_closing()), None)
-    if free:
-        issued.remove(free)
-    return free[0] if free and await _try_delete_all_data(free[0]) else None
+    if not free:
+        return None
+    issued.remove(free)
+    superuser = await connect_as_superuser(free[0])
+    try:
+        return free[0] if await try_delete_all_data(superuser) else None
+    finally:
+        await superuser.close()
 
 
 def exclude_from_reuse(store: EventStore) -> EventStore:
@@ -130,7 +137,7 @@ def exclude_from_reuse(store: EventStore) -> EventStore:
     return store
 
 
-async def _create_migrated_database(postgres: EmbeddedPostgres, service: str) -> ScratchDatabase:
+async def create_migrated_database(postgres: EmbeddedPostgres, service: str) -> ScratchDatabase:
     scratch_database, service_migrations = (
         await create_scratch_database(postgres),
         ROOT / "services" / service / "migrations",
@@ -155,23 +162,18 @@ async def _create_vault_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
     return scratch_database
 
 
-async def _try_delete_all_data(scratch_database: ScratchDatabase) -> bool:
-    """Delete all data from the database. Return False, and delete nothing, if it is still in use."""
-    superuser_dsn = scratch_database.postgres.build_database_dsn(get_database_name(scratch_database.name))
-    connection = await asyncpg.connect(superuser_dsn)
-    try:
-        is_unused = await _wait_until_unused(connection)
-        if is_unused:
-            await connection.execute(DELETE_ALL_DATA_SQL)
-    finally:
-        await connection.close()
-    return is_unused
+async def connect_as_superuser(scratch_database: ScratchDatabase) -> DbConnection:
+    return await asyncpg.connect(scratch_database.postgres.build_database_dsn(get_database_name(scratch_database.name)))
 
 
-async def _wait_until_unused(connection: Any) -> bool:
-    """Return True once no other session uses the database. A session that was just closed lingers for a moment."""
+async def try_delete_all_data(superuser: DbConnection, idle_pids: Collection[int] = ()) -> bool:
+    """Delete all data from the database. Return False, and delete nothing, if a session not in `idle_pids` still uses it.
+
+    A session that was just closed lingers for a moment.
+    """
     for _ in range(100):
-        if not await connection.fetchval(COUNT_OTHER_SESSIONS_SQL):
+        if not await superuser.fetchval(COUNT_OTHER_SESSIONS_SQL, idle_pids):
+            await superuser.execute(DELETE_ALL_DATA_SQL)
             return True
         await asyncio.sleep(0.002)
     return False
