@@ -3,7 +3,7 @@
 import ast
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
@@ -32,13 +32,7 @@ class Source:
 
     def imports(self) -> set[str]:
         """Return the dotted names of everything that the module imports, such as `pathlib.Path`."""
-        names = set()
-        for node in ast.walk(self.tree):
-            if isinstance(node, ast.Import):
-                names |= {alias.name for alias in node.names}
-            elif isinstance(node, ast.ImportFrom):
-                names |= {f"{node.module}.{alias.name}" for alias in node.names}
-        return names
+        return set(_find_imports(self.text))
 
     def functions(self) -> Iterator[ast.FunctionDef | ast.AsyncFunctionDef]:
         for node in ast.walk(self.tree):
@@ -63,13 +57,27 @@ class Source:
         }
 
 
+@cache
+def _find_imports(text: str) -> frozenset[str]:
+    """Return the imports of a module's text. Many tests ask for them, and the syntax trees are too large to keep."""
+    names = set()
+    for node in ast.walk(ast.parse(text)):
+        if isinstance(node, ast.Import):
+            names |= {alias.name for alias in node.names}
+        elif isinstance(node, ast.ImportFrom):
+            names |= {f"{node.module}.{alias.name}" for alias in node.names}
+    return frozenset(names)
+
+
 def _is_event_class(cls: ast.ClassDef) -> bool:
     return any(ast.unparse(base).split(".")[-1] in ("Event", "Created", "DomainEvent") for base in cls.bases)
 
 
-def list_sources(*folders: str) -> list[Source]:
+def list_sources(*folders: str, containing: str = "") -> list[Source]:
+    """Return the modules in these folders. `containing` skips those without this text, because parsing is slow."""
     candidates = [p for folder in folders for p in sorted((ROOT / folder).rglob("*.py"))]
-    return [Source(p) for p in candidates if "__pycache__" not in p.parts]
+    sources = [Source(p) for p in candidates if "__pycache__" not in p.parts]
+    return [source for source in sources if containing in source.text] if containing else sources
 
 
 FRONTENDS = ("portal",)

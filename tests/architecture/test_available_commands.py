@@ -49,7 +49,7 @@ NamedEndpoint = tuple[str, Callable[..., Any]]
 
 def find_offers() -> Iterator[NamedEndpoint]:
     """Yield the name and the route function of each `CandidateCommand(…)` call in the sources."""
-    for source in list_sources("services", "shared"):
+    for source in list_sources("services", "shared", containing="CandidateCommand("):
         for node in ast.walk(source.tree):
             if isinstance(node, ast.Call) and ast.unparse(node.func) == "CandidateCommand":
                 module_globals = vars(importlib.import_module(source.module))

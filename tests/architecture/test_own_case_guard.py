@@ -34,7 +34,7 @@ MODULES_WITHOUT_CASES = (
 def list_modules_calling(name: str) -> set[str]:
     return {
         source.module
-        for source in list_sources("services", "shared")
+        for source in list_sources("services", "shared", containing=name)
         for node in ast.walk(source.tree)
         if isinstance(node, ast.Call) and ast.unparse(node.func).rpartition(".")[2] == name
     }

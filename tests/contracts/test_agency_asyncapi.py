@@ -3,18 +3,18 @@
 from typing import Any
 
 import pytest
-import yaml
 from faststream.specification.asyncapi.v3_0_0.schema import ApplicationSchema
 from jsonschema import Draft7Validator
 
 from shared.contracts.agency_events import EVENT_DATA_CLASSES, AgencyEventData
 from shared.contracts.agency_events_asyncapi import AGENCY_ASYNCAPI_FILE
 from shared.identity.agencies import AgencyRight
+from shared.texts.bundled_yaml import load_bundled_yaml
 
 
 @pytest.fixture(scope="module")
 def document() -> dict[str, Any]:
-    parsed: dict[str, Any] = yaml.safe_load(AGENCY_ASYNCAPI_FILE.read_text())
+    parsed: dict[str, Any] = load_bundled_yaml(AGENCY_ASYNCAPI_FILE)
     return parsed
 
 

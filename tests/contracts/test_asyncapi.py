@@ -3,17 +3,17 @@
 from typing import Any
 
 import pytest
-import yaml
 from faststream.specification.asyncapi.v3_0_0.schema import ApplicationSchema
 
 from reglament.published import ASYNCAPI_FILE
 from shared.contracts.schema import HERE
 from shared.contracts.topics import TOPICS, Topic
+from shared.texts.bundled_yaml import load_bundled_yaml
 
 
 @pytest.fixture(scope="module")
 def document() -> dict[str, Any]:
-    parsed: dict[str, Any] = yaml.safe_load(ASYNCAPI_FILE.read_text())
+    parsed: dict[str, Any] = load_bundled_yaml(ASYNCAPI_FILE)
     return parsed
 
 

@@ -3,10 +3,8 @@
 import re
 from pathlib import Path
 
-import pytest
-import yaml
-
 from services.portal.visit import PORTAL_DIR, TRANSLATIONS
+from shared.texts.bundled_yaml import load_bundled_yaml
 
 PORTAL_SOURCE_TEXT = "".join(
     p.read_text() for p in [*Path(PORTAL_DIR).rglob("*.py"), *Path(PORTAL_DIR).rglob("*.html")]
@@ -14,7 +12,7 @@ PORTAL_SOURCE_TEXT = "".join(
 
 
 def test_no_translation_key_is_defined_in_two_files():
-    files = [yaml.safe_load(file.read_text()) for file in Path(PORTAL_DIR).rglob("words.yaml")]
+    files = [load_bundled_yaml(file) for file in Path(PORTAL_DIR).rglob("words.yaml")]
     assert sum(map(len, files)) == len(TRANSLATIONS)
 
 
@@ -24,23 +22,18 @@ def test_no_translation_key_is_repeated_in_the_main_file():
     assert sorted(names) == sorted(set(names))
 
 
-@pytest.mark.parametrize("name", TRANSLATIONS)
-def test_every_text_is_in_three_languages_and_is_used(name):
-    assert set(TRANSLATIONS[name]) == {"kk", "ru", "en"}
-    stem = name.removesuffix("-how")
-    assert re.search(rf"""["']({name}|{stem})["']""", PORTAL_SOURCE_TEXT) or any(
-        f'"{name[: dash.end()]}" ~' in PORTAL_SOURCE_TEXT for dash in re.finditer("-", name)
-    )
+def test_every_text_is_in_three_languages():
+    assert [name for name, texts in TRANSLATIONS.items() if set(texts) != {"kk", "ru", "en"}] == []
 
 
-@pytest.mark.parametrize(
-    "name",
-    sorted(
-        {
-            *re.findall(r"""\bt\(["']([a-z-]*[a-z])["']""", PORTAL_SOURCE_TEXT),
-            *re.findall(r"""\bword\(["']([a-z-]*[a-z])["']""", PORTAL_SOURCE_TEXT),
-        }
-    ),
-)
-def test_every_translation_key_used_by_a_page_exists(name):
-    assert name in TRANSLATIONS
+def test_every_text_is_used():
+    quoted = set(re.findall(r"""["']([\w-]+)(?=["'])""", PORTAL_SOURCE_TEXT))
+    prefixes = tuple(re.findall(r'"([\w-]*-)" ~', PORTAL_SOURCE_TEXT))
+    unquoted = [name for name in TRANSLATIONS if not {name, name.removesuffix("-how")} & quoted]
+    assert [name for name in unquoted if not name.startswith(prefixes)] == []
+
+
+def test_every_translation_key_used_by_a_page_exists():
+    used = set(re.findall(r"""\b(?:t|word)\(["']([a-z-]*[a-z])["']""", PORTAL_SOURCE_TEXT))
+    assert used
+    assert used - TRANSLATIONS.keys() == set()

@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 from jsonschema import Draft202012Validator
 
 from reglament.demo.example_case_loading import read_example_case
@@ -17,6 +16,7 @@ from shared.identity.roles import Role
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_editions_from_act_folder
 from shared.procedure.kinds import STEP_KINDS
 from shared.procedure.schema import render_schema_files
+from shared.texts.bundled_yaml import load_bundled_yaml
 from tests.procedure.simulation import SimulatedCase
 from tests.support.api_description import compile_schema
 
@@ -82,7 +82,7 @@ class TestFormatDocumentation:
 def _load_act_files() -> list[tuple[Path, dict[str, Any]]]:
     """Load every YAML file of the built-in acts, with dates as strings."""
     return [
-        (p, json.loads(json.dumps(yaml.safe_load(p.read_text()), default=str)))
+        (p, json.loads(json.dumps(load_bundled_yaml(p), default=str)))
         for p in sorted(BUILT_IN_LEGAL_ACTS_DIR.glob("*/*.yaml"))
     ]
 

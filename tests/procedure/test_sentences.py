@@ -13,7 +13,7 @@ from tests.architecture.sources import Source, list_sources
 
 TRANSLATING_SOURCES = [
     s
-    for s in list_sources("shared", "services", "reglament")
+    for s in list_sources("shared", "services", "reglament", containing="translate_message")
     if any(n.endswith(".sentences.translate_message") for n in s.imports())
 ]
 

@@ -10,10 +10,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from reglament.published import ASYNCAPI_FILE, generate_schema_files
 from shared.contracts.schema_names import PINNED_NAMES
+from shared.texts.bundled_yaml import load_bundled_yaml
 from tests.released.breaking_changes import SchemaComparison, SchemaDocument, compare_json_schema, compare_openapi
 from tests.released.corrections import assert_only_corrections_differ
 from tests.released.releases import RELEASES, RELEASES_WITHOUT_OPEN_LISTS, file_id, released_files
@@ -73,7 +73,7 @@ def release(request: pytest.FixtureRequest) -> Path:
 @pytest.fixture(scope="module")
 def asyncapi_documents(release: Path) -> tuple[Any, Any]:
     """The released and the current AsyncAPI document."""
-    return yaml.safe_load((release / "asyncapi.yaml").read_text()), yaml.safe_load(ASYNCAPI_FILE.read_text())
+    return load_bundled_yaml(release / "asyncapi.yaml"), load_bundled_yaml(ASYNCAPI_FILE)
 
 
 def test_released_topics_are_unchanged(asyncapi_documents: tuple[Any, Any]) -> None:
