@@ -21,6 +21,8 @@ SERVER_COMMANDS = {"run", "demo", "stack", "serve", "restore"}
 """Subcommands of `reglament` that start a server."""
 LAST_FOLDERS = ("tests/browser/", "tests/journeys/")
 """Their shared installations keep running until the session ends. They would slow down and disturb any later test."""
+LONGEST_GROUP = "tests/journeys embedded"
+"""It starts before the other groups of `LAST_FOLDERS`, so that one worker does not finish it while the other is idle."""
 
 _servers_forbidden = False
 
@@ -51,7 +53,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if not config.getoption("exhaustive"):
         config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker("exhaustive")])
         items[:] = [item for item in items if not item.get_closest_marker("exhaustive")]
-    items.sort(key=lambda item: item.nodeid.startswith(LAST_FOLDERS))
+    items.sort(key=lambda item: (item.nodeid.startswith(LAST_FOLDERS), _group(item) != LONGEST_GROUP))
     if groups_file := getattr(config, "workerinput", {}).get("groups_file"):
         Path(groups_file).write_text(json.dumps({item.nodeid: _group(item) for item in items}))
 

@@ -7,12 +7,13 @@ import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from tests.faults.in_process import InProcessSystem, run_in_process_system
+from tests.support.stores import run_postgres_without_fsync
 
 
 @pytest.fixture(scope="module")
 def own_postgres(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
     """Start a separate server, because an installation's databases have fixed names."""
-    with EmbeddedPostgres(tmp_path_factory.mktemp("home")) as server:
+    with run_postgres_without_fsync(tmp_path_factory.mktemp("home")) as server:
         yield server
 
 

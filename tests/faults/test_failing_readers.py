@@ -11,8 +11,6 @@ from shared.case.case import Case
 from tests.faults.in_process import InProcessSystem, make_reactions_fail
 from tests.support.waiting import eventually
 
-pytestmark = pytest.mark.alone
-
 COUNT_NOTICES_SQL = "select count(*) from events where subject = $1 and type = 'ApplicantNotified' and origin is null"
 
 

@@ -39,8 +39,6 @@ from tests.support.stores import (
 )
 from tests.support.waiting import eventually
 
-pytestmark = pytest.mark.alone
-
 
 @dataclass
 class ServicePair:
@@ -211,7 +209,10 @@ class TestAcknowledgedBeforeCommit:
         assert await pair.find_damage() == ["POST /admission was acknowledged with intake:abai@1, which is lost"]
 
 
+@pytest.mark.alone
 class TestNonDurableCommit:
+    """The kill must come before the server's background processes write the commit."""
+
     async def test_asynchronous_commit_loses_acknowledged_event_on_kill(self, tmp_path: Path) -> None:
         with EmbeddedPostgres(tmp_path / "home") as weak:
             async with open_service_pair(weak) as pair:

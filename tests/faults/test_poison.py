@@ -17,8 +17,6 @@ from tests.kafka.poison import POISON_KINDS
 from tests.kafka.sample_events import build_sample_event
 from tests.support.waiting import eventually
 
-pytestmark = pytest.mark.alone
-
 TESTED_POISON_KINDS = ("body not JSON", "header not UTF-8", "type unknown on the topic", "stream of another owner")
 PARKED_RECORDS_URL = "/api/commission/v1/records/parked"
 

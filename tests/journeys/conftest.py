@@ -12,7 +12,6 @@ import httpx
 import pytest
 import pytest_asyncio
 
-from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.example_case_loading import load_example_case
@@ -22,6 +21,7 @@ from shared.transport.cluster import KafkaCluster
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.links import PartitionableSystem
 from tests.journeys.published_events import assert_events_fit_their_schemas
+from tests.support.stores import run_postgres_without_fsync
 
 PROCEDURE = "karaganda-2019/new-business-ideas"
 EMBEDDED_ONLY = pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
@@ -53,7 +53,7 @@ async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> As
 
     Its databases have fixed names, so it gets its own server.
     """
-    with EmbeddedPostgres(folder) as postgres:
+    with run_postgres_without_fsync(folder) as postgres:
         home = InstallationHome.open(postgres.home, demonstration=True)
         cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
         system = PartitionableSystem(home, postgres, cluster)

@@ -1,7 +1,10 @@
 """Test databases: each event store and vault gets its own, with the same roles as in production. Also a fixed clock."""
 
 import asyncio
-from collections.abc import Callable, Collection, Iterable
+import os
+import signal
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -68,6 +71,15 @@ class ScratchDatabase:
     @property
     def dsn(self) -> str:
         return self.postgres.build_database_dsn(get_database_name(self.name), self.name)
+
+
+@contextmanager
+def run_postgres_without_fsync(home: Path) -> Iterator[EmbeddedPostgres]:
+    """Run a server whose commits and checkpoints do not wait for the disk. Only a power failure would show the difference."""
+    with EmbeddedPostgres(home) as postgres:
+        (postgres.data / "postgresql.auto.conf").write_text("fsync = off\n")
+        os.kill(postgres.pid, signal.SIGHUP)
+        yield postgres
 
 
 async def create_scratch_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
