@@ -54,6 +54,7 @@ from tests.kafka.poison import build_valid_record
 from tests.kafka.running import KafkaLink, get_comparable_fields, run_loops, wait_for_copies
 from tests.kafka.sample_events import append_sample_events
 from tests.support.certificates import create_listener_pem
+from tests.support.variations import variations
 
 pytestmark = pytest.mark.server
 
@@ -88,13 +89,20 @@ def brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TlsBroker]:
     secured.kill(0)
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 async def admin(brokers: BrokerCluster) -> KafkaCluster:
     """Create the installation's topics and ACLs, and return the administrator's connection settings."""
     cluster = KafkaCluster(brokers.bootstrap_servers, "admin", "admin-password")
     await create_topics(cluster)
     await sync_users_and_acls(cluster, PASSWORDS, AGENCIES)
     return cluster
+
+
+@pytest.fixture
+async def restore_acls(admin: KafkaCluster) -> AsyncIterator[None]:
+    """Restore the users and ACLs after a test that changes them."""
+    yield
+    await sync_users_and_acls(admin, PASSWORDS, AGENCIES)
 
 
 def as_user(admin: KafkaCluster, user: str) -> KafkaCluster:
@@ -153,7 +161,7 @@ class TestSecuredCluster:
         with pytest.raises(KafkaConnectionError):
             await send(KafkaCluster(admin.bootstrap), "ApplicationAdmitted")
 
-    @pytest.mark.parametrize("user", ["intake", "admin", "nobody"])
+    @pytest.mark.parametrize("user", variations(["intake", "admin", "nobody"], always=["intake"]))
     async def test_wrong_password_is_rejected(self, admin: KafkaCluster, user: str) -> None:
         with pytest.raises((KafkaConnectionError, AuthenticationFailedError)):
             await send(replace(admin, user=user, password="guessed"), "ApplicationAdmitted")
@@ -206,6 +214,7 @@ class TestAgencyAcls:
             await send(as_user(admin, "taxes"), "ContractSigned", idempotent=False)
 
 
+@pytest.mark.usefixtures("restore_acls")
 class TestSyncAclsAgain:
     async def test_syncing_acls_again_changes_nothing(self, admin: KafkaCluster) -> None:
         before = await _list_acls(admin)
@@ -268,6 +277,7 @@ async def foreign_user(admin: KafkaCluster) -> AsyncIterator[KafkaCluster]:
     )
 
 
+@pytest.mark.usefixtures("restore_acls")
 class TestSharedKafka:
     async def test_foreign_and_administrator_acls_are_preserved(
         self, admin: KafkaCluster, foreign_user: KafkaCluster
@@ -311,6 +321,7 @@ async def list_unmet_requirements(settings: Settings) -> dict[str, str]:
     }
 
 
+@pytest.mark.usefixtures("restore_acls")
 class TestKafkaOverTls:
     @pytest.mark.exhaustive
     async def test_topics_are_created_and_events_flow_over_tls(
@@ -345,6 +356,7 @@ class TestKafkaOverTls:
             )
 
 
+@pytest.mark.usefixtures("restore_acls")
 class TestFeedTopic:
     """The agency `taxes` reads `ContractSigned` in `AGENCIES`. Here it gets a feed, as does the new `treasury`."""
 
@@ -408,6 +420,7 @@ async def test_connection_check_waits_for_starting_kafka() -> None:
         assert not (await connection_check).met  # it isn't Kafka
 
 
+@pytest.mark.usefixtures("restore_acls")
 class TestMisconfiguredTopics:
     @pytest.fixture
     async def misconfigured_topic(self, admin: KafkaCluster) -> None:
@@ -429,6 +442,7 @@ class TestMisconfiguredTopics:
 
 
 @pytest.mark.exhaustive
+@pytest.mark.usefixtures("restore_acls")
 class TestRestrictedAdministrator:
     """On a hosted Kafka, the administrator may only see topics. Topics, users and ACLs are created elsewhere."""
 
