@@ -36,18 +36,6 @@ PORTAL_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name.startsw
 """The cases filed through the portal. In embedded mode, test_by_certificate.py plays them."""
 BASIC_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name in ("granted", "refused")]
 AT_THE_COUNTER = [case for case in ALL_EXAMPLE_CASES if case not in PORTAL_CASES]
-EMBEDDED_SAMPLE = {
-    *{code.partition("/")[2]: (code, name) for code, name in ALL_EXAMPLE_CASES if name == "granted"}.values(),
-    *{name: (code, name) for code, name in AT_THE_COUNTER}.values(),
-    ("karaganda-2019/new-business-ideas", "refused"),
-}
-"""`make test` plays the granted case of each kind of procedure, and each other kind of case once."""
-KAFKA_CASES = variations(
-    ALL_EXAMPLE_CASES,
-    always=[
-        ("karaganda-2019/innovation-projects", "granted"),
-    ],
-)
 PAPERS_SAMPLE = [
     ("karaganda-2019/infrastructure", "granted"),
     ("karaganda-2019/new-business-ideas", "granted"),
@@ -56,6 +44,14 @@ PAPERS_SAMPLE = [
     ("sozak-2015/memorial-days", "granted"),
 ]
 """Together these cases produce every kind of document."""
+EMBEDDED_SAMPLE = {
+    *{case[1]: case for case in AT_THE_COUNTER if case not in BASIC_CASES and not case[1].startswith("late-")}.values(),
+    ("atyrau-2019/grants", "granted"),
+    ("karaganda-2019/new-business-ideas", "late-sitting-and-protocol"),
+    ("karaganda-2019/new-business-ideas", "refused"),
+    ("shymkent-2019/innovation-projects", "granted"),
+}
+"""With `PAPERS_SAMPLE`, `make test` plays the granted case of each kind of procedure, and each other kind of case once."""
 
 
 ALL_HANDLES = ("applicant", *(person.handle for person in DEMO_OFFICIALS))
@@ -196,12 +192,13 @@ async def test_every_document_of_an_ended_case_can_be_rendered(
     published, example_case = load_example_case(code, name)
     first = example_case.acts[0]
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
-    application = (await ExampleCaseDriver(stage, example_case).play_all_actions())["id"]
+    driver = ExampleCaseDriver(stage, example_case)
+    await play_and_compare(published, example_case, driver)
     documents = dict[str, bytes]()
     for handle in ("clerk", "secretary", "executor"):
         client = await stage.get_client(handle)
         for service in SERVICES:
-            for paper in await client.get(f"/api/{service}/v1/applications/{application}/papers"):
+            for paper in await client.get(f"/api/{service}/v1/applications/{driver.application}/papers"):
                 documents[paper["kind"]] = (await client.file(paper["href"]))[1]
     tables = {kind: documents.pop(kind) for kind in TABLE_DOCUMENTS & documents.keys()}
     assert tables.keys() == (TABLE_DOCUMENTS if (code, name) == ("sozak-2015/memorial-days", "granted") else set())
@@ -223,9 +220,12 @@ async def test_every_document_of_an_ended_case_can_be_rendered(
     }
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
 class TestExampleCaseOverKafka:
-    @pytest.mark.parametrize(("code", "name"), KAFKA_CASES, ids=str)
+    """`make test` plays one example case over Kafka in tests/stack."""
+
+    @pytest.mark.parametrize(("code", "name"), ALL_EXAMPLE_CASES, ids=str)
     async def test_case_matches_its_example_case_over_kafka(
         self, installation: Installation, code: str, name: str
     ) -> None:

@@ -9,8 +9,6 @@ from tests.journeys.filing import NOTIFICATION, ApplicationDriver, create_regist
 from tests.journeys.installation import Installation, format_karaganda_time
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-pytestmark = pytest.mark.both_modes
-
 AFTER_CHECK_DEADLINE = "2019-11-28 09:00"
 """The morning after the check's deadline. An application of Monday 25 November is due on Wednesday 27 at 18:30."""
 
@@ -60,6 +58,7 @@ class TestOverdueCheck:
         assert [e["event"] for e in state["escalations"]] == ["ActionEscalated"]
         assert [a["late"] for a in state["actions"] if a["code"] == "check"] == [True]
 
+    @pytest.mark.both_modes
     async def test_timely_check_entered_late_withdraws_the_escalation(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await installation.set_clock(AFTER_CHECK_DEADLINE)

@@ -21,8 +21,6 @@ from tests.journeys.filing import (
 )
 from tests.journeys.installation import CASE_SERVICES, Installation, Json
 
-pytestmark = pytest.mark.both_modes
-
 
 async def assert_single_end(installation: Installation, filing: ApplicationDriver) -> str:
     """Assert that the same event ended the case in every service and in the cabinet, and return that event's name."""
@@ -65,6 +63,7 @@ class TestApplicationRefusedByIntake:
             "ApplicantNotified" if refused else "ApplicationWithdrawn"
         )
 
+    @pytest.mark.both_modes
     async def test_refused_application_cannot_be_scheduled_while_links_are_cut(
         self, installation: Installation
     ) -> None:
@@ -80,6 +79,7 @@ class TestApplicationRefusedByIntake:
 
 
 class TestApplicationWithdrawnByIntake:
+    @pytest.mark.both_modes
     async def test_withdrawal_racing_with_the_admission_ends_the_case_once(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await installation.wait_until_consistent(filing.id)
@@ -106,6 +106,7 @@ class TestApplicationWithdrawnByTheCommission:
             await sitting.vote(dict.fromkeys(sitting.present, "for"))
         assert await assert_single_end(installation, filing) == "ApplicationWithdrawn"
 
+    @pytest.mark.both_modes
     async def test_withdrawal_that_arrives_after_the_vote_closed_is_declined(self, installation: Installation) -> None:
         sitting = await create_discussed_sitting(installation)
         filing = sitting.applications[0]

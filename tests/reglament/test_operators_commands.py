@@ -73,6 +73,7 @@ class TestDocumentDownload:
         ]
         assert "Мотивированный ответ" in extract_pdf_text(files[1])
 
+    @pytest.mark.exhaustive
     async def test_paper_command_rejects_an_unknown_case_number(self, demo: RunningDemo) -> None:
         refusal = demo.run("paper", "KRG/2019/999999")
         assert (refusal.returncode, refusal.stdout) == (2, "")

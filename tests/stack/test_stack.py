@@ -19,6 +19,7 @@ from shared.contracts.topics import SERVICES
 from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.faults.process import find_process_tree as family_of
 from tests.faults.stack import StackProcess
+from tests.support.variations import variations
 
 pytestmark = pytest.mark.server
 
@@ -176,7 +177,9 @@ class TestRunningStack:
 
 
 class TestWhenAProcessIsKilled:
-    @pytest.mark.parametrize("name", ["notification-worker-1", "intake-api-1", "front", "postgres", "kafka-1"])
+    NAMES = ("notification-worker-1", "intake-api-1", "front", "postgres", "kafka-1")
+
+    @pytest.mark.parametrize("name", variations(NAMES, always=["notification-worker-1", "postgres"]))
     def test_killed_process_is_replaced(self, stack: StackProcess, name: str) -> None:
         before = get_process_row(stack, name)
         assert before.pid

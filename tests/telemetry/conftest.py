@@ -21,10 +21,12 @@ from shared.transport.cluster import KafkaCluster
 from tests.journeys.conftest import PROCEDURE, _serve_app
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.links import PartitionableSystem
+from tests.support.stores import run_postgres_without_fsync
+from tests.support.variations import variations
 from tests.telemetry.collector import FakeCollector, run_collector
 
 
-@pytest.fixture(scope="module", params=["embedded", "kafka"])
+@pytest.fixture(scope="module", params=variations(["embedded", "kafka"], always=["kafka"]))
 def mode(request: pytest.FixtureRequest) -> str:
     return str(request.param)
 
@@ -46,7 +48,7 @@ class ObservedInstallation:
 
 @pytest.fixture(scope="module")
 def own_postgres(mode: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmbeddedPostgres]:
-    with EmbeddedPostgres(tmp_path_factory.mktemp(f"home-{mode}")) as server:
+    with run_postgres_without_fsync(tmp_path_factory.mktemp(f"home-{mode}")) as server:
         yield server
 
 

@@ -96,6 +96,7 @@ class TestCommandTrace:
     it.
     """
 
+    @pytest.mark.parametrize("mode", ["embedded", "kafka"], indirect=True, scope="module")
     async def test_command_forms_one_trace_from_request_to_cabinet_update(self, observed: ObservedInstallation) -> None:
         _, frame = await withdraw_before_open_cabinet(observed.installation)
         assert frame["state"]["status"]["code"] == "withdrawn"
