@@ -15,6 +15,8 @@ from xdist.workermanage import WorkerController
 
 SERVER_FIXTURES = {"postgres", "embedded_postgres", "own_postgres", "kafka", "bootstrap", "browser"}
 """A test that uses one of these fixtures, directly or through another fixture, gets the `server` marker."""
+SERVER_MARKERS = ("alone", "own_installation")
+"""So does a test with one of these markers."""
 SERVER_PROGRAMS = {"initdb", "postgres", "java", "mvn", "docker", "node"}
 """Playwright starts the browser through `node`."""
 SERVER_COMMANDS = {"run", "demo", "stack", "serve", "restore"}
@@ -45,7 +47,8 @@ def pytest_configure() -> None:
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
     """Derive markers before `-m` is applied. Afterwards, drop exhaustive tests and put `LAST_FOLDERS` last."""
     for item in items:
-        if SERVER_FIXTURES.intersection(getattr(item, "fixturenames", ())) or item.get_closest_marker("alone"):
+        uses_server_fixture = SERVER_FIXTURES.intersection(getattr(item, "fixturenames", ()))
+        if uses_server_fixture or any(map(item.get_closest_marker, SERVER_MARKERS)):
             item.add_marker("server")
         if _mode(item) == "kafka" and _is_repeated_over_kafka(item) and not item.get_closest_marker("both_modes"):
             item.add_marker("exhaustive")

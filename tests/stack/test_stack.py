@@ -236,7 +236,7 @@ class TestStoppingDuringStartup:
             wait_until((starting.home / SUPERVISOR_STATE_FILE).exists)
             starting.known_processes |= family_of(starting.process.pid)
             run_cli(starting, "down", "--json")
-            assert starting.process.poll() == 0
+            assert starting.process.wait(timeout=5) == 0  # its threads may end a moment after the main thread
             assert await starting.find_leftover_processes() == set()
 
 
