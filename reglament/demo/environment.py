@@ -147,9 +147,8 @@ class FictionalApplicant:
         return "\n".join(["№;ЖСН;Аты-жөні;Мекенжайы;IBAN", *rows]).encode()
 
     def build_payment_fields(self, procedure: Procedure) -> dict[str, Any]:
-        """Return the request field that names the applicant's account, if the procedure pays a benefit or a grant."""
-        is_paid = pays_money_to_applicant(procedure) or procedure.asks_for_amount
-        return {"payment": {"iban": make_fictional_iban(self.number)}} if is_paid else {}
+        """Return the request field that names the applicant's account, if the procedure pays money to the applicant."""
+        return {"payment": {"iban": make_fictional_iban(self.number)}} if pays_money_to_applicant(procedure) else {}
 
     def to_payload(self) -> dict[str, Any]:
         contact = {"phone": "+77015550123", "email": "aliya@example.kz", "language": "kk"}

@@ -8,7 +8,6 @@ import pytest
 
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.environment import make_fictional_iban
 from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from shared.contracts.payment_orders import build_contract_order_path, build_recipient_list_order_path
@@ -114,7 +113,6 @@ async def test_connector_pays_a_contract_its_corrected_sum(installation: Install
     bank_file = tmp_path / "orders" / f"contracts-{case.application}.csv"
     [row] = csv.DictReader(bank_file.read_text(encoding="utf-8").splitlines())
     assert (row["order"], row["number"], row["sum"]) == (order, case.applicant.number, "2500000.00")
-    assert row["iban"] == make_fictional_iban(case.applicant.number)
     statement = tmp_path / "statement.csv"
     statement.write_text(f"order,line,outcome,on,reference,reason\n{order},1,paid,{today},TR-1,\n")
     await run_connector(installation, agency, tmp_path, "--statement", str(statement))

@@ -6,7 +6,6 @@ from typing import Any
 
 from reglament.client.client import Client
 from reglament.demo.competition_actions import split_score_among_criteria
-from reglament.demo.environment import make_fictional_iban
 from reglament.demo.filling.example_office import CALL_ACTION_TIME, ExamplePlan, load_example_office
 from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
@@ -80,7 +79,6 @@ class CompetitionSender:
             "applicant": {"kind": "entrepreneur", **person, "phone": entrant.phone, "language": entrant.language},
             "unit": entrant.unit,
             "project": {"title": project.title, "amount": str(project.amount)},
-            "payment": {"iban": make_fictional_iban(entrant.person.number)},
             "consent": True,
             "documents": documents,
         }
