@@ -79,7 +79,7 @@ async def test_page_is_small_shows_markup_as_text_fits_the_screen_and_is_accessi
     audited_width = list(VIEWPORT_HEIGHT_BY_WIDTH)[len(sample_page.name) % len(VIEWPORT_HEIGHT_BY_WIDTH)]
     is_sampled = [page.name for page in SAMPLE_PAGES].index(sample_page.name) % 5 == 0
     for language in LANGUAGES if exhaustive else [audited_language]:
-        async with visitors.reuse_tab(sample_page.visitor, DisplaySettings(language, 360)) as page:
+        async with visitors.page(sample_page.visitor, DisplaySettings(language, 360)) as page:
             await assert_page_is_small_and_loads_only_style_and_script(page, sample_page)
             await assert_typed_markup_is_text(page, sample_page)
             for width, height in VIEWPORT_HEIGHT_BY_WIDTH.items():
@@ -91,11 +91,7 @@ async def test_page_is_small_shows_markup_as_text_fits_the_screen_and_is_accessi
 
 async def assert_page_is_small_and_loads_only_style_and_script(page: Page, sample_page: SamplePage) -> None:
     requests: list[Request] = []
-
-    def record(request: Request) -> None:
-        requests.append(request)
-
-    page.on("request", record)
+    page.on("request", lambda request: requests.append(request))
     response = await page.goto(sample_page.address)
     assert response
     assert response.ok or sample_page.name in ("not-found", "no-such-case")
@@ -108,7 +104,6 @@ async def assert_page_is_small_and_loads_only_style_and_script(page: Page, sampl
         "stylesheet",
         "script",
     ]
-    page.remove_listener("request", record)
     assert await page.evaluate(LOAD_VISIBLE_DIAGRAMS_JS) == []
 
 

@@ -41,7 +41,6 @@ class Visitors:
     options: dict[str, Any] = field(default_factory=dict)
     numbers: dict[str, str] = field(default_factory=lambda: {person.handle: person.number for person in DEMO_OFFICIALS})
     _contexts: dict[str, BrowserContext] = field(default_factory=dict)
-    _spare_tabs: dict[BrowserContext, Page] = field(default_factory=dict)
 
     async def get_context(self, handle: str) -> BrowserContext:
         """Return the user's browser context, logging them in on first use."""
@@ -68,39 +67,19 @@ class Visitors:
 
     @asynccontextmanager
     async def page(self, handle: str, look: DisplaySettings) -> AsyncIterator[Page]:
-        page = await (await self.get_context(handle)).new_page()
-        await self._apply_display_settings(page, look)
+        context = await self.get_context(handle)
+        await context.add_cookies([{"name": "lang", "value": look.language, "url": self.url}])
+        page = await context.new_page()
+        await page.set_viewport_size({"width": look.width, "height": VIEWPORT_HEIGHT_BY_WIDTH[look.width]})
         try:
             yield page
         finally:
             await close_page(page)
 
-    @asynccontextmanager
-    async def reuse_tab(self, handle: str, look: DisplaySettings) -> AsyncIterator[Page]:
-        """Yield the same tab as the last time, because a new one starts a new browser process.
-
-        Leave no listener, route or script on it. Afterwards it is blank, so that it receives no live updates.
-        """
-        context = await self.get_context(handle)
-        page = self._spare_tabs.pop(context, None) or await context.new_page()
-        await self._apply_display_settings(page, look)
-        try:
-            yield page
-        except BaseException:
-            await close_page(page)
-            raise
-        await page.goto("about:blank")
-        self._spare_tabs[context] = page
-
-    async def _apply_display_settings(self, page: Page, look: DisplaySettings) -> None:
-        await page.context.add_cookies([{"name": "lang", "value": look.language, "url": self.url}])
-        await page.set_viewport_size({"width": look.width, "height": VIEWPORT_HEIGHT_BY_WIDTH[look.width]})
-
     async def close(self) -> None:
         for context in self._contexts.values():
             await context.close()
         self._contexts.clear()
-        self._spare_tabs.clear()
 
 
 async def close_page(page: Page) -> None:

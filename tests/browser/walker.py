@@ -73,7 +73,7 @@ class PageWalker:
 
         Return the resulting page's path.
         """
-        async with self.visitors.reuse_tab(handle, self.look) as page:
+        async with self.visitors.page(handle, self.look) as page:
             await page.goto(url)
             if not await (form := page.locator(".now form")).count():
                 offered = page.locator(".now a.button:not([data-command=send-back]), main > .actions a.button")
@@ -86,7 +86,7 @@ class PageWalker:
 
     async def run_named_command(self, handle: str, command: str) -> None:
         """Run an optional command that is not a step, finding it by name on the case's page."""
-        async with self.visitors.reuse_tab(handle, self.look) as page:
+        async with self.visitors.page(handle, self.look) as page:
             await page.goto(self.case)
             await self.input_method.press(page.locator(f'[data-command^="{command}"]').first)
             await self.submit(page, page.locator("main form").last)
