@@ -1,5 +1,6 @@
 """A browser test of an evaluator's year, on a phone without JavaScript: from adding a body to comparing its result."""
 
+import pytest
 from playwright.async_api import Browser, Page, expect
 
 from reglament.demo.evaluation import SCORING_API_PATH, load_sample_evaluations
@@ -13,6 +14,7 @@ PEOPLE = {"evaluator": make_valid_iin_or_bin("70010130599"), "evaluated-body": m
 PHONE = DisplaySettings("en", 360)
 
 
+@pytest.mark.exhaustive
 async def test_evaluation_runs_from_a_new_body_to_the_comparison(installation: Installation, browser: Browser) -> None:
     visitors = Visitors(browser, installation.url, {"java_script_enabled": False}, PEOPLE)
     clock = installation.system.nodes["intake"].clock

@@ -161,6 +161,7 @@ class TestCheckpointSavedAfterEffect:
 
 
 class TestRecordAcknowledgedBeforeAppend:
+    @pytest.mark.exhaustive
     async def test_acknowledging_kafka_record_before_append_loses_events(self, pair: ServicePair, kafka: str) -> None:
         link = KafkaLink(KafkaCluster(kafka, prefix=f"{uuid4().hex[:8]}."), CIPHER)
         await create_topics(link.cluster)

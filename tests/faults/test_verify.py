@@ -136,6 +136,7 @@ class TestVerifyReadModels:
         await embedded.operator.command("/api/notification/v1/views/cabinet/rebuild")
         assert await is_clean(embedded)
 
+    @pytest.mark.exhaustive
     async def test_read_model_row_without_events_is_named(
         self, embedded: InProcessSystem, case: ExampleCaseDriver
     ) -> None:

@@ -44,14 +44,16 @@ PAPERS_SAMPLE = [
     ("sozak-2015/memorial-days", "granted"),
 ]
 """Together these cases produce every kind of document."""
-EMBEDDED_SAMPLE = {
-    *{case[1]: case for case in AT_THE_COUNTER if case not in BASIC_CASES and not case[1].startswith("late-")}.values(),
-    ("atyrau-2019/grants", "granted"),
+EMBEDDED_SAMPLE = [
+    ("karaganda-2019/new-business-ideas", "declined"),
     ("karaganda-2019/new-business-ideas", "late-sitting-and-protocol"),
     ("karaganda-2019/new-business-ideas", "refused"),
     ("shymkent-2019/innovation-projects", "granted"),
-}
-"""With `PAPERS_SAMPLE`, `make test` plays the granted case of each kind of procedure, and each other kind of case once."""
+    ("shymkent-2019/new-business-ideas", "refused-by-commission"),
+    ("sozak-2015/hardship", "by-akim"),
+    ("sozak-2015/memorial-days", "withdrawn"),
+]
+"""With `PAPERS_SAMPLE`, `make test` plays one case for each way in which a case can end."""
 
 
 ALL_HANDLES = ("applicant", *(person.handle for person in DEMO_OFFICIALS))

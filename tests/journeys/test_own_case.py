@@ -139,6 +139,7 @@ async def name_representative(filing: ApplicationDriver, number: str | None) -> 
     await filing.installation.wait_until_consistent(filing.id)
 
 
+@pytest.mark.exhaustive
 async def test_household_member_is_refused_every_command_and_colleagues_pay(installation: Installation) -> None:
     case = await prepare_example_case(installation, HARDSHIP)
     await play_between(case, "register", "inquire")

@@ -56,6 +56,7 @@ def pick(found: Json, *names: str) -> list[Any]:
     return [found[name] for name in names]
 
 
+@pytest.mark.exhaustive
 async def test_successor_counts_as_its_first_application(installation: Installation) -> None:
     head = await play_case(installation, "report", *HARDSHIP_ACTS, *HEARING, *LATE_REFUSAL, COMPLAINT, *SECOND_ROUND)
     own = {"provider": "sozak-report"}

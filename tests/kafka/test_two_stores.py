@@ -17,6 +17,7 @@ SELECT_WATERMARK_SQL = "select at from watermarks where source = 'intake'"
 
 
 class TestEventDelivery:
+    @pytest.mark.exhaustive
     async def test_commission_receives_intake_events_verbatim(
         self, intake: EventStore, commission: EventStore, link: KafkaLink
     ) -> None:
@@ -26,6 +27,7 @@ class TestEventDelivery:
         assert {get_comparable_fields(row) for row in received_rows} == {get_comparable_fields(row) for row in rows}
         assert {row.origin for row in received_rows} == {"intake"}
 
+    @pytest.mark.exhaustive
     async def test_domain_events_are_not_relayed(
         self, intake: EventStore, commission: EventStore, link: KafkaLink
     ) -> None:

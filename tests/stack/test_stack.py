@@ -139,6 +139,7 @@ class TestRunningStack:
     def test_every_store_agrees_with_every_other(self, stack: StackProcess) -> None:
         assert run_cli(stack, "verify", "--json")["clean"]
 
+    @pytest.mark.exhaustive
     def test_check_command_accepts_the_stacks_kafka(self, stack: StackProcess) -> None:
         completed = subprocess.run(
             [REGLAMENT_EXECUTABLE, "check"],
@@ -155,6 +156,7 @@ class TestRunningStack:
         code, stderr = start_second_stack(stack, PORT="0")
         assert (code, "already in use" in stderr) == (2, True)
 
+    @pytest.mark.exhaustive
     def test_a_port_that_is_taken_is_refused(self, stack: StackProcess) -> None:
         completed = subprocess.run(
             [REGLAMENT_EXECUTABLE, "stack"],
