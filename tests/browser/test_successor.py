@@ -16,6 +16,7 @@ async def test_both_cases_link_to_each_other(installation: Installation, visitor
     await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
     old = f"/cases/{chain.application}"
     visitors.numbers["refused"] = chain.driver.applicant.number
+    await visitors.close()  # the head has a new role, which a session of an earlier test lacks
     async with visitors.page("head", PHONE) as page:
         await page.goto(old)
         await page.click("a[href*=cancel-refusal]")
