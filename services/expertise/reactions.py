@@ -29,9 +29,10 @@ async def _open_examinations(work: UnitOfWork, case: Case) -> None:
 
     Several such steps can be open at once.
     """
-    for open_step in [o for o in case.progress.open_steps if o.step.kind == EXAMINATION_STEP_KIND]:
-        stream = ExpertExamination.create_id(case.application, open_step.step.code)
-        if await work.find_aggregate(ExpertExamination, stream) is None:
+    for step in case.get_steps_of_kind(EXAMINATION_STEP_KIND):
+        open_step = case.progress.get_open_step(step.code)
+        stream = ExpertExamination.create_id(case.application, step.code)
+        if open_step and await work.find_aggregate(ExpertExamination, stream) is None:
             work.save_aggregate(build_examination(case, open_step, work.now))
 
 

@@ -442,4 +442,4 @@ def _encode_deadline_reason(code: str, *params: tuple[str, str]) -> Because:
 
 def decode_deadline_reasons(stored_reasons: Iterable[Because]) -> list[DeadlineReason]:
     """Convert the deadline reasons stored in an event to `DeadlineReason` objects, which can be rendered as text."""
-    return [DeadlineReason.model_validate(b.model_dump()) for b in stored_reasons]
+    return [DeadlineReason.model_validate(b, from_attributes=True) for b in stored_reasons]

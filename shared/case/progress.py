@@ -14,6 +14,7 @@ of arrival.
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
+from functools import cached_property
 from uuid import UUID
 
 from shared.calendar.deadline import TimeLimitPause
@@ -95,7 +96,7 @@ class CaseEnd:
         return "contract-issued" if issued else self.outcome
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class CaseProgress:
     """The state of a case: its completed and open steps, its end, the responsible service and time limit changes.
 
@@ -121,12 +122,17 @@ class CaseProgress:
     pauses: tuple[TimeLimitPause, ...]
     extensions: dict[str, ExtendsTerm]
 
+    @cached_property
+    def _completions_by_step(self) -> dict[str, StepCompletion]:
+        return {completion.step.code: completion for completion in (*self.done, *self.skipped)}
+
     def get_step_completion(self, step: str) -> StepCompletion | None:
-        return next((c for c in self.done if c.step.code == step), None)
+        completion = self._completions_by_step.get(step)
+        return completion if completion and not completion.skipped else None
 
     def get_step_completion_or_skip(self, step: str) -> StepCompletion | None:
         """Return the step's completion if the step was completed or skipped, else None."""
-        return self.get_step_completion(step) or next((c for c in self.skipped if c.step.code == step), None)
+        return self._completions_by_step.get(step)
 
     def get_open_step(self, step: str) -> OpenStep | None:
         return next((o for o in self.open_steps if o.step.code == step), None)
@@ -269,14 +275,14 @@ class StepEvaluator:
 
     def is_step_applicable(self, step: ProcedureStep) -> bool:
         """Return whether the step applies to this case, that is, whether the conditions in its `only` field are met."""
-        return all(self.is_prerequisite_met(a) for a in step.only)
+        return all(map(self.is_prerequisite_met, step.only))
 
     def is_prerequisite_met(self, after: StepPrecondition) -> bool:
         done = self.get_step_completion(after.step)
         return done is not None and after.outcome in (None, done.outcome)
 
     def are_prerequisites_met(self, step: ProcedureStep) -> bool:
-        return all(self.is_prerequisite_met(a) for a in step.after)
+        return all(map(self.is_prerequisite_met, step.after))
 
     def get_open_step(self, code: str) -> OpenStep | None:
         action, step = self.procedure.steps[code]

@@ -7,6 +7,7 @@ from shared.case.case import Case
 from shared.case.loading import build_case, load_regulation_editions_for_events
 from shared.contracts.common import CaseFact
 from shared.contracts.topics import BY_TYPE
+from shared.kernel.commands.cache import find_person_ids_in_events
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.procedure.editions import PublishedEdition
@@ -39,7 +40,7 @@ def is_case_event(row: EventRow) -> bool:
 
 async def load_projection_context(store: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> ProjectionContext:
     return ProjectionContext(
-        await vault.load_keys_to_decrypt_texts(r.data for r in rows),
+        await vault.load_keys(find_person_ids_in_events(rows)),
         await load_regulation_editions_for_events(store, rows),
     )
 

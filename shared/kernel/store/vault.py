@@ -27,7 +27,8 @@ CREATE_KEYS_TABLE_SQL = (
     "create table if not exists keys("
     "person uuid primary key, key bytea not null, created timestamptz not null default now())"
 )
-SELECT_KEYS_SQL = "select person, key from keys where person = any($1::uuid[])"
+# The subselect hides the array's length from the planner, which would otherwise plan the query again every time.
+SELECT_KEYS_SQL = "select person, key from keys where person = any((select $1::uuid[])::uuid[])"
 INSERT_KEY_SQL = "insert into keys(person, key) values($1, $2) on conflict do nothing returning key"
 INSERT_KEYS_SQL = "insert into keys(person, key) select * from unnest($1::uuid[], $2::bytea[]) on conflict do nothing"
 DELETE_KEY_SQL = "delete from keys where person = $1"
@@ -108,7 +109,6 @@ class KeyRing:
         return AESGCM(self._keys[person]).decrypt(ciphertext[:NONCE_BYTES], ciphertext[NONCE_BYTES:], person.bytes)
 
     def has_key(self, person: UUID) -> bool:
-
         return person in self._keys
 
     @property
