@@ -33,7 +33,7 @@ from reglament.storage.passwords import POSTGRES_SERVICE_ROLES
 from services.intake.delivery.kafka import KafkaTransport
 from services.intake.main import begin
 from services.notification.settings import check_mail_settings
-from services.portal.main import create_http_client
+from services.portal.http_client import create_http_client
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
 from shared.identity.digests import derive_portal_signing_key

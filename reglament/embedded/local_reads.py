@@ -7,10 +7,10 @@ import httpx
 from starlette.types import ASGIApp
 
 from services.portal.api_client import JSON_MEDIA_TYPE
-from services.portal.main import CONNECTION_LIMITS
+from services.portal.http_client import PooledTransport
 
 
-class LocalReadsTransport(httpx.AsyncHTTPTransport):
+class LocalReadsTransport(PooledTransport):
     """An HTTP transport that passes GET requests for JSON directly to the API's ASGI app, including its middleware.
 
     Other requests use the socket. Downloads do so because httpx cannot stream in process, and commands because a
@@ -18,7 +18,7 @@ class LocalReadsTransport(httpx.AsyncHTTPTransport):
     """
 
     def __init__(self, apis: ASGIApp) -> None:
-        super().__init__(limits=CONNECTION_LIMITS, trust_env=False)
+        super().__init__()
         self._local = httpx.ASGITransport(apis, raise_app_exceptions=False)
 
     async def handle_async_request(self, request: httpx.Request) -> httpx.Response:

@@ -23,7 +23,7 @@ from reglament.storage import stores
 from reglament.storage.home import InstallationHome
 from services.intake.delivery.kafka import KafkaTransport
 from services.intake.main import begin
-from services.portal import main as portal
+from services.portal.http_client import create_http_client
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import READERS, SERVICES, topics_read_by
 from shared.eds.notary import SignatureVerifier
@@ -127,6 +127,6 @@ class EmbeddedSystem:
         }
         own_app = build_health_and_demo_app(clock, self.home, self.check_readiness, self.home.issue_operator_token)
         own = dict.fromkeys(NON_PORTAL_PATH_PREFIXES, own_app)
-        http = portal.create_http_client(transport=LocalReadsTransport(PrefixRouter(api_apps, own_app)))
+        http = create_http_client(transport=LocalReadsTransport(PrefixRouter(api_apps, own_app)))
         self._close_callbacks.append(http.aclose)
         return PrefixRouter(add_cors({**api_apps, **own}), build_portal_app(http, self.home.portal_form_signing_key))

@@ -17,6 +17,7 @@ from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.refusal import DatabaseUnavailable
 from shared.web.connection_capacity import build_retry_later_response, has_connection_capacity
+from shared.web.http_pool import HttpConnectionPool
 from shared.web.problem import build_problem_response
 from shared.web.service_app import ReadinessResponse
 
@@ -48,9 +49,8 @@ CONSISTENCY_CHECK_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": CONSIST
 IMPORT_AND_REBUILD_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 3600.0}
 DOWNLOAD_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 600.0}
 PROBE_TIMEOUT_SECONDS = 2.0
+MAX_CONCURRENT_PROBES = 10
 DOWNLOAD_PATH_PATTERN = re.compile(r"\.(xlsx|pdf|zip)$|/(papers|pay-lists|documents)/|/(archive|paper|papers)$")
-# Shorter than the services' keep-alive, so that a request rarely uses a connection that was just closed.
-KEEPALIVE_SECONDS = 3.0
 
 
 class ServiceProxy:
@@ -63,13 +63,11 @@ class ServiceProxy:
     def __init__(self, upstreams: UpstreamUrls, connections: int = 512) -> None:
         self.upstreams = upstreams
         tls = load_upstream_tls_context()
-        self._pool = httpcore.AsyncConnectionPool(tls, max_connections=connections, keepalive_expiry=KEEPALIVE_SECONDS)
-        # A pool inspects all its connections at each request, so thousands of live pages would slow down the rest.
-        self._event_streams = httpcore.AsyncConnectionPool(
-            tls, max_connections=connections, max_keepalive_connections=0
-        )
+        self._pool = HttpConnectionPool(tls, connections)
+        # Live pages stay open for hours, so they must not take the other requests' turns.
+        self._event_streams = HttpConnectionPool(tls, connections)
         # Probes must not queue behind requests.
-        self._probes = httpcore.AsyncConnectionPool(tls, keepalive_expiry=KEEPALIVE_SECONDS)
+        self._probes = HttpConnectionPool(tls, MAX_CONCURRENT_PROBES)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         headers = build_forwarded_headers(scope)

@@ -57,7 +57,6 @@ from services.portal.text_cipher import TextCipher
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
 from services.portal.waiting.cookie import stop_waiting_indicator
 from shared.identity.source_address import SourceAddressMiddleware
-from shared.telemetry.http_client import TracedHttpClient
 
 PAGE_PATHS_WITH_COMMAND_FORMS = (
     "/services/{act}/{procedure}",
@@ -131,24 +130,6 @@ ROUTES: tuple[PageRoute, ...] = (
 """All routes of the portal. The first one that matches a request handles it."""
 URL_SYNTAX_PATTERN = re.compile(r"[?#%]|^\.\.?$")
 """Matches a path parameter that would change the meaning of the API's URL into which a page puts it."""
-KEEPALIVE_SECONDS = 3.0
-"""How long the portal keeps an idle connection to the API open.
-
-It is shorter than the API's own keep-alive timeout, so that no request uses a connection that the API is closing.
-"""
-CONNECTION_LIMITS = httpx.Limits(keepalive_expiry=KEEPALIVE_SECONDS)
-
-
-def create_http_client(api_url: str = "", transport: httpx.AsyncBaseTransport | None = None) -> httpx.AsyncClient:
-    """Create the HTTP client for the public API. Without `api_url`, the portal calls the host that serves its pages."""
-    return TracedHttpClient(
-        passes_trace_on=True,
-        base_url=api_url,
-        timeout=30,
-        trust_env=False,
-        limits=CONNECTION_LIMITS,
-        transport=transport,
-    )
 
 
 def create_portal_app(

@@ -12,6 +12,7 @@ from starlette.types import Receive, Scope, Send
 from reglament.gateway.portal_proxy import PortalProxy
 from reglament.gateway.upstreams import UpstreamUrls
 from services.portal import main as portal
+from services.portal.http_client import create_http_client
 from tests.stack.gateway_helpers import gateway_to_portal, make_client, running_app, send_response
 
 
@@ -44,7 +45,7 @@ class TestOversizedForm:
     async def test_oversized_form_is_refused_with_a_message_before_it_is_read(
         self, header: dict[str, str], unreachable_url: str
     ) -> None:
-        async with portal.create_http_client(unreachable_url) as interfaces:
+        async with create_http_client(unreachable_url) as interfaces:
             pages = httpx.ASGITransport(portal.create_portal_app(interfaces, b"secret"))
             async with httpx.AsyncClient(transport=pages, base_url="http://test") as http:
                 refused = await http.post("/acts", headers={**header, "Accept-Language": "ru"})

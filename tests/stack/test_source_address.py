@@ -10,6 +10,7 @@ from reglament.gateway.proxies import ServiceProxies
 from reglament.gateway.router import PrefixRouter
 from reglament.gateway.upstreams import UpstreamUrls
 from services.portal import main as portal
+from services.portal.http_client import create_http_client
 from shared.identity.source_address import SourceAddressMiddleware, build_source_address_headers, get_source_address
 from tests.stack.gateway_helpers import not_found_app, running_app, send_response
 
@@ -40,7 +41,7 @@ def service() -> RecordingService:
 async def gateway(service: RecordingService) -> AsyncIterator[SourceAddressMiddleware]:
     """A gateway to the stand-in service and to the real portal, which calls the service through that gateway."""
     async with (
-        portal.create_http_client() as http,
+        create_http_client() as http,
         running_app(SourceAddressMiddleware(service, KEY)) as service_url,
         running_app(portal.create_portal_app(http, KEY)) as portal_url,
         ServiceProxies({"intake": UpstreamUrls(service_url), "portal": UpstreamUrls(portal_url)}) as proxy,

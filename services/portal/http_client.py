@@ -1,0 +1,35 @@
+"""The HTTP client through which all of the portal's users reach the public API."""
+
+import httpx
+
+from shared.telemetry.http_client import TracedHttpClient
+from shared.web.http_pool import HttpConnectionPool
+
+API_TIMEOUT_SECONDS = 30
+
+
+class PooledTransport(httpx.AsyncHTTPTransport):
+    """httpx's transport with Reglament's connection pool. httpx has no parameter for replacing its pool."""
+
+    def __init__(self) -> None:
+        self._pool = HttpConnectionPool(httpx.create_ssl_context(trust_env=False))  # type: ignore[assignment]
+
+
+class _IgnoredCookies(httpx.Cookies):
+    def extract_cookies(self, response: httpx.Response) -> None:
+        """Store nothing, because a cookie from one user's response would be sent with every other user's requests."""
+
+
+class _ClientWithoutCookies(TracedHttpClient):
+    cookies = _IgnoredCookies()
+
+
+def create_http_client(api_url: str = "", transport: httpx.AsyncBaseTransport | None = None) -> httpx.AsyncClient:
+    """Create the HTTP client for the public API. Without `api_url`, the portal calls the host that serves its pages."""
+    return _ClientWithoutCookies(
+        passes_trace_on=True,
+        base_url=api_url,
+        timeout=API_TIMEOUT_SECONDS,
+        trust_env=False,
+        transport=transport or PooledTransport(),
+    )
