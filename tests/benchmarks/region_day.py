@@ -45,7 +45,7 @@ class Official:
     async def open_page(self, path: str, form: dict[str, str] | None = None) -> None:
         """Load a page. Only a form may redirect, so that being sent to the login page counts as an error."""
         response = await self.browser.request("POST" if form else "GET", path, data=form)
-        if form and response.next_request and response.next_request.url.path.startswith(path):
+        while form and response.next_request and response.next_request.url.path.startswith(path):
             response = await self.browser.send(response.next_request)
         response.raise_for_status()
 
