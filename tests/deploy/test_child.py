@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from deploy.child import defer_signals
+from deploy.kafka.broker import prepare_broker_files
 from reglament.foreground import stop_on_sigterm
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -109,8 +110,11 @@ POSTGRES_FORKS = 4 if os.geteuid() == 0 else 2
     [*((POSTGRES_SCRIPT, fork) for fork in range(1, POSTGRES_FORKS + 1)), (BROKER_SCRIPT, 1), (SERVICE_SCRIPT, 1)],
     ids=[*(f"postgres-{fork}" for fork in range(1, POSTGRES_FORKS + 1)), "broker", "service"],
 )
+@pytest.mark.server
 class TestSignalDuringFork:
     def test_signal_during_fork_stops_parent_and_child(self, tmp_path: Path, what: str, fork: int) -> None:
+        if what == BROKER_SCRIPT:
+            prepare_broker_files()  # With an empty cache, this starts another broker, which would get the signal.
         command = [sys.executable, "-c", SIGNAL_AT_FORK_SCRIPT + what, str(tmp_path), str(fork)]
         result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=TEST_TIMEOUT_SECONDS)
         assert result.stdout == "still there: None\n", result.stderr

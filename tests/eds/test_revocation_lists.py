@@ -31,6 +31,7 @@ from tests.eds.keys import (
     build_revocation_list,
     write_list_sources,
 )
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 TEXT = "Шарт № 1"
 AUTHORITY = FakeAuthority("rsa")
@@ -163,7 +164,8 @@ async def test_evidence_repeats_the_verdict_and_keeps_the_time_stamp(tmp_path: P
 
 
 @pytest.mark.exhaustive
-async def test_list_of_production_size(tmp_path: Path) -> None:
+async def test_list_of_production_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(revocation_list_sources, "MAX_WAIT_FOR_REVOCATION_LIST_SECONDS", TEST_TIMEOUT_SECONDS)
     content = base(None, encoded_entries=build_list_entries(800_000))
     assert await get_verdict(build_verifier(write_list_sources(tmp_path, ROOT, content))) == REVOKED
 
