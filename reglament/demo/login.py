@@ -19,7 +19,7 @@ async def request_demo_session(http: httpx.AsyncClient, number: str, headers: di
 
 
 async def request_certificate_session(http: httpx.AsyncClient, number: str, headers: dict[str, str]) -> httpx.Response:
-    """Log in with a certificate of the demo's own authority."""
+    """Log in as the person with this identification number, by signing the login challenge with a demo certificate."""
     text = (await Client(http).session("/challenges"))["text"]
     signed = {"number": number, "text": text, "signature": await request_signature(http, text, iin=number)}
     return await http.post(f"{SESSIONS_PATH}/certificate", json=signed, headers=headers)

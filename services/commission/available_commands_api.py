@@ -21,7 +21,7 @@ from shared.identity.roles import ACCOUNT_ROLES
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.hearing import adapt_commands_to_hearing, does_any_form_quote_hearing_texts
+from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons
 from shared.web.available_commands.schemas import AvailableCommandResponse, format_confirmation_values
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import is_demo_installation
@@ -50,7 +50,7 @@ async def list_application_commands(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
     commands = await filter_available_commands(request, offers, case)
-    if does_any_form_quote_hearing_texts(commands):
+    if has_prefilled_refusal_reasons(commands):
         await log_data_access(request, caller, [application])
     await _log_cases_named_in_forms(request, caller, commands)
     warned = [

@@ -16,7 +16,7 @@ from services.intake.question.available_commands import list_question_commands
 from services.intake.successor.available_commands import list_commands_to_cancel_refusal
 from shared.case.loading import load_case
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.hearing import adapt_commands_to_hearing, does_any_form_quote_hearing_texts
+from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import log_data_access
@@ -54,8 +54,8 @@ async def list_application_commands(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
     commands = await filter_available_commands(request, offers, case)
-    if any(
-        command.name in COMMAND_NAMES_WITH_APPLICANT_DATA for command in commands
-    ) or does_any_form_quote_hearing_texts(commands):
+    if any(command.name in COMMAND_NAMES_WITH_APPLICANT_DATA for command in commands) or has_prefilled_refusal_reasons(
+        commands
+    ):
         await log_data_access(request, caller, [application])
     return commands

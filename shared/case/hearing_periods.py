@@ -1,6 +1,7 @@
 """Decides whether the law requires a hearing before a refusal, and calculates the time to object and the earliest refusal.
 
-Both periods are counted from the date on which the applicant was told, even if it is a day off.
+Both periods are counted from the date on which the applicant was told, even if it is a day off. Their lengths are in
+`shared/regulations/general.yaml`.
 """
 
 from datetime import date, datetime, time, timedelta

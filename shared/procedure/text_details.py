@@ -42,7 +42,7 @@ class OutcomeDependentTimeLimit(RegulationModel):
 
 
 @published_as("Place")
-class AlternativeActionDescription(RegulationModel):
+class ActionRestatedInAct(RegulationModel):
     """Another paragraph of the legal act that describes the same action, with the actor, time limits and starting point
     it states.
     """

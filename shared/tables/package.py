@@ -26,6 +26,7 @@ class WorkbookArchive(ZipFile):
         self._entry_by_key = {_normalize_zip_entry_name(entry.filename): entry for entry in self.infolist()}
 
     def getinfo(self, name: str) -> ZipInfo:
+        """Override ZipFile's lookup of an entry, so that it compares normalised names."""
         return self._entry_by_key[_normalize_zip_entry_name(name)]
 
     def find_part(self, name: str) -> str | None:

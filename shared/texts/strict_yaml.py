@@ -28,6 +28,7 @@ class _LenientYamlLoader(yaml.CSafeLoader):
     """
 
     def construct_object(self, node: yaml.Node, deep: bool = False) -> Any:
+        """Override PyYAML's conversion of a node, to reject NUL and to read numbers as their author meant them."""
         if "\0" in node.value:  # PostgreSQL cannot store NUL characters.
             raise yaml.MarkedYAMLError(problem=r"\0", problem_mark=node.start_mark)
         try:

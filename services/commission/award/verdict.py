@@ -67,7 +67,8 @@ async def _find_benefit_in_tenge(
 ) -> Giving | None:
     """Return the benefit with its sums in tenge, or None if the year's monthly calculation index (MCI) is unknown.
 
-    A benefit that was not granted is calculated as of today or, if the case has ended, as of its last day.
+    A granted benefit has its recorded sums. A benefit that was only proposed is calculated as of today or, if the case
+    has ended, as of the day on which it ended.
     """
     determined, ended = case.get_latest_event(ApplicationDetermined), case.progress.ended
     if determined and determined.gives:

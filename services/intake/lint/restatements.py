@@ -16,7 +16,7 @@ from services.intake.lint.phrases import (
 from shared.calendar.term import Term
 from shared.procedure.basics import StepPrecondition
 from shared.procedure.format import PrescribedAction
-from shared.procedure.text_details import AlternativeActionDescription
+from shared.procedure.text_details import ActionRestatedInAct
 from shared.texts.sentences import translate_message
 
 
@@ -56,7 +56,7 @@ def _compare_time_limits(
 
 
 def _find_time_limit_for_outcome(
-    outcome: StepPrecondition, mention: PrescribedAction | AlternativeActionDescription
+    outcome: StepPrecondition, mention: PrescribedAction | ActionRestatedInAct
 ) -> Term | None:
     if isinstance(mention, PrescribedAction) and mention.term_for == outcome:
         return mention.term

@@ -28,7 +28,7 @@ class NonStepDeadline:
 
     - `action`: the code that events and tasks use where they would otherwise name an action of the procedure.
     - `roles`: the provider's officials who can do what is due. Each of these roles gets a task.
-    - `causes`: the events that made it a task.
+    - `causes`: the events that gave the office this work, such as the registration of a complaint.
     - `is_held`: the office waits for the applicant, so the deadline cannot be missed.
     """
 

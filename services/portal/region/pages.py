@@ -212,7 +212,7 @@ async def _fetch_values_form(
 
 
 def _select_inputs_of_procedure(typed: Inputs, code: str) -> Inputs:
-    """Return one procedure's inputs, plus the `compared` checkbox, which all procedures on the page share."""
+    """Return one procedure's form inputs, plus the page's checkbox "I have compared these values with our act"."""
     return select_inputs_under(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
 
 

@@ -67,7 +67,7 @@ def collapse_rows(inputs: Inputs) -> Inputs:
 
 
 def expand_row(typed: Inputs, original: Inputs, key: str) -> Inputs:
-    """Expand one collapsed row: return the submitted inputs plus that row's details from `original`."""
+    """Return the submitted form inputs, with the hidden fields of the collapsed row `key` restored from `original`."""
     if typed.get(f"{key}/row") != COLLAPSED_ROW_MARKER:
         return typed
     details = select_inputs_under(original, key).items()

@@ -126,7 +126,7 @@ def _build_schema_for_one_objection(case: Case, objection: Objection, language: 
     }
 
 
-def does_any_form_quote_hearing_texts(commands: Iterable[AvailableCommandResponse]) -> bool:
+def has_prefilled_refusal_reasons(commands: Iterable[AvailableCommandResponse]) -> bool:
     """Return whether any command's form shows the reasons for an intended refusal or the applicant's objection.
 
     Such a read must be logged.
