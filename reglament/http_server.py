@@ -12,14 +12,14 @@ from shared.web.security_headers import SecurityHeadersMiddleware
 
 
 def bind_socket(host: str, port: int) -> socket.socket:
-    """Return a TCP socket bound to the address. Raises OSError if the address is in use."""
+    """Return a TCP socket bound to the address. Raises OSError if it is in use, or OverflowError for a bad port."""
     listener = socket.socket()
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     # Otherwise each response waits for a TCP acknowledgement.
     listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     try:
         listener.bind((host, port))
-    except OSError:
+    except (OSError, OverflowError):
         listener.close()
         raise
     return listener

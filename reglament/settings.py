@@ -3,19 +3,23 @@
 import os
 import re
 import ssl
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
+from typing import TypeVar
 from urllib.parse import quote, urlencode
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 from pydantic import BaseModel, ConfigDict, Field, FilePath, field_validator
 from pydantic_core import PydanticCustomError
 
+from reglament.gateway.upstreams import is_http_url
 from shared.environment import ConfigurationError, load_settings
 from shared.identity.tokens import load_private_key, load_public_key
 from shared.transport.cluster import KafkaCluster
 
+KeyT = TypeVar("KeyT")
 BROKER_ADDRESS_PATTERN = re.compile(r"[^,:]*(:[0-9]+)?|\[[^,\]]*\](:[0-9]+)?|[^,:]*:[^,:]*:[^,]*")
 """A host name, IPv4 address or IPv6 address, with an optional port."""
 
@@ -48,6 +52,13 @@ class Settings(BaseModel):
     def _validate_broker_addresses(cls, value: str) -> str:
         if not all(map(BROKER_ADDRESS_PATTERN.fullmatch, value.split(","))):
             raise PydanticCustomError("address", "write host:port,host:port, each port a number")
+        return value
+
+    @field_validator("portal_interface")
+    @classmethod
+    def _validate_gateway_url(cls, value: str) -> str:
+        if not is_http_url(value):
+            raise PydanticCustomError("address", "write http://host:port, the port a number")
         return value
 
     @classmethod
@@ -85,15 +96,27 @@ class Settings(BaseModel):
         return context
 
     def find_secret(self, name: str) -> str | None:
-        """Return the content of a secret file, or None if this process was not given it."""
+        """Return the content of a secret file, or None if this process was not given it. Raises ConfigurationError."""
         path = self.secrets / name
-        return path.read_text().strip() if path.exists() else None
+        try:
+            return path.read_text("utf-8-sig").strip() if path.exists() else None  # Notepad writes a byte order mark.
+        except UnicodeError:
+            raise ConfigurationError(f"{path}: save the secret in UTF-8") from None
+        except OSError as error:
+            raise ConfigurationError(f"{path}: {error.strerror}") from None
 
     def require_secret(self, name: str) -> str:
         """Return the content of a secret file. Raises ConfigurationError if it is missing."""
         if (secret := self.find_secret(name)) is None:
             raise ConfigurationError(f"the secret {name} isn't in {self.secrets} (SECRETS)")
         return secret
+
+    def load_key(self, name: str, parse: Callable[[str], KeyT]) -> KeyT:
+        """Parse the key in a secret file. Raises ConfigurationError if the file is missing, empty or damaged."""
+        if text := self.require_secret(name):
+            with suppress(ValueError):
+                return parse(text)
+        raise ConfigurationError(f"{self.secrets / name} is empty or damaged; copy it again from the home folder")
 
     def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         """Return the connection URL of a database. Raises ConfigurationError if a password is missing.
@@ -120,12 +143,12 @@ class Settings(BaseModel):
 
     @cached_property
     def secret(self) -> bytes:
-        return bytes.fromhex(self.require_secret("secret"))
+        return self.load_key("secret", bytes.fromhex)
 
     @cached_property
     def private_key(self) -> Ed25519PrivateKey:
-        return load_private_key(self.require_secret("signing-key.pem").encode())
+        return self.load_key("signing-key.pem", lambda pem: load_private_key(pem.encode()))
 
     @cached_property
     def public_key(self) -> Ed25519PublicKey:
-        return load_public_key(self.require_secret("signing-key.pub").encode())
+        return self.load_key("signing-key.pub", lambda pem: load_public_key(pem.encode()))

@@ -57,7 +57,7 @@ lock_folder() {
     fi
     mkdir -p "$folder/releases" 2>/dev/null && [ -w "$folder" ] && [ -w "$folder/releases" ] ||
         fail "$folder cannot be written. Run this as root, or name another folder: sh $0 FOLDER"
-    folder=$(cd "$folder" && pwd)
+    folder=$(CDPATH='' cd "$folder" && pwd)
     exec 9<"$folder/releases"
     flock -n 9 || fail "Another bundle is being installed into $folder."
 }

@@ -93,7 +93,7 @@ def _describe_connection_failure(error: Exception) -> ServerRequirement:
     elif isinstance(error, asyncpg.InsufficientPrivilegeError):
         message = f"{error.message}; grant POSTGRES_ADMIN the right to connect to the database postgres"
     else:
-        message = f"it can't be reached ({reason}); see POSTGRES_HOST, POSTGRES_PORT and PGSSLMODE"
+        message = f"it can't be reached ({reason}); see POSTGRES_HOST, POSTGRES_PORT, PGSSLMODE and PGSSLROOTCERT"
     return _build_requirement("connection", False, message)
 
 

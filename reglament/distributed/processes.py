@@ -1,8 +1,8 @@
 """Main functions of the `reglament process` commands. Each runs in its own container, or all on one machine."""
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Coroutine
-from contextlib import AsyncExitStack, asynccontextmanager
+from collections.abc import AsyncIterator, Callable, Coroutine, Iterator
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager
 from functools import partial
 from typing import Any
 
@@ -15,8 +15,8 @@ from deploy.kafka.admin_client import skip_if_not_permitted
 from deploy.kafka.agencies import load_agency_entries, read_agency_passwords
 from deploy.kafka.feeds import create_feed_topics
 from deploy.kafka.retention import enforce_retention
-from deploy.postgres.requirements import check_postgres_requirements
-from deploy.requirements import enforce_requirements
+from deploy.postgres.requirements import CONNECTION_ERRORS, check_postgres_requirements
+from deploy.requirements import RequirementsNotMet, enforce_requirements
 from reglament.demo.certificate_authority import build_signature_verifier
 from reglament.demo.register import add_demo_register
 from reglament.foreground import stop_on_sigterm
@@ -36,6 +36,7 @@ from services.notification.settings import check_mail_settings
 from services.portal.http_client import create_http_client
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
+from shared.environment import ConfigurationError
 from shared.identity.digests import derive_portal_signing_key
 from shared.identity.source_address import SourceAddressMiddleware
 from shared.kernel.node import ServiceNode
@@ -169,7 +170,7 @@ async def run_gateway(settings: Settings) -> None:
 async def run_portal(settings: Settings) -> None:
     """Serve the portal's pages. The portal calls the APIs through the gateway, like any other client."""
     async with create_http_client(settings.portal_interface) as http:
-        answering = build_portal_app(http, settings.require_secret("portal-secret"))
+        answering = build_portal_app(http, settings.load_key("portal-secret", str))
         await _serve_http(
             settings, PrefixRouter(dict.fromkeys(HEALTH_AND_METRICS_PATHS, create_health_and_metrics_app()), answering)
         )
@@ -193,10 +194,9 @@ async def find_readiness_problems(node: ServiceNode) -> dict[str, str]:
 async def _open_service_node(service: str, settings: Settings) -> AsyncIterator[ServiceNode]:
     async with AsyncExitStack() as exit_stack:
         clock = await exit_stack.enter_async_context(_open_clock(settings))
-        event_store, vault = (
-            await stores.open_event_store(settings, service),
-            await stores.open_encryption_key_vault(settings, service),
-        )
+        with _explain_connection_failure(settings):
+            event_store = await stores.open_event_store(settings, service)
+            vault = await stores.open_encryption_key_vault(settings, service)
         exit_stack.push_async_callback(event_store.close)
         exit_stack.push_async_callback(vault.close)
         node = build_service_node(service, event_store, vault, clock, settings.secret)
@@ -209,15 +209,33 @@ async def _open_clock(settings: Settings) -> AsyncIterator[Clock]:
     if not settings.demo:
         yield SystemClock()
         return
-    clock = await stores.open_demo_clock(settings)
+    with _explain_connection_failure(settings):
+        clock = await stores.open_demo_clock(settings)
     try:
         yield clock
     finally:
         await clock.pool.close()
 
 
+@contextmanager
+def _explain_connection_failure(settings: Settings) -> Iterator[None]:
+    """Turn a failure to open a database into RequirementsNotMet, which names the settings to check."""
+    try:
+        yield
+    except CONNECTION_ERRORS as error:
+        raise RequirementsNotMet(
+            f"PostgreSQL, connection: the database at {settings.postgres_host}:{settings.postgres_port} can't be opened"
+            f" ({str(error) or type(error).__name__}); see the POSTGRES_* and PGSSL* variables and the passwords in"
+            f" {settings.secrets}, and check that `reglament process provision` has run"
+        ) from None
+
+
 async def _serve_http(settings: Settings, app: ASGIApp) -> None:
+    try:
+        listener = bind_socket(*settings.listen_address)
+    except (OSError, OverflowError) as error:
+        raise ConfigurationError(f"LISTEN: this process cannot listen on {settings.listen} ({error})") from None
     tune_interpreter_after_startup()
-    with bind_socket(*settings.listen_address) as listener:
+    with listener:
         async with serve_app(app, listener, settings.load_listener_tls_context()) as server:
             await server

@@ -16,11 +16,9 @@ from deploy.postgres.provision import PostgresCluster
 from reglament.service_apps import build_service_node
 from reglament.settings import Settings
 from reglament.storage import stores
-from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
-from reglament.storage.backup_rotation import find_newest_backup
+from reglament.storage.backup_rotation import find_newest_backup, warn_about_skipped_backups
 from reglament.storage.home import InstallationHome
-from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.passwords import SECRETS_FOLDER, write_postgres_passwords
 from reglament.storage.restore import find_restorable_dumps, restore_databases, restore_secrets
 from shared.calendar.clock import SystemClock
@@ -42,13 +40,16 @@ async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, 
 
     Raises BackupOrRestoreError if the backup cannot be restored.
     """
-    backup = BackupFolder.open(find_newest_backup(folder) or folder, key_file)
+    if newest := find_newest_backup(folder):
+        warn_about_skipped_backups(newest)
+    backup = BackupFolder.open(newest or folder, key_file)
     dumps = find_restorable_dumps(backup)
     is_demo, taken_at, prefix = backup.read_description()
     events, differences = {}, []
     with TemporaryDirectory(prefix="reglament-check-") as temporary:
         home = Path(temporary)
-        secret = _restore_installation_secret(backup, home / "keys")
+        restore_secrets(backup, home / "keys")
+        secret = InstallationHome.open(home / "keys").secret
         with _open_temporary_postgres(home, prefix) as postgres:
             await restore_databases(postgres, backup, dumps, home / "keys")
             lost_events = await stores.prepare_databases(postgres, is_demo)
@@ -69,15 +70,6 @@ def _open_temporary_postgres(home: Path, prefix: str) -> Iterator[PostgresCluste
         variables = {"POSTGRES_HOST": str(server.socket), "POSTGRES_PREFIX": prefix}
         yield Settings.from_environment({**variables, "SECRETS": str(home / SECRETS_FOLDER)})
         server.stop_immediately()
-
-
-def _restore_installation_secret(backup: BackupFolder, folder: Path) -> bytes:
-    """Return the installation's secret from a backup. Raises BackupOrRestoreError if it or the signing key is unusable."""
-    restore_secrets(backup, folder)
-    try:
-        return InstallationHome.open(folder).secret
-    except InstallationHomeUnusable:
-        raise BackupOrRestoreError(f"the secret or the signing key in {backup.path / 'vault'} is damaged") from None
 
 
 async def _check_restored_service(

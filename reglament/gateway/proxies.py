@@ -9,8 +9,9 @@ from starlette.types import ASGIApp
 
 from reglament.gateway.portal_proxy import PortalProxy
 from reglament.gateway.proxy_http import ServiceProxy
-from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamUrls
+from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamUrls, is_http_url
 from shared.contracts.topics import SERVICES
+from shared.environment import ConfigurationError
 from shared.kernel.runtime.disk_space import DISK_FULL_REASON
 
 SERVICE_BY_API_NAME = {**{service: service for service in SERVICES}, "cabinet": "notification", "agencies": "intake"}
@@ -20,8 +21,22 @@ MAX_PORTAL_CONNECTIONS = 8192
 
 
 def read_upstream_urls() -> dict[str, UpstreamUrls]:
-    """Return each service's URLs, from UPSTREAM_INTAKE and similar variables. The default is the container's name."""
-    return {s: UpstreamUrls(os.environ.get(f"UPSTREAM_{s.upper()}") or f"http://{s}-api:8000") for s in UPSTREAM_NAMES}
+    """Return each service's URLs, from UPSTREAM_INTAKE and similar variables. The default is the container's name.
+
+    Raises ConfigurationError.
+    """
+    found = {s: UpstreamUrls(os.environ.get(f"UPSTREAM_{s.upper()}") or f"http://{s}-api:8000") for s in UPSTREAM_NAMES}
+    for service, urls in found.items():
+        for url in urls.iter_urls_round_robin():
+            _require_usable_upstream(service, url)
+    return found
+
+
+def _require_usable_upstream(service: str, url: str) -> None:
+    if not is_http_url(url):
+        raise ConfigurationError(
+            f"UPSTREAM_{service.upper()}: write http://host:port or https://host:port, with commas between several URLs"
+        )
 
 
 class ServiceProxies:

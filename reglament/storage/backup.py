@@ -36,7 +36,7 @@ from reglament.storage.backup_encryption import (
     parse_public_keys,
 )
 from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
-from reglament.storage.home_folder import write_owner_only_file
+from reglament.storage.home_folder import TEMPORARY_FILE_SUFFIX, write_owner_only_file
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
@@ -102,7 +102,15 @@ def lock_backup_folder(folder: Path) -> Iterator[None]:
 
 @contextlib.contextmanager
 def _use_staging_folder(folder: Path) -> Iterator[Path]:
+    """Yield the folder for the new files. Raises BackupOrRestoreError if the operator keeps other files under its name."""
     staging = folder / STAGING_FOLDER
+    own = {
+        path
+        for file in list_backup_files(staging)
+        for path in (file.parent, file, add_encrypted_suffix(file), file.with_suffix(TEMPORARY_FILE_SUFFIX))
+    }
+    if other := next((path for path in staging.rglob("*") if path not in own), None):
+        raise BackupOrRestoreError(f"a backup would delete {other}; rename {staging}, or choose another folder")
     shutil.rmtree(staging, ignore_errors=True)
     try:
         yield staging

@@ -107,6 +107,15 @@ def find_newest_backup(folder: Path) -> Path | None:
     return backups[0] if backups else None
 
 
+def warn_about_skipped_backups(chosen: Path) -> None:
+    """Name each finished backup that is newer than the one chosen from a series. Such a backup has lost files."""
+    sys.stderr.writelines(
+        f"warning: the newer backup {backup} was skipped, because some of its files are missing or empty\n"
+        for backup in _list_backups(chosen.parent)
+        if backup > chosen and _was_finished(backup)
+    )
+
+
 def _list_backups(folder: Path) -> list[Path]:
     """Return the subfolders that are named like a backup, newest first."""
     named = [path for path in folder.iterdir() if FOLDER_NAME_PATTERN.fullmatch(path.name)]

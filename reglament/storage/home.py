@@ -18,6 +18,7 @@ from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key
 
 SAMPLE_CASE_PLAYED_MARKER_FILE = "shown"
+SECRET_LENGTH_BYTES = 32
 OPERATOR_TOKEN_LIFETIME = timedelta(days=30)
 
 
@@ -76,7 +77,7 @@ class InstallationHome:
 
         It is created on first use.
         """
-        return bytes.fromhex(self._read_or_create_file("secret", lambda: secrets.token_hex(32)))
+        return bytes.fromhex(self._read_or_create_file("secret", lambda: secrets.token_hex(SECRET_LENGTH_BYTES)))
 
     @cached_property
     def private_key(self) -> Ed25519PrivateKey:

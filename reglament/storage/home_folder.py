@@ -5,6 +5,7 @@ from pathlib import Path
 
 from deploy.xdg import get_data_dir
 
+TEMPORARY_FILE_SUFFIX = ".new"
 _LOCAL_DATA_FOLDER = Path(".reglament")
 _SOURCE_CHECKOUT_MARKER_FILE = Path("reglament/cli.py")
 
@@ -33,7 +34,7 @@ def find_data_folder() -> Path:
 
 def write_owner_only_file(path: Path, text: str) -> None:
     """Write a file atomically, readable only by this user."""
-    temporary = path.with_suffix(".new")
+    temporary = path.with_suffix(TEMPORARY_FILE_SUFFIX)
     temporary.touch(mode=0o600)
     temporary.write_text(text)
     temporary.rename(path)

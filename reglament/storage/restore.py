@@ -1,6 +1,7 @@
 """Restore a backup: either all services into a new installation, or one service of a stopped installation."""
 
 import asyncio
+import os
 import shutil
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
@@ -29,11 +30,12 @@ from reglament.storage.external_postgres import (
     require_own_databases,
     require_usable_server,
 )
-from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
+from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, SECRET_LENGTH_BYTES, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
 from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
+from shared.identity.tokens import load_private_key
 from shared.progress import track_progress
 from shared.texts.bundled_yaml import load_bundled_yaml
 
@@ -49,7 +51,7 @@ async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = 
     renamed at the end, so a failure leaves nothing behind. `key_file` opens an encrypted backup. Raises
     BackupOrRestoreError.
     """
-    _require_empty_data_folder(home)
+    home = _resolve_empty_data_folder(home)
     backup = BackupFolder.open(folder, key_file)
     files = find_restorable_dumps(backup)
     staging = home.with_name(f"{home.name}.restoring")
@@ -155,7 +157,20 @@ def find_restorable_dumps(backup: BackupFolder) -> dict[str, str]:
     return files
 
 
+def _has_usable_secrets(backup: BackupFolder) -> bool:
+    try:
+        load_private_key(backup.read_file("vault/signing-key.pem"))
+        return len(bytes.fromhex(backup.read_file("vault/secret").decode())) >= SECRET_LENGTH_BYTES
+    except ValueError:
+        return False
+
+
 def restore_secrets(backup: BackupFolder, home: Path) -> None:
+    """Create `home` with the backup's secrets. Raises BackupOrRestoreError if one of them is damaged."""
+    if not _has_usable_secrets(backup):
+        raise BackupOrRestoreError(
+            f"the secret or the signing key in {backup.path / 'vault'} is damaged; use another copy of the backup"
+        )
     home.mkdir(mode=0o700, parents=True)
     for name in SECRET_FILES:
         (home / name).touch(mode=0o600)
@@ -222,9 +237,14 @@ async def _drop_unfinished_databases(admin: Connection, names: Sequence[str]) ->
             await admin.execute(f"drop database if exists {name} with (force)")
 
 
-def _require_empty_data_folder(home: Path) -> None:
+def _resolve_empty_data_folder(home: Path) -> Path:
+    """Return the home's real path. Raises BackupOrRestoreError unless a restored folder can be renamed to it."""
+    home = Path(os.path.realpath(home))
+    if home.is_mount():
+        raise BackupOrRestoreError(f"{home} is a mount point; set REGLAMENT_HOME to a new folder inside it")
     if home.exists() and any(home.iterdir()):
         raise BackupOrRestoreError(f"{home} is not empty; restore into a new REGLAMENT_HOME")
+    return home
 
 
 def require_recent_backup(backup: BackupFolder, now: datetime) -> None:

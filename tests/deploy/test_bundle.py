@@ -79,6 +79,11 @@ class TestInstaller:
         assert run_installer(bundle, "--older", folder).returncode == 0
         assert (folder / "current").resolve().name == "1.9.0-2"
 
+    def test_relative_folder_is_found_despite_cdpath(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+        monkeypatch.chdir(tmp_path)
+        mark_as_installed(tmp_path / "opt", "1.0.0-1")
+        assert run_installer(pack_stand_in(tmp_path), "opt", CDPATH=str(tmp_path)).returncode == 0
+
     def test_old_java_is_only_a_warning(self, tmp_path: Path) -> None:
         mark_as_installed(tmp_path / "opt", "1.0.0-1")
         (tmp_path / "java").write_text("#!/bin/sh\necho 'openjdk version \"11.0.2\"' >&2")

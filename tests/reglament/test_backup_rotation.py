@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from reglament.embedded.backup_check import check_backup
 from reglament.storage import backup_rotation
 from reglament.storage.backup import SECRET_FILES, list_backup_files
 from reglament.storage.backup_encryption import BackupOrRestoreError, add_encrypted_suffix
@@ -134,3 +135,11 @@ def test_newest_backup_is_not_chosen_among_several_installations(tmp_path: Path)
     write_backup(tmp_path, 2, "theirs")
     with pytest.raises(BackupOrRestoreError, match="several installations"):
         find_newest_backup(tmp_path)
+
+
+async def test_check_names_the_damaged_backup_that_it_skips(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    good, damaged = (write_backup(tmp_path, day) for day in (1, 2))
+    (damaged / "services" / "intake.dump.age").write_text("")
+    with pytest.raises(BackupOrRestoreError, match=f"{good} is encrypted"):
+        await check_backup(tmp_path)
+    assert f"{damaged} was skipped" in capsys.readouterr().err

@@ -77,7 +77,9 @@ class TestEncryptedBackup:
         assert all(file.read_bytes().startswith(AGE_HEADER) for file in files)
 
     async def test_restore_brings_back_data_and_secrets(self, kept: Path, tmp_path: Path) -> None:
-        await restore_full_backup(tmp_path / "new", kept / "backup", kept / "key")
+        (tmp_path / "new").mkdir()
+        (tmp_path / "link").symlink_to("new")  # A home may be a link to another disk.
+        await restore_full_backup(tmp_path / "link", kept / "backup", kept / "key")
         assert await read_scan_digest(tmp_path / "new") == await read_scan_digest(kept / "home") != "None"
         for name in SECRET_FILES:
             assert (tmp_path / "new" / name).read_bytes() == (kept / "home" / name).read_bytes()
@@ -160,6 +162,33 @@ def test_cut_dump_of_an_unencrypted_backup_is_named(kept: Path, tmp_path: Path) 
     dump.write_bytes(dump.read_bytes()[:-1000])
     result = run_reglament(tmp_path / "new", "restore", tmp_path / "backup")
     assert (result.exit_code, f"{dump} cannot be" in result.stderr, list(tmp_path.glob("new*"))) == (2, True, [])
+
+
+@pytest.mark.server
+@pytest.mark.parametrize("options", [(), ("--check",)], ids=["restore", "check"])
+@pytest.mark.parametrize("name", ["secret", "signing-key.pem"])
+def test_cut_secret_is_refused(kept: Path, tmp_path: Path, name: str, options: tuple[str, ...]) -> None:
+    file = shutil.copytree(kept / "plain", tmp_path / "backup") / "vault" / name
+    file.write_bytes(file.read_bytes()[:32])
+    result = run_reglament(tmp_path / "new", "restore", tmp_path / "backup", *options)
+    assert (result.exit_code, "is damaged" in result.stderr, list(tmp_path.glob("new*"))) == (2, True, [])
+
+
+@pytest.mark.server
+async def test_operators_folder_named_unfinished_is_kept(kept: Path, tmp_path: Path) -> None:
+    notes = shutil.copytree(kept / "plain", tmp_path / "unfinished") / "vault" / "notes.txt"
+    notes.touch()
+    with pytest.raises(BackupOrRestoreError, match=f"would delete {notes}"):
+        await create_backup(kept / "home", tmp_path)
+    notes.unlink()  # The rest looks like the files of a killed backup.
+    await create_backup(kept / "home", tmp_path, ("scoring",))
+    assert not (tmp_path / "unfinished").exists()
+
+
+async def test_restore_into_a_mount_point_is_refused_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Path, "is_mount", lambda _: True)
+    with pytest.raises(BackupOrRestoreError, match="is a mount point"):
+        await restore_full_backup(tmp_path, tmp_path / "backup")
 
 
 def test_backup_folder_must_be_a_folder_that_no_other_backup_is_using(tmp_path: Path) -> None:

@@ -1,11 +1,17 @@
 """Tests of mistaken arguments and files that a command must refuse before it does anything."""
 
+import socket
 from pathlib import Path
 
 import pytest
 from typer.testing import CliRunner
 
+from deploy.requirements import RequirementsNotMet
 from reglament.cli import app
+from reglament.distributed.processes import run_api, run_portal
+from reglament.gateway.proxies import read_upstream_urls
+from reglament.settings import Settings
+from shared.environment import ConfigurationError
 
 
 @pytest.mark.parametrize("provider", ["", "..", "sozak-social/sholakkorgan", "\udcff"])
@@ -20,3 +26,43 @@ def test_missing_agencies_file_stops_the_start_before_the_installation_is_create
     result = CliRunner().invoke(app, ["run"], env=environment)
     assert "lost.yaml: REGLAMENT_AGENCIES: this file can't be read" in result.stderr
     assert (result.exit_code, list(tmp_path.iterdir())) == (2, [])
+
+
+def test_password_saved_on_windows_is_read_or_named(tmp_path: Path) -> None:
+    (tmp_path / "postgres-admin").write_text("құпия\r\n", "utf-8-sig")
+    assert Settings(secrets=tmp_path).admin_password == "құпия"
+    (tmp_path / "postgres-admin").write_text("құпия\r\n", "utf-16")
+    with pytest.raises(ConfigurationError, match="postgres-admin: save the secret in UTF-8"):
+        Settings(secrets=tmp_path).find_secret("postgres-admin")
+
+
+@pytest.mark.parametrize("content", ["", "abc"])
+@pytest.mark.parametrize(
+    ("name", "key"), [("secret", "secret"), ("signing-key.pem", "private_key"), ("signing-key.pub", "public_key")]
+)
+def test_empty_or_damaged_key_is_named(tmp_path: Path, name: str, key: str, content: str) -> None:
+    (tmp_path / name).write_text(content)
+    with pytest.raises(ConfigurationError, match=f"{name} is empty or damaged"):
+        getattr(Settings(secrets=tmp_path), key)
+
+
+@pytest.mark.parametrize("url", ["intake:8000", "http://intake:80x", "http://one:8000 http://two:8000"])
+def test_mistyped_url_of_another_process_is_named(monkeypatch: pytest.MonkeyPatch, url: str) -> None:
+    monkeypatch.setenv("UPSTREAM_INTAKE", url)
+    with pytest.raises(ConfigurationError, match="UPSTREAM_INTAKE"):
+        read_upstream_urls()
+    with pytest.raises(ConfigurationError, match="PORTAL_INTERFACE"):
+        Settings.from_environment({"PORTAL_INTERFACE": url})
+
+
+async def test_process_names_the_address_that_it_cannot_use(tmp_path: Path) -> None:
+    for name in ("portal-secret", "postgres-intake"):
+        (tmp_path / name).write_text("secret")
+    with socket.socket() as taken:
+        taken.bind(("127.0.0.1", 0))
+        host, port = taken.getsockname()
+        with pytest.raises(RequirementsNotMet, match=f"{host}:{port} can't be opened"):
+            await run_api("intake", Settings(secrets=tmp_path, postgres_host=host, postgres_port=port))
+        for listen in (f"{host}:{port}", f"{host}:80000"):
+            with pytest.raises(ConfigurationError, match=f"LISTEN: .* {listen}"):
+                await run_portal(Settings(secrets=tmp_path, listen=listen, portal_interface=f"http://{host}:{port}"))
