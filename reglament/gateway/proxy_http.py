@@ -12,12 +12,12 @@ from starlette.types import Message, Receive, Scope, Send
 
 from reglament.gateway.proxy_socket import proxy_websocket
 from reglament.gateway.upstreams import UpstreamUrls, load_upstream_tls_context
+from shared.http_pool import HttpConnectionPool
 from shared.identity.source_address import SOURCE_ADDRESS_HEADER, build_source_address_headers
 from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.refusal import DatabaseUnavailable
 from shared.web.connection_capacity import build_retry_later_response, has_connection_capacity
-from shared.web.http_pool import HttpConnectionPool
 from shared.web.problem import build_problem_response
 from shared.web.service_app import ReadinessResponse
 

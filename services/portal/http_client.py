@@ -2,8 +2,8 @@
 
 import httpx
 
+from shared.http_pool import HttpConnectionPool
 from shared.telemetry.http_client import TracedHttpClient
-from shared.web.http_pool import HttpConnectionPool
 
 API_TIMEOUT_SECONDS = 30
 

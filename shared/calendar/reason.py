@@ -15,7 +15,7 @@ from babel import Locale as Territory
 from babel.dates import format_date
 from pydantic import BaseModel, ConfigDict
 
-from shared.calendar import zones  # noqa: F401  # whoever tells or counts times comes by here before asking for a zone
+from shared.calendar import zones  # noqa: F401  # sets up the time zone data before any zone is loaded
 from shared.texts.bundled_yaml import load_bundled_yaml
 from shared.texts.paragraphs import format_paragraph_reference
 

@@ -65,6 +65,7 @@ def test_frontend_imports_only_text_date_digest_and_drawing_helpers_from_shared(
         "shared.identity.server_token",
         "shared.identity.source_address",
         "shared.telemetry.http_client",
+        "shared.http_pool",
     )
     violations = {
         str(s): forbidden_imports(s, *forbidden, allowed=allowed) for s in list_sources(f"services/{frontend}")

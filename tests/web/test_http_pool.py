@@ -8,8 +8,8 @@ import httpcore
 import pytest
 
 from services.portal.http_client import create_http_client
-from shared.web import http_pool
-from shared.web.http_pool import HttpConnectionPool
+from shared import http_pool
+from shared.http_pool import HttpConnectionPool
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 HEAD = b"HTTP/1.1 200 OK\r\nSet-Cookie: user=first\r\nContent-Length: 2\r\n\r\n"
