@@ -53,6 +53,7 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
     commands = await visit.api.get(f"{path}/commands") if has_commands else []
     commands = [c for c in commands if not c["item"]]  # Commands for reference figures are shown on the act's page.
     begin = next((visit.signer.sign(visit.account_id, c) for c in commands if c["name"] == "begin-application"), None)
+    drafts = await visit.api.get(f"{INTAKE_API_PATH}/drafts") if "applicant" in visit.roles and not begin else []
     return visit.render_page(
         "catalogue/service.html",
         service=service,
@@ -65,6 +66,7 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
         results=next((line for line in statistics["items"] if line["procedure"] == service["code"]), None),
         commands=commands,
         begin=begin,
+        drafts=[draft for draft in drafts if draft["procedure"] == service["code"]],
         figures=await render_service_figures(visit, service),
     )
 
