@@ -65,9 +65,9 @@ commands:
   hold-roles:
     title: {kk: "Рөлдерін өзгерту", ru: "Изменить роли", en: "Change the roles"}
     effect:
-      kk: Белгіленген рөлдер ғана қалады. Жүйеге кіріп отырған адамда бұл он бес минут ішінде көрінеді.
-      ru: Останутся только отмеченные роли. У того, кто сейчас в системе, это изменится в течение пятнадцати минут.
-      en: Only the ticked roles are kept. For a person who is logged in, the change takes effect within fifteen minutes.
+      kk: Белгіленген рөлдер ғана қалады. Алынған рөл бес секунд ішінде тоқтайды, жаңа рөл он бес минут ішінде көрінеді.
+      ru: Останутся только отмеченные роли. Снятая роль перестанет действовать в течение пяти секунд, а новая появится в течение пятнадцати минут.
+      en: Only the ticked roles are kept. A removed role stops working within five seconds, and a new one appears within fifteen minutes.
   name-reporter:
     title: {kk: "Ұйым бойынша мәлімет беруді тапсыру", ru: "Поручить сведения об организации", en: "Make them the reporter for an organisation"}
     effect:

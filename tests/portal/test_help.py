@@ -109,6 +109,8 @@ async def test_links_lead_to_sections_and_pictures_are_those_of_the_script(brows
         ("/cases/complaints", ["head"], "head#complaints"),
         ("/cases/1/record-objection", ["chancellery"], "clerk#objections"),
         ("/payments/district/set-budget", ["head"], "head#budget"),
+        ("/sittings/1/record-paper-signatures", ["secretary"], "commission#sign"),
+        ("/cases/print", ["executor"], "clerk#find"),
         ("/services/act/grant", [], "applicant#choose"),
         ("/cases/1", ["auditor"], None),
         ("/evaluations", ["evaluator"], None),
