@@ -1,6 +1,6 @@
 """A connector for E-sobes, the records of social assistance. It keeps one file per case of who was given what.
 
-The agency needs the right `benefits`. A real connector writes to the database of E-sobes instead.
+The agency needs the `benefits` permission. A real connector writes to the database of E-sobes instead.
 """
 
 import json
@@ -10,7 +10,15 @@ import httpx
 from agency_client import API_PREFIX, AgencyClient, Json, run_connector
 
 RECORDS_FOLDER = Path("benefits")
-CHANGES = ("case.ended", "case.reopened", "grant.stopped", "grant.resumed", "person.erased")
+CHANGES = (
+    "case.ended",
+    "case.reopened",
+    "grant.stopped",
+    "grant.resumed",
+    "grant.replaced",
+    "grant.reinstated",
+    "person.erased",
+)
 
 
 def handle_event(client: AgencyClient, event: Json) -> None:
