@@ -144,7 +144,7 @@ def _start_stack(
         shutil.rmtree(home.path / SUPERVISOR_REQUESTS_FOLDER, ignore_errors=True)
     secrets = write_secrets(home, list_agencies_without_password_file())
     check_mail_settings({**os.environ, "SMTP_PASSWORD": "", "SECRETS": str(secrets)})  # Fail early.
-    servers = LocalServers(home.path, brokers, (secrets / "kafka-admin").read_text(), listener)
+    servers = LocalServers(home.path, brokers, (secrets / "kafka-admin").read_text("utf-8-sig").strip(), listener)
     exit_stack.callback(servers.stop)
     with preload_service_code():
         servers.start()
