@@ -54,6 +54,8 @@ async def test_application_is_signed_filed_and_updated_live(installation: Instal
     async with visitors.page("", PHONE) as page:
         await log_in(page, number)
         await fill_draft(page, visitors, number)
+        await page.goto(f"/services/{installation.stage.published.edition.code}")
+        await page.click("main a[href^='/drafts/']")  # The service's page leads back to the started draft.
         application = await sign_and_file(page)
         await page.get_by_text("Өтінім тіркелді").first.wait_for()
         assert "KRG/2019/" in await page.locator(".over").inner_text()
