@@ -19,19 +19,19 @@ from shared.web.problem import RequestFieldError, build_problem_response
 MAX_REPORTED_TABLE_PROBLEMS = 1000
 """At most this many of a file's errors are listed in the response."""
 _CHUNK_BYTES = 1 << 20
-MAX_CONFIRMED_IINS_LENGTH = 100_000
+MAX_NAME_MISMATCH_CONFIRMATION_CHARS = 100_000
 
 ConfirmedIins = Annotated[
     str,
     Form(
-        max_length=MAX_CONFIRMED_IINS_LENGTH,
+        max_length=MAX_NAME_MISMATCH_CONFIRMATION_CHARS,
         description="After the error `name-differs`: the IINs, separated by spaces or commas, of the rows that are about"
         " the known person although the name differs",
     ),
 ]
 CONFIRMED_IINS_FIELD_SCHEMA = {
     "type": "string",
-    "maxLength": MAX_CONFIRMED_IINS_LENGTH,
+    "maxLength": MAX_NAME_MISMATCH_CONFIRMATION_CHARS,
     "required": [],
     "shown_after": NameDiffersFromKnown.code(),
 }

@@ -19,7 +19,7 @@ from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.refusals import ApplicantNotNotifiedYet, BenefitReplaced, ReturnAlreadyRecorded
 from services.commission.entitlement.succession import (
-    hold_payments_if_same_account,
+    hold_payments_if_failed_account_is_reused,
     load_last_replacement_of_entitlement,
     require_payment_not_sent_in_earlier_case,
 )
@@ -128,7 +128,7 @@ async def make_months_due_again(
     newest_case, newest = await load_last_replacement_of_entitlement(work, case, entitlement)
     if newest is not entitlement and entitlement.has_returned_payment:
         async with save_entitlement_and_budget_on_exit(work, newest):
-            hold_payments_if_same_account(work, newest_case, newest, case, entitlement)
+            hold_payments_if_failed_account_is_reused(work, newest_case, newest, case, entitlement)
     await tell_recipient_if_payment_is_held(work, newest_case, newest)
 
 

@@ -104,10 +104,10 @@ def _copy_payment_details_to_new_entitlement(
     if newest and newest.payment != get_payee(case, entitlement).details:
         entitlement.set_payment_details(newest)
     if earlier.has_returned_payment:
-        hold_payments_if_same_account(work, case, entitlement, earlier_case, earlier)
+        hold_payments_if_failed_account_is_reused(work, case, entitlement, earlier_case, earlier)
 
 
-def hold_payments_if_same_account(
+def hold_payments_if_failed_account_is_reused(
     work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement
 ) -> None:
     """Put the entitlement's payments on hold if it has the same payment details as `earlier`, whose payment was returned."""

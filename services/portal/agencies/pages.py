@@ -116,7 +116,7 @@ async def resume_webhook(visit: PortalRequestContext) -> Response:
     return _redirect_to_agency(visit, visit.request.path_params["name"], "agency-resumed")
 
 
-async def end_agency_page(visit: PortalRequestContext) -> Response:
+async def end_agency_access_page(visit: PortalRequestContext) -> Response:
     if visit.request.method != "POST":
         return await _render_action_confirmation_page(visit, "end")
     await visit.api.send_command("POST", f"{_build_agency_api_path(visit)}/end", await _read_idempotency_key(visit))
@@ -195,5 +195,5 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/agencies/{name}/change", change_agency_page, GET_AND_POST),
     ("/agencies/{name}/renew", renew_secrets_page, GET_AND_POST),
     ("/agencies/{name}/resume", resume_webhook, ("POST",)),
-    ("/agencies/{name}/end", end_agency_page, GET_AND_POST),
+    ("/agencies/{name}/end", end_agency_access_page, GET_AND_POST),
 )

@@ -35,9 +35,10 @@ Submitted = Mapping[str, list[Any]]
 class RegionalValuesForm:
     """The form in which an operator edits one procedure's regional values, such as amounts and time limits.
 
-    - `before`: the API's description of the published values, or of those that a new act would copy.
-    - `after`: the API's description of the values in `inputs`. It equals `before` until they pass the check.
-    - `errors`: messages by row.
+    - `inputs`: what the operator typed.
+    - `before`: the API's response with the values before editing. For a new act, they are those of the copied act.
+    - `after`: the API's response with the edited values. It equals `before` until they are valid.
+    - `errors`: an error message for each invalid row of the form.
     """
 
     code: str

@@ -74,7 +74,7 @@ order by bin offset 0) by_bin
 FIRST_ORGANISATIONS_IN_SMALL_GROUPS_SQL = f"""with found as materialized \
 (select bin, lacks {FROM_INCLUDED_ORGANISATIONS_SQL} and standings = any($2::text[]))
   select bin, lacks from found order by bin limit $3"""
-ROWS_WITH_FAILING_ORGANISATIONS_SQL = f"""select place from unnest($2::int[]) place
+CRITERIA_FAILED_BY_ANY_ORGANISATION_SQL = f"""select place from unnest($2::int[]) place
   where exists (select {FROM_INCLUDED_ORGANISATIONS_SQL} \
 and substr(standings, {ENCODED_CHARS_PER_SHEET_ROW} * place + 1, 1) = '{CHAR_BY_CRITERION_RESULT["against"]}')"""
 FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL = "from views.organisations where evaluation = asked and left_out is null"
@@ -261,7 +261,8 @@ async def find_rows_needing_last_year_data(
     """
     places = [row_index for row_index, row in enumerate(rows) if row.criterion.rule == "compared-with-last-year"]
     return {
-        rows[r["place"]].number for r in await connection.fetch(ROWS_WITH_FAILING_ORGANISATIONS_SQL, evaluation, places)
+        rows[r["place"]].number
+        for r in await connection.fetch(CRITERIA_FAILED_BY_ANY_ORGANISATION_SQL, evaluation, places)
     }
 
 

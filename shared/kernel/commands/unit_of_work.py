@@ -130,7 +130,7 @@ class UnitOfWork:
         if stream in self._aggregates:
             return cast("AggregateT | None", self._aggregates[stream])
         if stream not in self._prefetched:
-            hint = self._take_prefetch_hint_for_stream(stream)
+            hint = self._get_prefetch_hint_on_first_read(stream)
             await self.prefetch_events(hint.subjects, [stream, *hint.streams])
         self._prefetch_hint.streams.append(stream)
         rows = self._prefetched.pop(stream)
@@ -353,7 +353,7 @@ class UnitOfWork:
 
     # -- internals
 
-    def _take_prefetch_hint_for_stream(self, stream: str) -> PrefetchHint:
+    def _get_prefetch_hint_on_first_read(self, stream: str) -> PrefetchHint:
         """Return the streams and subjects that an earlier command read along with this stream, to load them together.
 
         The result is empty unless this is the first stream that the unit of work reads.
