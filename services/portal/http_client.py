@@ -1,5 +1,7 @@
 """The HTTP client through which all of the portal's users reach the public API."""
 
+from typing import Any
+
 import httpx
 
 from shared.http_pool import HttpConnectionPool
@@ -21,7 +23,7 @@ class _IgnoredCookies(httpx.Cookies):
 
 
 class _ClientWithoutCookies(TracedHttpClient):
-    cookies = _IgnoredCookies()
+    cookies: Any = _IgnoredCookies()
 
 
 def create_http_client(api_url: str = "", transport: httpx.AsyncBaseTransport | None = None) -> httpx.AsyncClient:

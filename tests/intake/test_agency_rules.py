@@ -50,7 +50,7 @@ class TestSecrets:
 
     def test_ended_agency_has_no_secrets_and_cannot_be_changed(self) -> None:
         agency = make_agency()
-        agency.end(NOW)
+        agency.end_access(NOW)
         assert agency.list_valid_secret_generations(NOW) == []
         for command in (partial(agency.renew_secrets, NOW), agency.resume_hook, partial(change, agency, title="Other")):
             with pytest.raises(refusals.AgencyEnded):

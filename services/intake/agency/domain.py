@@ -165,7 +165,7 @@ class Agency(Aggregate):
         if self.settings.hook or self.settings.kafka:
             self._apply_hook_resumed()
 
-    def end(self, now: datetime) -> None:
+    def end_access(self, now: datetime) -> None:
         if not self.is_ended:
             self._apply_ended(now)
 

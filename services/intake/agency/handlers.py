@@ -61,7 +61,7 @@ async def resume_hook(work: UnitOfWork, _: ActorContext, name: str) -> str:
 
 async def end_agency(work: UnitOfWork, _: ActorContext, name: str) -> str:
     agency = await load_agency(work, name)
-    agency.end(datetime.now(UTC))
+    agency.end_access(datetime.now(UTC))
     work.save_aggregate(agency)
     return name
 

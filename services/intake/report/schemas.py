@@ -32,7 +32,7 @@ class RegisterReportLine(RegisterTotals):
 
 
 class ComplaintTotals(BaseModel):
-    """Counts of complaints. Each count's description is the filter that lists exactly those complaints."""
+    """Counts of complaints. To list them, filter the register of complaints by the parameter in the field's description."""
 
     all: int
     open: int = Field(description="`state=open`")

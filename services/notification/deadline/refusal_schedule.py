@@ -87,7 +87,10 @@ def _find_refusal_deadline(case: Case, step: ProcedureStep) -> datetime | None:
 
 
 def list_hearing_replies(case: Case) -> list[CaseEvent]:
-    """Return the applicant's objections and waivers while a hearing is open. Each one marks the official's task as new again."""
+    """Return the events in which the applicant objected to a planned refusal or waived the hearing, if one is open.
+
+    The work queue uses them to show the official's task as new again.
+    """
     hearing = find_latest_hearing(case)
     events = case.events.values() if hearing and hearing.is_open else ()
     return [event for event in events if isinstance(event.body, ApplicantObjected | HearingWaived)]

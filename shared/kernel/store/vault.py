@@ -91,7 +91,7 @@ class KeyRing:
         return self.decrypt_texts(person, (sealed,))[0]
 
     def decrypt_texts(self, person: UUID, values: Sequence[str | None]) -> list[str | None]:
-        """Decrypt several texts of one person as `open` does, but prepare the key only once. None stays None."""
+        """Decrypt several texts with one person's key. A result is None if its input is None or cannot be decrypted."""
         if (key := self._keys.get(person)) is None:
             return [None] * len(values)
         cipher, owner = AESGCM(key), person.bytes

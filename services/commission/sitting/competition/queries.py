@@ -133,9 +133,9 @@ async def load_call_waiting_list(
 
 
 def _does_call_budget_hold_sum_for_case(contest: Contest, case: Case) -> bool:
-    """Return whether the call's budget still holds money for this case.
+    """Return whether money is still reserved for this case in the budget of the call for applications.
 
-    It does while a cancelled decision is being made again.
+    It stays reserved while the case is decided again after a cancelled decision.
     """
     return bool(contest.budget.shares.get(case.application, ZERO_GRANT_SHARE).sum)
 
