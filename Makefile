@@ -53,7 +53,7 @@ quick: lint types ## run lint, types and the tests that need no server or browse
 # mypy runs beside the tests, to use the processor while they wait for servers.
 test: prerequisites lint browser ## run lint, types and all tests except the exhaustive variations
 	@$(MAKE) --no-print-directory --jobs 2 types parallel-tests EXHAUSTIVE=$(EXHAUSTIVE)
-	@$(BIN)/pytest $(EXHAUSTIVE) -m alone tests/faults
+	@$(BIN)/pytest $(EXHAUSTIVE) -m alone tests/faults tests/machines
 
 parallel-tests: $(VENV)/.installed-test
 	@$(PYTEST_PARALLEL) $(EXHAUSTIVE) -m "not alone"
