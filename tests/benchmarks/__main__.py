@@ -43,6 +43,7 @@ def main() -> int:
     for name in arguments.only:
         reports.append(_run_benchmark(name, RunOptions(arguments.quick, arguments.beside)))
         if not arguments.quick and isinstance(reports[-1], Report):
+            reports[-1].when += f"; {machine_info['processor']}"  # The other sections may be from another machine.
             RESULTS_FILE.write_text(render_results_page(machine_info, reports[-1:], RESULTS_FILE.read_text()))
     print(render_results_page(machine_info, reports))
     return 1 if any(isinstance(report, str) for report in reports) else 0

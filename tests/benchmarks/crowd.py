@@ -66,6 +66,9 @@ class RawSocketClient(asyncio.Protocol):
         if not self.opened:
             if (end := self._buffer.find(b"\r\n\r\n")) < 0:
                 return
+            if not self._buffer.startswith(b"HTTP/1.1 101"):
+                self._record_refusal(bytes(self._buffer).partition(b"\r\n")[0])
+                return
             del self._buffer[: end + 4]
             self.opened = True
             self._send(OPCODE_TEXT, json.dumps(self.hello).encode())
@@ -102,15 +105,18 @@ class RawSocketClient(asyncio.Protocol):
         if opcode == OPCODE_PING:
             self._send(OPCODE_PONG, content)
         elif opcode == OPCODE_CLOSE:
-            self.closed += 1
-            self.close_reason = content.decode(errors="replace")
-            self.drop()
+            self._record_refusal(content)
         elif opcode == OPCODE_TEXT and not content.startswith(b'{"ping"'):
             self.frames += 1
             if (at := content.rfind(b'"cursor":"')) > 0:
                 self.hello["cursor"] = content[at + 10 :].partition(b'"')[0].decode()
             if self.frames >= self.target_frames:
                 self.target_reached.set()
+
+    def _record_refusal(self, reason: bytes) -> None:
+        self.closed += 1
+        self.close_reason = reason.decode(errors="replace")
+        self.drop()
 
     def _send(self, opcode: int, content: bytes) -> None:
         if self.transport:

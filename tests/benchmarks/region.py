@@ -33,7 +33,7 @@ class RegionSize:
     max_trials: int
 
 
-FULL_SIZE = RegionSize(200, 2_000, 60, 100_000, first_rate=10, trial_seconds=30, max_trials=6)
+FULL_SIZE = RegionSize(200, 2_000, 60, 100_000, first_rate=4, trial_seconds=30, max_trials=5)
 QUICK_SIZE = RegionSize(10, 20, 12, 1_000, first_rate=4, trial_seconds=5, max_trials=2)
 
 
