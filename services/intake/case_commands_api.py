@@ -54,8 +54,7 @@ async def list_application_commands(
         work, case, caller, offers, build_announce_refusal_commands(case), language
     )
     commands = await filter_available_commands(request, offers, case)
-    if any(command.name in COMMAND_NAMES_WITH_APPLICANT_DATA for command in commands) or has_prefilled_refusal_reasons(
-        commands
-    ):
+    has_applicant_data = any(command.name in COMMAND_NAMES_WITH_APPLICANT_DATA for command in commands)
+    if has_applicant_data or has_prefilled_refusal_reasons(commands):
         await log_data_access(request, caller, [application])
     return commands

@@ -213,7 +213,7 @@ async def _fetch_values_form(
 
 
 def _select_inputs_of_procedure(typed: Inputs, code: str) -> Inputs:
-    """Return one procedure's form inputs, plus the page's checkbox "I have compared these values with our act"."""
+    """Return one procedure's form inputs, plus the checkbox that confirms that the values were compared with the act."""
     return select_inputs_under(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
 
 

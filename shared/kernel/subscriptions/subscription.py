@@ -35,6 +35,7 @@ from shared.kernel.store.event_store import (
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 
 INSERT_CHECKPOINTS_SQL = "insert into cursors(name) select unnest($1::text[]) on conflict do nothing"
+# The subselect keeps PostgreSQL from planning this query again every time.
 SELECT_CHECKPOINTS_SQL = "select name, tx, position from cursors where name = any((select $1::text[])::text[])"
 MOVE_CHECKPOINT_SQL = "update cursors set tx = $4, position = $5 where name = $1 and tx = $2 and position = $3"
 HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL = (
