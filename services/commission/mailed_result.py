@@ -15,7 +15,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def load_mailed_documents(work: UnitOfWork, case: Case, _: bytes, specimen: bool) -> dict[str, PdfDocument]:
-    """Return the case's decision, issued result documents and signed contract, as far as they exist, by document location."""
+    """Load the PDF documents to e-mail to the applicant, keyed by document location.
+
+    These are the decision, the issued result documents and the signed contract, if the case has them.
+    """
     documents: dict[str, PdfDocument] = {}
     if decisions := list_official_decisions(case):
         location = build_document_location("determination", case.application, version=len(decisions))

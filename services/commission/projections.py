@@ -12,7 +12,7 @@ from uuid import UUID
 from pydantic_core import from_json
 
 from services.commission.body.rules import SittingRules, get_sitting_rules
-from services.commission.sitting.hearing_facts import build_case_facts_for_members
+from services.commission.sitting.hearing_facts import build_case_details_for_commission
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_assigned_executor
 from shared.case.benefit_texts import describe_benefit_option, get_benefit_amount_unit
@@ -44,8 +44,11 @@ create index on {table}(provider) where sitting is not null
 create index on {table}(provider, due, subject) where open @> array['sign-contract'];
 create index on {table}(applicant) where parties <> '{{}}';
 create index on {table}(person)"""
-"""PostgreSQL uses a partial index only for a query that repeats its condition literally."""
-MAX_COMMISSION_CASE_ROWS = 200
+"""The SQL that creates the table and indexes of the commission service's read model of cases.
+
+PostgreSQL uses a partial index only for a query that repeats its condition literally.
+"""
+MAX_CASES_PER_QUERY = 200
 COMMISSION_CASES_BY_APPLICATION_SQL = "select * from views.docket where subject = any($1::text[])"
 CASES_AWAITING_SITTING_SQL = (
     "select * from views.docket where provider = $1 and terms = $2 and open @> array['convene']"
@@ -93,7 +96,7 @@ def project_commission_case_row(subject: str, rows: list[EventRow], context: Pro
             "person": case.person,
             "applicant": case.registered.applicant.account,
             "provider": case.registered.provider,
-            "terms": make_key_for_cases_sharing_agenda(case.procedure.deciding_body.kind, get_sitting_rules(case)),
+            "terms": make_agenda_compatibility_key(case.procedure.deciding_body.kind, get_sitting_rules(case)),
             "holder": get_assigned_executor(case)
             if case.get_current_step(CONVENE_SITTING_STEP_KIND).role == Role.EXECUTOR
             else None,
@@ -107,7 +110,10 @@ def project_commission_case_row(subject: str, rows: list[EventRow], context: Pro
 
 
 def build_case_summary(case: Case) -> dict[str, Any]:
-    """Return the case's display data for the deciding body, with registration corrections applied."""
+    """Return the summary of a case that commission members see, such as its number, title and requested sum.
+
+    Corrections made after registration are applied.
+    """
     project, corrected, gives = case.registered.project, case.corrected_fields, case.procedure.gives
     return {
         "number": case.registered.number,
@@ -127,7 +133,7 @@ def build_case_summary(case: Case) -> dict[str, Any]:
         "procedure": {"code": case.registered.procedure, "title": case.procedure.title.text_by_language},
         "body": case.procedure.deciding_body.title.text_by_language,
         "act": case.edition.act.code,
-        **build_case_facts_for_members(case),
+        **build_case_details_for_commission(case),
         **({"checklist": checklist} if (checklist := collect_checklist_answers(case)) else {}),
     }
 
@@ -156,7 +162,7 @@ def get_scheduled_sitting(case: Case) -> UUID | None:
     )
 
 
-def make_key_for_cases_sharing_agenda(body: str, terms: SittingRules) -> str:
+def make_agenda_compatibility_key(body: str, terms: SittingRules) -> str:
     """Return a key that is equal for all cases that can share one sitting's agenda.
 
     It consists of the kind of commission or council and the rules of its sittings.
@@ -179,8 +185,9 @@ COMMISSION_CASES_PROJECTION = Projection(
 async def query_commission_case_entries(
     store: EventStore, applications: Iterable[UUID]
 ) -> dict[UUID, CommissionCaseEntry]:
-    """Return the rows of these applications in the docket (the read model of cases), by id, except those not yet
-    projected.
+    """Return these applications' rows in the read model of cases, keyed by application id.
+
+    An application that has not reached the read model yet is left out.
     """
     rows = await store.pool.fetch(COMMISSION_CASES_BY_APPLICATION_SQL, [str(a) for a in applications])
     return {e.application: e for e in map(_parse_commission_case_entry, rows)}
@@ -190,7 +197,7 @@ async def query_cases_awaiting_sitting(store: EventStore, provider: str, terms: 
     """Return the provider's cases that wait for a sitting and can share one agenda, most urgent first."""
     return [
         _parse_commission_case_entry(row)
-        for row in await store.pool.fetch(CASES_AWAITING_SITTING_SQL, provider, terms, MAX_COMMISSION_CASE_ROWS)
+        for row in await store.pool.fetch(CASES_AWAITING_SITTING_SQL, provider, terms, MAX_CASES_PER_QUERY)
     ]
 
 
@@ -216,7 +223,7 @@ async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tu
         if g.role == role and p != APPLICANT_PARTY_CODE
     }
     parties, providers = [party for party, _ in held], [provider for _, provider in held]
-    rows = await store.pool.fetch(UNSIGNED_CONTRACTS_SQL, parties, providers, caller.account, MAX_COMMISSION_CASE_ROWS)
+    rows = await store.pool.fetch(UNSIGNED_CONTRACTS_SQL, parties, providers, caller.account, MAX_CASES_PER_QUERY)
     return [(row["party"], _parse_commission_case_entry(row)) for row in rows]
 
 

@@ -82,7 +82,7 @@ async def download_inquiry_letter(
     work, case = await _load_case_with_read_access(request, application, caller)
     if not can_act_for_applicant(case, caller, work.now):
         await log_data_access(request, caller, [application])
-    document = await _build_printable_letter(request, work, case, position)
+    document = await _build_printable_inquiry_letter(request, work, case, position)
     return await issue_and_serve_pdf(request, document, build_inquiry_letter_location(case, position))
 
 
@@ -136,7 +136,7 @@ async def _find_report_by_verification_code(
     return await _build_printable_report(request, work, case, step)
 
 
-async def _build_printable_letter(request: Request, work: UnitOfWork, case: Case, position: int) -> PdfDocument:
+async def _build_printable_inquiry_letter(request: Request, work: UnitOfWork, case: Case, position: int) -> PdfDocument:
     """Build the case's inquiry letter number `position`, counted from 1, or raise NotFound.
 
     The caller must have checked read access.
@@ -152,7 +152,7 @@ async def _find_letter_by_verification_code(
     request: Request, work: UnitOfWork, _version: int | None, application: str, position: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
-    return await _build_printable_letter(request, work, case, int(position))
+    return await _build_printable_inquiry_letter(request, work, case, int(position))
 
 
 DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {

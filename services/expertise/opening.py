@@ -11,7 +11,7 @@ from shared.contracts.intake import MaterialsSent
 
 
 def build_examination(case: Case, open_step: OpenStep, now: datetime) -> ExpertExamination:
-    """Return a new examination for this step. It is not saved."""
+    """Return a new, unsaved expert examination for this step of the case."""
     at = max((e.at for e in open_step.dependencies), default=now)
     return ExpertExamination(
         case.application, open_step.step.code, get_examined_document_hashes(case), get_criterion_point_ranges(case), at

@@ -172,7 +172,7 @@ def build_deciding_body_read_model_row(subject: str, rows: list[EventRow], _cont
     return [{"subject": subject, **columns, "body": newest.body, "at": at}]
 
 
-def is_commission_sitting_scheduled(row: EventRow) -> bool:
+def is_sitting_scheduled_event(row: EventRow) -> bool:
     return row.type == SittingScheduled.name()
 
 
@@ -182,7 +182,7 @@ def build_invited_members_read_model_row(subject: str, rows: list[EventRow], _co
     Other events of the sitting, such as sent letters, are ignored.
     """
     newest = SittingScheduled.model_validate_json(
-        max(filter(is_commission_sitting_scheduled, rows), key=lambda r: r.version).data
+        max(filter(is_sitting_scheduled_event, rows), key=lambda r: r.version).data
     )
     return [{"subject": subject, **newest.model_dump(include={"body", "starts_at", "members"})}]
 
@@ -206,7 +206,7 @@ DECIDING_BODIES_PROJECTION = Projection(
 INVITED_MEMBERS_PROJECTION = Projection(
     "seats",
     CREATE_INVITED_MEMBERS_TABLE_SQL,
-    is_commission_sitting_scheduled,
+    is_sitting_scheduled_event,
     load_empty_projection_context,
     build_invited_members_read_model_row,
     fold_version=2,

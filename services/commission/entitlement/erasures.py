@@ -18,8 +18,9 @@ APPLICANTS_BY_PSEUDONYM_SQL = (
 
 
 async def forget_stop_reasons_of_erased_recipients(work: UnitOfWork, recipients: Sequence[BenefitRecipient]) -> None:
-    """Drop, in memory, each recipient's reasons to stop benefits that were recorded before the recipient's data was
-    erased.
+    """Hide why benefits were stopped (such as death) for each recipient whose personal data was erased.
+
+    Only reasons recorded before the erasure are removed, and only from the objects in memory.
     """
     by_mark = {recipient.mark: recipient for recipient in recipients if recipient.circumstances}
     if not by_mark:

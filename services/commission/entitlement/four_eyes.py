@@ -34,10 +34,9 @@ CONFIRMATION_KIND_BY_COMMAND_TYPE: dict[type[Any], ConfirmationKind] = {
     commands.ResumePayments: "resumption",
 }
 COMMAND_KINDS_TIED_TO_BENEFIT_STATE = ("payment", "repayment-undone", "resumption")
-"""The kinds of command whose effect, such as the sum paid, depends on the entitlement's state and not on the request
-body.
+"""The kinds of queued command that cannot be confirmed if the entitlement has changed since they were queued.
 
-Such a command cannot be confirmed if the entitlement has changed since the command was queued.
+Their effect, such as the sum paid, depends on the entitlement's state and not on the request body.
 """
 
 
@@ -75,9 +74,10 @@ def build_entitlement_confirmation_request(
 
 
 def build_queued_command_deduplication_key(key: UUID, command: Command) -> str:
-    """Return a key for what the command changes on an entitlement, by which duplicate queued commands are found.
+    """Return the key that identifies duplicates among the commands that wait for a second official.
 
-    Setting a bank account and choosing cash share a key. Returned payments get a separate key for each month.
+    The key names the entitlement and the kind of change. Setting a bank account and choosing cash share a key. Returned
+    payments get a separate key for each month.
     """
     if isinstance(command, commands.SetBankAccount | commands.ChooseCashPayment):
         return f"details:{key}"

@@ -43,7 +43,7 @@ from shared.web.commands import ActorContext
 
 
 async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: RecordPayment) -> str:
-    """Record payment of all due months.
+    """Record that a benefit was paid for all months that are due.
 
     Raises NoPaymentDue, PaymentCameBackFromAccount, or ApplicantNotNotifiedYet if the applicant has not been notified.
     """
@@ -90,7 +90,7 @@ async def set_payment_details(
 async def record_payment_returned_by_bank(
     work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordPaymentReturnedByBank
 ) -> str:
-    """Record that a month's payment came back.
+    """Record that the bank returned one month's benefit payment, so that the month is due again.
 
     Raises PaymentSentInEarlierCase, ReturnAlreadyRecorded, or an error of `make_months_due_again`.
     """
@@ -141,7 +141,10 @@ async def record_repayment(
 
 
 async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelLastRepayment) -> str:
-    """Cancel the most recent repayment. Raises InsufficientBudget if the money that it freed has been granted to others."""
+    """Cancel the latest record that the recipient repaid an overpayment.
+
+    Raises InsufficientBudget if the repaid money has since been granted to other people.
+    """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         entitlement.undo_repayment(
             get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now

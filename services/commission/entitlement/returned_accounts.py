@@ -15,7 +15,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 PAYEE_PSEUDONYM_SQL = (
     "coalesce(granted.data::jsonb #>> '{share,of,mark}', registered.data::jsonb #>> '{applicant,mark}')"
 )
-"""The SQL equivalent of `get_payee_pseudonym`.
+"""The SQL expression for the pseudonymous id of the person who receives a benefit (see `get_payee_pseudonym`).
 
 The query must select the entitlement's first event as `granted`, and include `JOIN_REGISTRATION_EVENT_SQL`.
 """
@@ -32,7 +32,10 @@ ENTITLEMENTS_WITH_RETURNED_PAYMENT_SQL = f"""select {PAYEE_PSEUDONYM_SQL} as mar
 
 
 async def query_entitlements_with_returned_payment(work: UnitOfWork, provider: str) -> dict[str, list[UUID]]:
-    """Return the keys of the provider's entitlements that a returned payment ever affected, by the recipient's pseudonym."""
+    """Find the provider's granted benefits that were ever affected by a payment that the bank returned.
+
+    The result maps each recipient's pseudonymous id to the keys of these entitlements.
+    """
     rows = await work.store.pool.fetch(ENTITLEMENTS_WITH_RETURNED_PAYMENT_SQL, provider)
     return {row["mark"]: row["keys"] for row in rows if row["mark"]}
 
@@ -46,14 +49,10 @@ async def was_payment_returned_from_account(work: UnitOfWork, account: str, keys
     for key in keys:
         case, entitlement = await load_entitlement_with_case(work, key)
         current = get_payee(case, entitlement).details
-        returned_at += [
-            at for to, at in entitlement.returned_accounts if _do_payment_details_have_iban(to or current, account)
-        ]
-        entered_at += [
-            c.happened_at for c in entitlement.details_changes if _do_payment_details_have_iban(c.payment, account)
-        ]
+        returned_at += [at for to, at in entitlement.returned_accounts if _is_same_bank_account(to or current, account)]
+        entered_at += [c.happened_at for c in entitlement.details_changes if _is_same_bank_account(c.payment, account)]
     return bool(returned_at) and all(at <= max(returned_at) for at in entered_at)
 
 
-def _do_payment_details_have_iban(details: PaymentDetails | None, account: str) -> bool:
+def _is_same_bank_account(details: PaymentDetails | None, account: str) -> bool:
     return bool(account and details and get_personal_text_or_empty(details.iban) == account)

@@ -52,7 +52,11 @@ async def require_payment_not_sent_in_earlier_case(work: UnitOfWork, case: Case,
 async def load_last_replacement_of_entitlement(
     work: UnitOfWork, case: Case, entitlement: Entitlement
 ) -> tuple[Case, Entitlement]:
-    """Return the newest benefit that replaced this one after a cancelled decision, with its case, or else this one."""
+    """Return the newest entitlement that replaced the given one, together with its case.
+
+    An entitlement is replaced when its decision is cancelled and made again. If that never happened, return the given
+    case and entitlement.
+    """
     while successor := entitlement.replaced_by:
         case = await load_case(work, successor)
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(successor))
@@ -62,7 +66,10 @@ async def load_last_replacement_of_entitlement(
 async def list_replaced_and_replacing_entitlements(
     work: UnitOfWork, case: Case, entitlement: Entitlement
 ) -> list[tuple[Case, Entitlement]]:
-    """Return the entitlements that this one replaced or was replaced by, with their cases. A stop must apply to them all."""
+    """Return the application's other entitlements, both older and newer, each with its case.
+
+    An application has several if its decision was cancelled and made again. Stopping the benefit must stop them all.
+    """
     newest = await load_last_replacement_of_entitlement(work, case, entitlement)
     chain = [newest, *[found async for found in iter_earlier_entitlements(work, newest[0])]]
     return [found for found in chain if found[1] is not entitlement]
@@ -92,9 +99,9 @@ async def replace_earlier_entitlement(
 def _copy_payment_details_to_new_entitlement(
     work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement
 ) -> None:
-    """Give a replacing benefit the newest payment details of both cases.
+    """Set the new entitlement's payment details to the latest ones entered in its own case or in the cancelled case.
 
-    Hold its payments if the bank returned one from that account.
+    If the bank has returned a payment from that account, put the new entitlement's payments on hold.
     """
     changes = [
         *list_payment_details_changes(earlier_case, earlier)[-1:],
@@ -110,7 +117,10 @@ def _copy_payment_details_to_new_entitlement(
 def hold_payments_if_failed_account_is_reused(
     work: UnitOfWork, case: Case, entitlement: Entitlement, earlier_case: Case, earlier: Entitlement
 ) -> None:
-    """Put the entitlement's payments on hold if it has the same payment details as `earlier`, whose payment was returned."""
+    """Put a new entitlement's payments on hold if they would go to an account that has already failed.
+
+    `earlier` is the replaced entitlement, whose payment the bank returned.
+    """
     is_alike = get_payee(case, entitlement).details == get_payee(earlier_case, earlier).details
     if is_alike and not entitlement.has_returned_payment:
         entitlement.hold_for_returned_account(work.now)
@@ -119,7 +129,10 @@ def hold_payments_if_failed_account_is_reused(
 async def annul_and_reinstate_earlier_entitlement(
     work: UnitOfWork, entitlement: Entitlement, earlier: Entitlement
 ) -> None:
-    """Annul a granted benefit, restore the `earlier` benefit that it replaced along with its reserved money, and save both."""
+    """Annul a granted benefit, and restore the `earlier` benefit that it had replaced.
+
+    The money reserved in the budget goes back to the earlier amount. Both entitlements are saved.
+    """
     reserved = entitlement.reservations
     entitlement.annul_grant()
     earlier.reinstate(work.now)

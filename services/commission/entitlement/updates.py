@@ -55,7 +55,7 @@ async def adjust_money_reserved_in_budgets(
 
 
 async def tell_recipient_if_payment_is_held(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """Tell the recipient if money that is still to be paid cannot be sent to them."""
+    """Notify the recipient if their benefit cannot be paid, for example because they have no bank account."""
     if find_reason_payment_cannot_be_sent(case, entitlement):
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.tell_recipient_of_hold(work.now)
@@ -103,10 +103,10 @@ async def apply_reasons_to_stop_benefit(
 
 
 async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """Check the recipient's reasons to stop benefits (such as death) again, after a one-time sum has become due
-    again.
+    """Check again whether a one-time benefit must be stopped, for example because the recipient has died.
 
-    A reason that was ignored because the sum had been paid may now stop the benefit.
+    Call this when the sum has become due again, such as after the bank returned the payment. A reason that was ignored
+    because the sum had been paid may now stop the benefit.
     """
     if (mark := get_payee_pseudonym(case, entitlement)) and not entitlement.gives.every:
         recipient = (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark]

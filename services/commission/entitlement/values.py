@@ -83,8 +83,9 @@ class PaymentStop(NamedTuple):
 
 BLANK_PAYMENT_STOP = PaymentStop(date.min, "", date.min)
 BLANK_BENEFIT = Giving(what="", count="", sum="0.00", payments=0, first=date.min, total="0.00")
-"""What remains of a benefit after its recipient's data was erased."""
+"""The empty placeholder that replaces a benefit's details after its recipient's data was erased."""
 
 
 def make_entitlement_key(application: UUID, share: RecipientListPersonEntry | None) -> UUID:
+    """Return an entitlement's id: the application id or, for a person on a list, an id derived from both."""
     return uuid5(application, str(share.of.person)) if share else application

@@ -65,10 +65,10 @@ class PaymentOutcomes(Aggregate):
         return DataOwner(self.person)
 
     def list_outcomes(self, order: str) -> list[RecordedOutcome]:
-        """Return the outcomes of the payee's line on this order, oldest first."""
+        """Return the treasury's reports (paid or returned) on this payee's payment in one order, oldest first."""
         return [recorded for recorded in self.outcomes if recorded.order == order]
 
-    def is_repeated(self, order: str, report: LineOutcome) -> bool:
+    def is_duplicate_report(self, order: str, report: LineOutcome) -> bool:
         """Return whether a treasury's report is a duplicate: it repeats the line's current outcome, or an older report."""
         earlier = self.list_outcomes(order)
         return any(

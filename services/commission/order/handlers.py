@@ -38,10 +38,9 @@ MAX_LINE_ERRORS_IN_RESPONSE = 20
 
 
 class ReportedOrderLine(NamedTuple):
-    """A treasury's report on one line of a payment order, with that line, its earlier reports and the benefit that it
-    paid.
+    """A treasury's report on one payment, together with the data that is needed to record the report.
 
-    `benefit` is None if the line pays a contract.
+    `outcomes` holds the earlier reports. `benefit` is the benefit that was paid, or None if the line pays a contract.
     """
 
     report: LineOutcome
@@ -109,7 +108,10 @@ async def report_outcomes(
 async def _prefetch_stop_reasons_of_payees(
     work: UnitOfWork, order: PaymentOrder, lines: Sequence[OrderLine], benefits: Mapping[int, BenefitPaymentReference]
 ) -> None:
-    """Load these payees' reasons to stop benefits in one query, because each returned payment is checked against them."""
+    """Prefetch, in one query, the recorded reasons (such as death) to stop these payees' benefits.
+
+    Each returned payment is later checked against these reasons.
+    """
     marks = (get_payee_pseudonym(line.case, benefits[line.line].entitlement) for line in lines if benefits)
     await work.prefetch_events((), [BenefitRecipient.create_id(order.provider, mark) for mark in marks if mark])
 
@@ -140,7 +142,7 @@ async def _record_order_line_outcome(
     is_erased = line.payee.is_personal_data_erased
     if is_erased:
         report = report.model_copy(update={"reference": None, "reason": None})
-    if outcomes.is_repeated(order.path, report):
+    if outcomes.is_duplicate_report(order.path, report):
         return
     if benefit and report.outcome == "paid" and benefit.was_returned_by_bank(line):
         raise refusals.PaymentAlreadyReturned(line=line.line)

@@ -29,7 +29,7 @@ class OrderLine(NamedTuple):
 
 
 class BenefitPaymentReference(NamedTuple):
-    """The entitlement that one line of a payment order paid, and the ordinal of that payment within the entitlement."""
+    """Identifies one payment of a granted benefit, by its entitlement and the payment's sequence number."""
 
     entitlement: Entitlement
     ordinal: int

@@ -21,11 +21,14 @@ APPLICATIONS_OF_PROCEDURES_SQL = (
     "select subject from events where subject = any($1::text[]) and type = 'ApplicationRegistered'"
     " and data::json ->> 'procedure' = any($2::text[])"
 )
-PAYMENTS_ON_PAY_LIST_SQL = """select stream, count(*) filter (where type = 'entitlement.paid') as ordinal,
+PAYMENT_ORDINALS_ON_PAY_LIST_SQL = """select stream, count(*) filter (where type = 'entitlement.paid') as ordinal,
     min((data::json #>> '{share,part}')::int) filter (where version = 1) as part
   from events where stream = any($1::text[])
     and (tx, position) < (select tx, position from events where stream = $2 and version = 1) group by 1"""
-"""Selects, for each entitlement, the ordinal of its payment on a pay list: the last payment written before that list."""
+"""The query that finds which payment (first, second and so on) of each entitlement a pay list contains.
+
+That is the entitlement's last payment that was stored before the list.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +43,7 @@ class PayListOrderLineSource:
 
     async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, BenefitPaymentReference]:
         streams = [Entitlement.create_id(line.key) for line in lines]
-        found = await self.work.store.pool.fetch(PAYMENTS_ON_PAY_LIST_SQL, streams, self.pay_list.id)
+        found = await self.work.store.pool.fetch(PAYMENT_ORDINALS_ON_PAY_LIST_SQL, streams, self.pay_list.id)
         ordinals, parts = ({row["stream"]: row[name] for row in found} for name in ("ordinal", "part"))
         # A listed person's batch is read before their entitlement, so that any change in between is a conflict.
         for line, stream in zip(lines, streams, strict=True):

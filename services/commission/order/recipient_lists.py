@@ -26,7 +26,7 @@ from shared.refusal import NotFound
 COUNT_PAYABLE_PEOPLE_SQL = """select jsonb_array_length((data::jsonb -> 'granted') - $2::text[]) as people from events
   where subject = any($1::text[]) and type = 'PeopleGranted' order by (data::json ->> 'part')::int"""
 MAX_CACHED_RECIPIENT_LISTS = 16
-_last_lines_by_list: dict[UUID, list[int]] = {}  # a paid list never changes
+_batch_end_line_numbers_cache: dict[UUID, list[int]] = {}  # a paid list never changes
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +98,7 @@ async def _find_last_line_number_of_each_batch(
 
     The result is cached, because counting 200,000 people takes seconds.
     """
-    if cached := _last_lines_by_list.get(case.application):
+    if cached := _batch_end_line_numbers_cache.get(case.application):
         return cached
     proposed = case.get_latest_event(PeopleProposed)
     assert proposed
@@ -106,7 +106,7 @@ async def _find_last_line_number_of_each_batch(
     rows = await work.store.pool.fetch(COUNT_PAYABLE_PEOPLE_SQL, subjects, [*map(str, payment.withheld)])
     held = Counter((await find_unbanked_people(work, case)).values() if payment.held_parts else ())
     last_lines = list(accumulate(row["people"] - held[part] for part, row in enumerate(rows, 1)))
-    if len(_last_lines_by_list) >= MAX_CACHED_RECIPIENT_LISTS:
-        _last_lines_by_list.clear()
-    _last_lines_by_list[case.application] = last_lines
+    if len(_batch_end_line_numbers_cache) >= MAX_CACHED_RECIPIENT_LISTS:
+        _batch_end_line_numbers_cache.clear()
+    _batch_end_line_numbers_cache[case.application] = last_lines
     return last_lines

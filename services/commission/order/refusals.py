@@ -36,12 +36,18 @@ class OutcomeDateTooEarly(Refused):
 
 
 class PaymentAlreadyReturned(Refused):
-    """The line cannot be reported as paid, because it is recorded as returned and will be paid by a later payment order."""
+    """A treasury cannot report this payment as paid, because it is already recorded as returned by the bank.
+
+    A later payment order will send the money again.
+    """
 
     param_names = ("line",)
 
 
 class ReturnedPaymentWasRepaid(Refused):
-    """The line cannot be reported as returned, because the recipient has repaid its money as an overpayment."""
+    """A treasury cannot report this payment as returned by the bank, because the recipient has already repaid it.
+
+    The repayment was recorded after the payment turned out to be an overpayment.
+    """
 
     param_names = ("line",)

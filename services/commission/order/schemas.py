@@ -29,7 +29,7 @@ class OrderLineResponse(BaseModel):
 
 
 class ReportedOutcomeResponse(BaseModel):
-    """What an agency reported about one line of the payment order at the path `order`."""
+    """A treasury's report that one payment was paid or returned. `order` is the URL path of its payment order."""
 
     order: str
     line: int

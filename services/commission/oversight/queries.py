@@ -16,7 +16,10 @@ from shared.identity.digests import compute_keyed_digest
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 MAX_AGE_OF_REVIEWED_RECIPIENT_LISTS = timedelta(days=730)
-"""Older lists of people are not searched for shared accounts, because each can have 200,000 lines."""
+"""How far back lists of recipients are searched for bank accounts that several people share.
+
+The search is limited because each list can have 200,000 lines.
+"""
 RECIPIENT_BATCHES_PER_QUERY = 20
 BELONGS_TO_PROVIDER_SQL = """(select data::jsonb ->> 'provider' from events
     where subject = application and type = 'ApplicationRegistered' limit 1) = $1"""

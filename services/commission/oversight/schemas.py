@@ -41,6 +41,8 @@ class AccountChangeResponse(BaseModel):
 
 
 class ChangedAccountFinding(ReviewedRecipient):
+    """A recipient whose payment details were changed, as listed in the review of suspicious payments."""
+
     changes: list[AccountChangeResponse]
 
 

@@ -14,7 +14,7 @@ from shared.web import table_uploads
 from shared.web.available_commands.offer import CandidateCommand
 
 
-def offer_payer_commands(
+def offer_provider_payment_commands(
     payer: PayingProvider, summary: PayerTotalsResponse, returned_cases: tuple[str, ...], language: Language
 ) -> Iterator[CandidateCommand]:
     path_params = {"provider": payer.code}

@@ -12,7 +12,7 @@ from services.commission.entitlement.api import EntitlementId, OfficialOrAuditor
 from services.commission.entitlement.payer import load_payer
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
-from services.commission.payment.available_commands import offer_payer_commands
+from services.commission.payment.available_commands import offer_provider_payment_commands
 from services.commission.payment.confirmation_api import AccountReaderCaller
 from services.commission.payment.confirmation_commands import (
     add_confirmation_commands,
@@ -40,7 +40,9 @@ async def list_payment_commands(
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
     returned_cases = await find_cases_whose_account_bounced_payment(work, provider, payer.today)
-    offers = offer_payer_commands(payer, await build_payer_response(work, payer, language), returned_cases, language)
+    offers = offer_provider_payment_commands(
+        payer, await build_payer_response(work, payer, language), returned_cases, language
+    )
     commands = await add_confirmation_commands(
         work, caller, provider, offers, lambda queued: queued.kind in ("pay-list", "lifting"), language
     )

@@ -1,4 +1,7 @@
-"""Offers the commands that confirm or reject a queued command, and marks the commands that will be queued."""
+"""Builds the actions with which a second official confirms or rejects a queued command about money.
+
+It also adds a note to each available action that will need such a confirmation.
+"""
 
 from collections.abc import Callable, Iterable
 from dataclasses import replace
@@ -38,10 +41,11 @@ async def add_confirmation_commands(
     concerns_resource: Callable[[QueuedRequest], bool],
     language: Language,
 ) -> list[CandidateCommand]:
-    """Return the available commands (`offers`), plus commands to confirm or reject each queued command on the same resource.
+    """Add "confirm" and "reject" actions to the caller's available actions (`offers`), and return them all.
 
-    Offers that will need a second official's confirmation get a note that says so. Queued commands are offered even
-    after the policy `four-eyes` is switched off, so that none is lost unnoticed.
+    One pair is added for each queued command that `concerns_resource` selects, up to a limit. Offers that will need a
+    second official's confirmation get a note that says so. Queued commands are offered even after the policy
+    `four-eyes` is switched off, so that none is lost unnoticed.
     """
     commands = list(offers)
     if not any(caller.has_role(role, provider=provider) for role in ROLES_THAT_CONFIRM_QUEUED_COMMANDS):

@@ -25,7 +25,7 @@ PAYEES_PER_PAGE = 100
 
 
 class ConfirmationListItem(BaseModel):
-    """A command that needs a second official.
+    """One row in the list of commands about money that need a second official's confirmation.
 
     - `author`: the name of the official who sent it.
     - `closed_by`: the name of the official who confirmed, rejected or replaced it.

@@ -22,7 +22,7 @@ from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
-SummaryValues = dict[str, object]
+QueuedCommandDetails = dict[str, object]
 
 
 def format_payment_details(details: PaymentDetails | None, language: Language) -> str:
@@ -32,10 +32,15 @@ def format_payment_details(details: PaymentDetails | None, language: Language) -
     return get_personal_text_or_empty(details.iban if details else None) or UNKNOWN_NAME_PLACEHOLDER
 
 
-async def describe_queued_command(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> SummaryValues:
-    """Return the details of a queued command for the second official to check, keyed by the labels of `confirm-request`."""
+async def describe_queued_command(
+    work: UnitOfWork, request: ConfirmationRequest, language: Language
+) -> QueuedCommandDetails:
+    """Return the details, such as recipient and sum, that a second official checks before confirming a command.
+
+    The keys are the codes of the labels in the `confirm-request` form.
+    """
     proposal = request.proposal
-    values: SummaryValues = {
+    values: QueuedCommandDetails = {
         "change": get_display_name_for_code("confirmations", proposal.kind, language),
         "author": await load_official_name(work, request.requested_by),
     }
@@ -55,7 +60,7 @@ async def describe_queued_command(work: UnitOfWork, request: ConfirmationRequest
     )
 
 
-async def _describe_queued_pay_list(work: UnitOfWork, request: ConfirmationRequest) -> SummaryValues:
+async def _describe_queued_pay_list(work: UnitOfWork, request: ConfirmationRequest) -> QueuedCommandDetails:
     drawn = await load_queued_pay_list_payments(work, request, list(request.proposal.pinned_versions))
     sums = [payment.entitlement.calculate_unpaid_sum_for_months(payment.months) for payment in drawn if payment.months]
     left_off = {"changed_since": len(drawn) - len(sums)} if len(sums) < len(drawn) else {}
@@ -67,13 +72,13 @@ async def _describe_queued_pay_list(work: UnitOfWork, request: ConfirmationReque
 
 async def _describe_payment_of_recipient_list(
     work: UnitOfWork, request: ConfirmationRequest, case: Case, language: Language
-) -> SummaryValues:
+) -> QueuedCommandDetails:
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         return {}
     command = parse_queued_command(request)
     rule = due.resolve_rule_for_people_without_account(command.unbanked)
     people = due.people - len(due.returned) - (len(due.unbanked) if rule == "stay-due" else 0)
-    values: SummaryValues = {"recipients": people, "total": due.calculate_total(people)}
+    values: QueuedCommandDetails = {"recipients": people, "total": due.calculate_total(people)}
     if due.unbanked:
         values["without_account"] = len(due.unbanked)
         values |= {"unbanked": get_choice_titles([rule], language)[rule]} if rule else {}
@@ -83,8 +88,8 @@ async def _describe_payment_of_recipient_list(
 
 async def _describe_fields_of_queued_command(
     work: UnitOfWork, request: ConfirmationRequest, language: Language
-) -> SummaryValues:
-    fields, values = dict(parse_queued_command(request)), SummaryValues()
+) -> QueuedCommandDetails:
+    fields, values = dict(parse_queued_command(request)), QueuedCommandDetails()
     if request.proposal.kind in ("account", "cash"):
         values["new_account"] = parse_iban(fields["iban"]) if fields else get_cash_label(language)
     if "month" in fields:
@@ -103,15 +108,15 @@ async def _describe_fields_of_queued_command(
 
 async def _describe_affected_sum_and_account(
     work: UnitOfWork, request: ConfirmationRequest, case: Case, language: Language
-) -> SummaryValues:
+) -> QueuedCommandDetails:
     """Return the sum and the bank account that a queued command affects, if its request body does not state them."""
     kind, key = request.proposal.kind, request.proposal.entitlement
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(key)) if key else None
     details = get_payee(case, entitlement).details if entitlement else get_payment_details(case)
-    account: SummaryValues = {"account": format_payment_details(details, language)}
+    account: QueuedCommandDetails = {"account": format_payment_details(details, language)}
     if entitlement and kind == "payment":
         months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
-        total: SummaryValues = {"total": f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"}
+        total: QueuedCommandDetails = {"total": f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"}
         return total if is_granted_in_kind(case) else total | account
     if entitlement and kind == "sent-back":
         command = parse_queued_command(request)

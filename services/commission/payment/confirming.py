@@ -104,7 +104,10 @@ async def _load_queued_command_for_official(
 async def _wrap_note_as_personal_data(
     work: UnitOfWork, request: ConfirmationRequest, text: str | None
 ) -> Personal | None:
-    """Encrypt an official's note with the recipient's key, or with the provider's if the request has no recipient."""
+    """Mark an official's note as personal data, so that it is stored encrypted.
+
+    The recipient's key is used, or the provider's key if the request has no recipient.
+    """
     if text is None:
         return None
     if request.command and request.command.text:

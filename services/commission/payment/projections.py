@@ -48,10 +48,10 @@ HAS_RETURNED_PAYMENT_SQL = (
     " or type = 'entitlement.sent-back' and data::jsonb ->> 'details_changed' is distinct from 'true')"
     " order by version desc limit 1), false))"
 )
-"""The SQL equivalent of `Entitlement.has_returned_payment`.
+"""The SQL condition that an entitlement is on hold because the bank returned a payment.
 
-Like `HAS_PAYMENT_DETAILS_SQL`, it reads the event store, because earlier releases published no integration event when a
-bank account was entered.
+It is the equivalent of `Entitlement.has_returned_payment`. Like `HAS_PAYMENT_DETAILS_SQL`, it reads the event store,
+because earlier releases published no integration event when a bank account was entered.
 """
 EntitlementCategory = Literal["due", "payable", "unbanked", "returned", "goods", "running", "stopped", "owing"]
 SQL_FILTER_BY_ENTITLEMENT_CATEGORY: Mapping[EntitlementCategory, str] = {
@@ -69,7 +69,7 @@ FROM_PROVIDER_ENTITLEMENTS_SQL = (
     " (select count(*) as months, sum(unpaid) as sum from unnest(due, sums) as month(day, unpaid) where day <= $2) by_today"
     " where provider = $1"
 )
-UNNOTIFIED_HELD_ENTITLEMENTS_SQL = (
+BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL = (
     f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and months > 0 and not goods"
     f" and (not {HAS_PAYMENT_DETAILS_SQL} or {HAS_RETURNED_PAYMENT_SQL})"
     " and (select type from events where stream = 'entitlement:' || entitlement"
@@ -149,8 +149,10 @@ ENTITLEMENTS_PROJECTION = Projection(
 
 
 async def query_payment_totals(store: EventStore, provider: str, today: date) -> dict[str, Any]:
-    """Return the number of entitlements in each category, the `sum` due by today, the part of it that can be sent
-    (`payable_sum`), and the amount `owed` by recipients.
+    """Return a provider's payment totals, and the number of its entitlements in each category.
+
+    `sum` is the amount due by today, and `payable_sum` is the part that can be sent. `owed` is the amount that
+    recipients must repay.
     """
     [row] = await store.pool.fetch(PAYMENT_TOTALS_SQL, provider, today)
     return dict(row)
@@ -159,7 +161,10 @@ async def query_payment_totals(store: EventStore, provider: str, today: date) ->
 async def query_entitlement_keys_in_category(
     store: EventStore, provider: str, today: date, category: EntitlementCategory, limit: int, skip: int = 0
 ) -> list[UUID]:
-    """Return the keys of the benefits in one category, such as due or stopped, by case number. Stopped ones come newest first."""
+    """Return one page of the keys of the provider's entitlements in a category, such as due or stopped.
+
+    They are sorted by case number. In the category `stopped`, the most recently changed come first.
+    """
     order = "changed desc, number" if category == "stopped" else "number"
     query = (
         f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY[category]}"
@@ -171,7 +176,8 @@ async def query_entitlement_keys_in_category(
 async def query_unnotified_held_entitlements(store: EventStore, provider: str, today: date, limit: int) -> list[UUID]:
     """Return the keys of due entitlements that cannot be paid, and whose recipients have not been told so."""
     return [
-        row["entitlement"] for row in await store.pool.fetch(UNNOTIFIED_HELD_ENTITLEMENTS_SQL, provider, today, limit)
+        row["entitlement"]
+        for row in await store.pool.fetch(BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL, provider, today, limit)
     ]
 
 

@@ -11,7 +11,7 @@ from shared.operator_files import read_operator_file
 from shared.procedure.basics import BIC_PATTERN, NonEmptyText, RegulationModel
 from shared.procedure.validation_messages import describe_regulation_error
 
-BANK_CODE_IN_IBAN = slice(4, 7)
+IBAN_BANK_CODE_SLICE = slice(4, 7)
 
 
 def _pad_code_to_three_digits(value: object) -> object:
@@ -55,7 +55,7 @@ class BankDirectory(RegulationModel):
     banks: dict[ThreeDigitCode, Bank]
 
     def find_bank(self, iban: str) -> Bank | None:
-        return self.banks.get(iban[BANK_CODE_IN_IBAN])
+        return self.banks.get(iban[IBAN_BANK_CODE_SLICE])
 
 
 class BankDirectoryAdditions(RegulationModel):

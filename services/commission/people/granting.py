@@ -42,13 +42,13 @@ async def grant_benefit_to_recipient_list(
     benefit = calculate_benefit(
         gives, proposal, day, day, admitted.people, await load_entered_reference_amounts(work, case.edition.act.code)
     )
-    covered = await _count_people_on_cancelled_lists(work, case, benefit)
+    covered = await _count_people_granted_in_earlier_cases(work, case, benefit)
     needed = Decimal(benefit.total) - Decimal(benefit.sum) * covered
     await reserve_money_in_budget(work, case, gives, benefit.model_copy(update={"total": f"{needed:.2f}"}), day.year)
     return benefit
 
 
-async def _count_people_on_cancelled_lists(work: UnitOfWork, case: Case, benefit: Giving) -> int:
+async def _count_people_granted_in_earlier_cases(work: UnitOfWork, case: Case, benefit: Giving) -> int:
     """Count the listed people who already got the benefit in an earlier, cancelled case on the same application.
 
     Raises EventDependencyMissing if part of the list has not reached this service yet.
@@ -57,7 +57,7 @@ async def _count_people_on_cancelled_lists(work: UnitOfWork, case: Case, benefit
     for part in range(1, _count_recipient_batches(case, benefit) + 1) if case.registered.predecessors else ():
         people = await _load_people_in_batch(work, case, part)
         recipients = await load_benefit_recipients(work, case.registered.provider, [listed.mark for listed in people])
-        count += len(_find_people_on_cancelled_lists(people, recipients, case))
+        count += len(_find_people_granted_in_earlier_cases(people, recipients, case))
     return count
 
 
@@ -104,13 +104,14 @@ async def _grant_to_people_in_batch(
     part: int,
     granted_so_far: int,
 ) -> None:
-    """Grant the benefit to each person in a batch of recipients who does not have it yet, and free the money reserved for the
-    rest.
+    """Grant the benefit to the people in one batch of a list of recipients.
+
+    People who may not get it a second time are skipped, and any money reserved for them is released.
     """
     people = await _load_people_in_batch(work, case, part)
     day, registered = get_benefit_occasion_date(case), case.registered
     recipients_by_mark = await load_benefit_recipients(work, registered.provider, [listed.mark for listed in people])
-    duplicates = unreserved = _find_people_on_cancelled_lists(people, recipients_by_mark, case)
+    duplicates = unreserved = _find_people_granted_in_earlier_cases(people, recipients_by_mark, case)
     if gives.once_a_year:
         on_other_lists = _find_people_already_on_recipient_list(people, recipients_by_mark, case.procedure.code, day)
         duplicates = on_other_lists | unreserved
@@ -149,7 +150,7 @@ def _find_people_already_on_recipient_list(
     }
 
 
-def _find_people_on_cancelled_lists(
+def _find_people_granted_in_earlier_cases(
     people: list[ListedPerson], recipients_by_mark: dict[str, BenefitRecipient], case: Case
 ) -> dict[UUID, str]:
     """Return the people who already got the benefit in an earlier, cancelled case, each with that case's number.

@@ -51,7 +51,10 @@ async def find_unbanked_people(work: UnitOfWork, case: Case) -> dict[UUID, int]:
 
 
 async def find_people_whose_account_bounced_payment(work: UnitOfWork, case: Case) -> list[tuple[int, ListedPerson]]:
-    """Return the listed people from whose account the bank has returned another payment, each with their batch number."""
+    """Find the people on a list of recipients whose bank account has failed before: a payment to it was returned.
+
+    Each person is returned with the number of their batch.
+    """
     returned = await query_entitlements_with_returned_payment(work, case.registered.provider)
     recipients = await load_benefit_recipients(work, case.registered.provider, list(returned))
     memberships = (membership for recipient in recipients.values() for membership in recipient.lists)
@@ -76,12 +79,12 @@ async def load_payable_people(work: UnitOfWork, case: Case, part: int) -> list[L
 async def when_list_is_paid_then_hold_next_batch(work: UnitOfWork, row: EventRow) -> None:
     if row.type == PeopleHeld.name():
         done = PeopleHeld.model_validate_json(row.data)
-        await _hold_payments_of_next_batch(work, await load_case(work, done.application), done.part)
+        await _hold_unsendable_payments_in_next_batch(work, await load_case(work, done.application), done.part)
     elif ListPaid.model_validate_json(row.data).held:
-        await _hold_payments_of_next_batch(work, await load_case(work, row.subject or ""), 0)
+        await _hold_unsendable_payments_in_next_batch(work, await load_case(work, row.subject or ""), 0)
 
 
-async def _hold_payments_of_next_batch(work: UnitOfWork, case: Case, previous_part: int) -> None:
+async def _hold_unsendable_payments_in_next_batch(work: UnitOfWork, case: Case, previous_part: int) -> None:
     payment = await load_recipient_list_payment(work, case)
     if (part := next((part for part in payment.held_parts if part > previous_part), None)) is None:
         return

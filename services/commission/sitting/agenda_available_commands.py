@@ -12,7 +12,7 @@ from services.commission.body.rules import get_sitting_rules
 from services.commission.projections import (
     CONVENE_SITTING_STEP_KIND,
     build_case_summary,
-    make_key_for_cases_sharing_agenda,
+    make_agenda_compatibility_key,
     query_cases_awaiting_sitting,
 )
 from services.commission.sitting import api
@@ -52,7 +52,7 @@ async def offer_convene_command(
     rules, summary = get_sitting_rules(case), build_case_summary(case)
     agenda = {case.subject: format_case_label_for_agenda_choice(summary, language)}
     agenda |= await _list_cases_awaiting_sitting(
-        work, caller, provider, make_key_for_cases_sharing_agenda(body.kind, rules), language
+        work, caller, provider, make_agenda_compatibility_key(body.kind, rules), language
     )
     preset_fields, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
     place = get_request_body_schema(api.convene_sitting)["properties"]["place"]
@@ -75,8 +75,9 @@ async def offer_convene_command(
 
 
 async def _get_default_sitting_place(work: UnitOfWork, bodies: Iterable[str]) -> dict[str, str]:
-    """Return a JSON schema `default` with the place of these commissions' latest sitting, or an empty dict if there is
-    none.
+    """Return the place of these commissions' latest sitting, to prefill the form that convenes the next one.
+
+    The result is a JSON Schema fragment with `default`. It is empty if there is no sitting yet.
     """
     rows = await query_sittings(work.store.pool, bodies=[UUID(body) for body in bodies], after=None, limit=1)
     sittings = await load_sittings(work, [UUID(row["subject"]) for row in rows])
@@ -84,15 +85,19 @@ async def _get_default_sitting_place(work: UnitOfWork, bodies: Iterable[str]) ->
 
 
 def format_case_label_for_agenda_choice(summary: Mapping[str, Any], language: Language) -> str:
-    """Return a case's label for a choice of agenda items: its title and number, after the applicant if it is about a
-    benefit.
+    """Return the label of a case in the form where an official selects agenda items.
+
+    The label has the case's title and number. For a benefit, it starts with the applicant's name and settlement.
     """
     person = (summary["applicant"], (summary["settlement"] or {}).get(language)) if summary["gives"] else ()
     return ", ".join(filter(None, (*person, summary["about"], summary["number"])))
 
 
 def list_applications_named_in_forms(commands: Iterable[AvailableCommandResponse]) -> set[UUID]:
-    """Return the applications that these commands' forms offer as agenda items, so that the caller's access can be logged."""
+    """Return the ids of the applications that appear as choices in the forms for setting a sitting's agenda.
+
+    The choices can show personal data, so these ids are needed for the access log.
+    """
     fields = [command.form["properties"] for command in commands if command.name in ("convene", "add-item")]
     choices = [field["agenda"]["items"] if "agenda" in field else field["application"] for field in fields]
     return {UUID(option["const"]) for choice in choices for option in choice["oneOf"]}
@@ -123,15 +128,15 @@ async def offer_agenda_commands(
         )
         offers.append(CandidateCommand("cancel-sitting", api.cancel_sitting, path_params))
     if sitting.roll is None or sitting.accepts_new_agenda_items_after_start:
-        terms = make_key_for_cases_sharing_agenda(body.kind, sitting.terms)
+        terms = make_agenda_compatibility_key(body.kind, sitting.terms)
         if waiting := await _list_cases_awaiting_sitting(work, caller, body.provider, terms, language):
             offers.append(
                 CandidateCommand("add-item", api.add_agenda_item, path_params, choices={"application": waiting})
             )
-    return offers + await _offer_undecided_item_commands(work, sitting, items, language)
+    return offers + await _offer_to_move_or_remove_agenda_items(work, sitting, items, language)
 
 
-async def _offer_undecided_item_commands(
+async def _offer_to_move_or_remove_agenda_items(
     work: UnitOfWork, sitting: Sitting, items: Iterable[AgendaItem], language: Language
 ) -> list[CandidateCommand]:
     """Return the commands that move an undecided item to another sitting or take it off the agenda."""

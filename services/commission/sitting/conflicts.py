@@ -26,8 +26,9 @@ from shared.texts.texts import load_display_names
 
 @dataclass(frozen=True, slots=True)
 class CaseConflictsOfInterest:
-    """The participants of a sitting who may not decide one case: its `parties`, and the `checkers` who registered or
-    checked it.
+    """The participants of a sitting who may not decide a case because of a conflict of interest.
+
+    `parties` are personally involved, for example as the applicant. `checkers` registered or checked the case.
     """
 
     case: Case
@@ -66,8 +67,9 @@ def _find_members_who_are_parties_by_iin(case: Case, numbers: dict[UUID, str]) -
 
 
 def get_people_barred_from_signing_protocol(conflicts: list[CaseConflictsOfInterest]) -> ProtocolExclusions:
-    """Return who may not sign or approve the sitting's protocol. A conflict in one case is enough, as the protocol
-    covers all.
+    """Return the participants who may not sign or approve the sitting's protocol because of a conflict of interest.
+
+    A conflict in one case is enough, because the protocol covers all cases on the agenda.
     """
     parties = frozenset(account for conflict in conflicts for account in conflict.parties)
     return ProtocolExclusions(parties, parties.union(*(conflict.checkers for conflict in conflicts)))

@@ -11,7 +11,7 @@ from services.commission.sitting.commands import (
     CorrectVote,
     ReopenVote,
 )
-from services.commission.sitting.competition.handlers import rank_again_and_save
+from services.commission.sitting.competition.handlers import recalculate_ranking_and_save_sitting
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from services.commission.steps import require_no_later_step_done
@@ -32,7 +32,7 @@ async def correct_roll_call(
     voted_on = [item.application for item in sitting.active_agenda_items if item.vote_count]
     sitting.correct_roll_call(command.present, command.reason, work.now, reasons)
     if sitting.terms.competition and not sitting.end_reason:
-        await rank_again_and_save(work, issuer, sitting)
+        await recalculate_ranking_and_save_sitting(work, issuer, sitting)
         return str(sitting_id)
     await require_benefit_proposed_for_granted_items(
         work, sitting, [item.application for item in sitting.active_agenda_items]

@@ -79,7 +79,10 @@ async def announce_refusals(
 
 
 async def does_item_need_hearing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
-    """Return whether the agenda item was refused, and the applicant must be able to object before that becomes final at `at`."""
+    """Return whether the applicant must get a hearing (a chance to object) before this agenda item is finally refused.
+
+    `at` is the time at which the refusal would become final. The result is False if the item was not refused.
+    """
     if not (item.is_refused and does_commission_make_final_decision(case)):
         return False
     return not is_sitting_protocol_final(case) and await check_whether_hearing_required(work, case, at)

@@ -32,8 +32,10 @@ async def list_refused_items(
 
 @router.post("/items/{application}/announcement", summary="Announce a vote against that was closed without a hearing")
 async def announce_vote(sitting: UUID, application: UUID, by: SecretaryCommandRequest) -> CommandAcceptedResponse:
-    """Use this only for a vote that was closed before the policy `hearing` was switched on. Later votes are announced
-    on closing.
+    """Notify the applicant that the commission voted to refuse the application, so that they can object.
+
+    This is needed only for a vote that was closed before the policy `hearing` was switched on. Later votes are
+    announced automatically.
     """
     return await by.execute(hearing_handlers.announce_vote, sitting, application, by.document_issuer)
 

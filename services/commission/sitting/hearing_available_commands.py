@@ -1,4 +1,4 @@
-"""The secretary's commands on a refused item whose applicant must be heard."""
+"""Lists the secretary's actions for an applicant's hearing: announce the refusal, answer objections, defer the item."""
 
 from services.commission.sitting import hearing_api
 from services.commission.sitting.domain import Sitting

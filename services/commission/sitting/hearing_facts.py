@@ -1,4 +1,4 @@
-"""What the members need to know about a case when they vote: who applies, and what the checks have found."""
+"""Collects the case details that commission members see when they vote: the applicant and the results of checks."""
 
 from typing import Any
 
@@ -8,7 +8,7 @@ from shared.case.reports import ReportHistory, collect_reports
 from shared.contracts.commission import ApplicationSentBack
 
 
-def build_case_facts_for_members(case: Case) -> dict[str, Any]:
+def build_case_details_for_commission(case: Case) -> dict[str, Any]:
     """Return what commission members see about a case when they vote: the applicant, and the findings of checks and
     experts.
 

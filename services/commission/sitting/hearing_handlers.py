@@ -1,4 +1,4 @@
-"""Command handlers with which the secretary conducts the hearing of a refused item."""
+"""Command handlers for the hearing (chance to object) of an applicant whom a commission has voted to refuse."""
 
 from uuid import UUID
 
@@ -52,8 +52,9 @@ async def answer_objections(
 async def defer_item(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: DeferAgendaItem
 ) -> str:
-    """Undo the vote on an agenda item and take it off the agenda, so that the protocol need not wait for that item's
-    hearing.
+    """Leave an application to a later sitting: undo its vote and remove it from this agenda.
+
+    The protocol can then become final without waiting for this applicant's hearing.
     """
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     if sitting.get_agenda_item_removal_reason(application) == "taken-off":

@@ -27,6 +27,8 @@ class ItemObjectionResponse(BaseModel):
 
 
 class ItemHearingResponse(BaseModel):
+    """An applicant's hearing (chance to object) on a commission's refusal, with its deadlines and the objections."""
+
     object_until: AwareDatetime
     refuse_from: AwareDatetime
     waived: bool

@@ -46,7 +46,10 @@ ProtocolPartReaderCaller = Annotated[
 async def download_protocol_part(
     application: UUID, sitting: UUID, request: Request, caller: ProtocolPartReaderCaller
 ) -> Response:
-    """This document is available once the protocol is final, or once a refusal has been announced to the applicant."""
+    """Return a PDF of the part of a sitting's protocol (minutes) that concerns this application.
+
+    It is available once the protocol is final, or once a refusal has been announced to the applicant.
+    """
     work, case, loaded = await _load_case_and_sitting_for_reader(request, caller, application, sitting)
     body = await load_deciding_body(work, loaded.body)
     return await serve_pdf(
@@ -58,7 +61,10 @@ async def download_protocol_part(
 async def download_own_annex(
     application: UUID, sitting: UUID, request: Request, caller: ProtocolPartReaderCaller
 ) -> Response:
-    """The annex is available once the protocol has been drafted and the applicant may read their part of it."""
+    """Return a PDF of the protocol's annex with the discussion, votes and decision on this application.
+
+    It is available once the protocol has been drafted and the applicant may read their part of it.
+    """
     work, _, loaded = await _load_case_and_sitting_for_reader(request, caller, application, sitting)
     body = await load_deciding_body(work, loaded.body)
     location = build_document_location("protocol", sitting, application, version=len(loaded.protocol_drafted_at))

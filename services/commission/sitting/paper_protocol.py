@@ -60,7 +60,7 @@ async def record_paper_signatures(
     if command.approved and (approver := sitting.drafted_protocol.approver):
         sitting.approve_protocol(approver, command.digest, at, scans, acting.account)
     if not sitting.pending_events:  # all of it was recorded before, perhaps with another scan
-        return await _add_scan(work, acting, sitting, body, command.digest, files_by_digest)
+        return await _add_protocol_scan_and_save(work, acting, sitting, body, command.digest, files_by_digest)
     await _store_protocol_scan_files(work, body, files_by_digest.values())
     await check_cases_and_save_sitting(work, sitting, "sign-protocol" if signers else "approve-protocol", at)
     await draft_contracts_if_protocol_is_final(work, issuer, sitting, at)
@@ -74,10 +74,12 @@ async def add_protocol_scan(
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting)
     if not sitting.drafted_protocol.scans:
         raise ProtocolNotSignedOnPaper
-    return await _add_scan(work, acting, sitting, body, digest, await check_and_hash_scans(files, "/scan"))
+    return await _add_protocol_scan_and_save(
+        work, acting, sitting, body, digest, await check_and_hash_scans(files, "/scan")
+    )
 
 
-async def _add_scan(
+async def _add_protocol_scan_and_save(
     work: UnitOfWork,
     acting: ActorContext,
     sitting: Sitting,

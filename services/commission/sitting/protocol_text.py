@@ -1,5 +1,4 @@
-"""Builds the signed text of a sitting's protocol (minutes): canonical JSON from the sitting's state, with one digest
-over it.
+"""Builds the canonical JSON text of a sitting's protocol (minutes), which the members sign.
 
 A signed text must stay reproducible for ever, so a format that has been used is never changed. A new format gets its
 own number in `PROTOCOL_BUILDERS_BY_FORMAT`, and the event that drafts a protocol records that number.
@@ -17,7 +16,7 @@ from shared.contracts.personal import Personal
 
 
 def build_protocol_text(meeting: SittingMeeting, protocol: SittingProtocol) -> str:
-    """Return the canonical JSON that is signed. It contains account ids instead of names."""
+    """Return the sitting's protocol as the canonical JSON that members sign. It has account ids instead of names."""
     return canonical(PROTOCOL_BUILDERS_BY_FORMAT[protocol.form](meeting, protocol))
 
 

@@ -41,7 +41,10 @@ async def get_sitting_table(
 async def preview_sitting_results(
     sitting: UUID, request: Request, caller: SecretaryCaller, language: RequestLanguage, command: RecordSittingResults
 ) -> SittingTableResponse:
-    """Takes the same body as `POST /results`, and refuses it with the same errors."""
+    """Show the sitting as it would be with these voting results, without saving them.
+
+    The request body and the errors are the same as for `POST /results`.
+    """
     work = await begin_unit_of_work_for_reading(request, caller)
     previewed = await results.apply_results_table_to_sitting(work, ActorContext(caller), sitting, command, language)
     await log_data_access(request, caller, previewed.items)
@@ -52,5 +55,8 @@ async def preview_sitting_results(
 async def record_sitting_results(
     sitting: UUID, by: SecretaryCommandRequest, language: RequestLanguage, command: RecordSittingResults
 ) -> CommandAcceptedResponse:
-    """Each wrong row is listed in `errors`, with a pointer such as `/items/3/count`."""
+    """Record the voting results of several agenda items at once. If one row is invalid, none is recorded.
+
+    Each invalid row is listed in `errors`, with a pointer such as `/items/3/count`.
+    """
     return await by.execute(results.record_results, sitting, command, language, by.document_issuer)

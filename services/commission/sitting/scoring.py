@@ -32,7 +32,7 @@ PointsByCriterion = Mapping[str, int]
 
 
 class SittingScoring(ProtocolSigning):
-    """The base class of `Sitting` for the points that members give to the applications of one call."""
+    """The part of the `Sitting` aggregate that records members' points and the ranking in a competition."""
 
     class PointsGiven(Aggregate.Event):
         """A member gave points to an application. They replace any points that the member gave to it before."""
@@ -74,14 +74,14 @@ class SittingScoring(ProtocolSigning):
     def give_points(self, application: UUID, member: UUID, points: PointsByCriterion) -> None:
         """Record a member's own points. The member can change them until the ranking is closed."""
         item = self._get_agenda_item_with_quorum(application)
-        self._require_may_score(item, member, points)
+        self._validate_member_and_points(item, member, points)
         if item.sheets.get(member) != points:
             self._record_points_given(application, member, dict(points))
 
     def record_points_from_paper(self, application: UUID, member: UUID, points: PointsByCriterion) -> None:
         """Record the points that a member gave on paper. They never replace points that are already recorded."""
         item = self._get_agenda_item_with_quorum(application)
-        self._require_may_score(item, member, points)
+        self._validate_member_and_points(item, member, points)
         if item.sheets.get(member, points) != points:
             raise PointsAlreadyGiven
         if member not in item.sheets:
@@ -93,7 +93,7 @@ class SittingScoring(ProtocolSigning):
         """Correct a member's recorded points. If the ranking is closed, the caller must rank the call again."""
         self._require_sitting_correctable()
         item = self.get_agenda_item(application)
-        self._require_may_score(item, member, points)
+        self._validate_member_and_points(item, member, points)
         if item.sheets.get(member) != points:
             self._reopen_protocol("vote", reason, at)
             self._record_points_corrected(application, member, dict(points), reason)
@@ -142,7 +142,7 @@ class SittingScoring(ProtocolSigning):
 
     @property
     def competition(self) -> CompetitionRules:
-        """The call that this sitting ranks, and its rules. Raises NotACompetition."""
+        """The rules of the competition that this sitting decides. Raises NotACompetition if it decides by vote."""
         if self.terms.competition is None:
             raise NotACompetition
         return self.terms.competition
@@ -202,7 +202,7 @@ class SittingScoring(ProtocolSigning):
         if item.kept and not item.kept.may_change:
             raise PointsAreKept(number=item.kept.number)
 
-    def _require_may_score(self, item: AgendaItem, member: UUID, points: PointsByCriterion) -> None:
+    def _validate_member_and_points(self, item: AgendaItem, member: UUID, points: PointsByCriterion) -> None:
         criteria = self.competition.criteria
         self._require_member_present_and_not_recused(item, member)
         self._require_points_may_change(item)

@@ -14,8 +14,10 @@ from shared.web.available_commands.offer import CandidateCommand
 async def offer_sum_proposals(
     work: UnitOfWork, sitting: Sitting, items: Iterable[AgendaItem]
 ) -> list[CandidateCommand]:
-    """Return a command to propose the sum to grant, for each discussed agenda item that requests a sum and has no votes
-    yet.
+    """Return the actions with which the secretary proposes how much money to grant.
+
+    There is one for each agenda item that requests a sum, has been discussed and has no votes yet. In a competition,
+    the roll call is enough and no discussion is needed.
     """
     discussed = [item for item in items if item.note or (sitting.terms.competition and sitting.roll)]
     open_items = [item for item in discussed if not (item.votes or item.vote_count or item.removal_reason)]

@@ -53,6 +53,8 @@ class HelpGivenThisYear(BaseModel):
 
 
 class SittingTableRow(BaseModel):
+    """The choices and totals for one application in the table where the secretary enters a sitting's results."""
+
     options: list[BenefitOption] = Field(description="Empty if the procedure grants a sum instead of benefits")
     earlier_help: list[HelpGivenThisYear]
     total: str | None = Field(description="All payments in tenge, if the vote has granted money")
@@ -128,7 +130,7 @@ def _build_benefit_option(benefit: BenefitDefinition, index: Decimal | None, lan
 async def _list_benefits_granted_in_year(
     work: UnitOfWork, case: Case, recipients: Mapping[str, BenefitRecipient], year: int, language: Language
 ) -> list[HelpGivenThisYear]:
-    """Return the applicant's own benefits, and the household's benefits that are meant for the whole family."""
+    """Return the benefits already granted in this year to the applicant, or to their family as a whole."""
     applicant = recipients.get(case.registered.applicant.mark or "")
     keys = {
         key

@@ -55,7 +55,7 @@ def build_report_document(
             {"title": get_attachment_title(code), "digest": file.digest}
             for file, code in pair_attachments_with_title_codes(attachments)
         ],
-        "members": _build_members_template_values(case, step, members) if members else None,
+        "members": _describe_report_participants(case, step, members) if members else None,
         "income": income and _format_income_details(income),
         "signers": [{"name": official, "role": role}],
         "signed": [build_signature_line_values(case, official, role, at)],
@@ -65,7 +65,7 @@ def build_report_document(
     return PdfDocument(kind, case.edition, day, values, specimen, office=case.get_step_office(step))
 
 
-def _build_members_template_values(case: Case, step: ProcedureStep, members: Sequence[Personal]) -> dict[str, Any]:
+def _describe_report_participants(case: Case, step: ProcedureStep, members: Sequence[Personal]) -> dict[str, Any]:
     label = get_custom_display_names(case.edition).members.get(step.code)
     general = load_display_names("reports")["members"].model_dump(include={"kk", "ru"})
     names = [member.text or UNKNOWN_NAME_PLACEHOLDER for member in members]

@@ -53,9 +53,10 @@ LOGIN_FAILURE_LIMITS = (
     LoginFailureLimit("source", 150, timedelta(hours=1)),
 )
 SECOND_FACTOR_FAILURE_LIMITS = (*LOGIN_FAILURE_LIMITS, LoginFailureLimit("target", 20, timedelta(days=1)))
-"""The limits for a second factor add a daily limit, because six digits are easier to guess than a password.
+"""The limits on wrong second-factor codes: the ordinary login limits, plus a daily limit per account.
 
-A stranger cannot use this limit to lock the holder out, because the correct password must be entered first.
+The daily limit is needed because six digits are easier to guess than a password. A stranger cannot use this limit to
+lock the holder out, because the correct password must be entered first.
 """
 MAX_STORED_LOGIN_FAILURES = 1_000_000
 KNOWN_IP_ADDRESS_LIFETIME = timedelta(days=90)
@@ -74,8 +75,8 @@ LOCK_FAILURE_COUNTS_SQL = (
 )
 RECENT_FAILURES_SQL = """select now() - at as age, client = $1 as client, target = $2 as target, source = $3 as source
   from failed_attempts where (client = $1 or target = $2 or source = $3) and at > now() - $4::interval order by at desc"""
-INSERT_FAILURE_SQL = "insert into failed_attempts(client, target, source) values($1, $2, $3) returning id"
-DELETE_FAILURE_SQL = "delete from failed_attempts where id = $1"
+INSERT_LOGIN_FAILURE_SQL = "insert into failed_attempts(client, target, source) values($1, $2, $3) returning id"
+DELETE_LOGIN_FAILURE_SQL = "delete from failed_attempts where id = $1"
 DELETE_CLIENT_FAILURES_SQL = "delete from failed_attempts where client = $1"
 DELETE_OLD_FAILURES_SQL = "delete from failed_attempts where at < now() - interval '1 day' or id <= $1"
 IS_KNOWN_IP_ADDRESS_SQL = (
@@ -106,7 +107,10 @@ class LoginAttempt:
 
 
 def build_password_reentry_attempt(caller: Caller) -> LoginAttempt:
-    """Describe a logged-in user's attempt to enter their password again, so that failures can be limited like failed logins."""
+    """Build the `LoginAttempt` for a logged-in user who enters their password again.
+
+    Wrong passwords are then rate-limited like failed logins.
+    """
     return LoginAttempt(LoginWay.PASSWORD, str(caller.account), caller.account, f"session {caller.session}")
 
 
@@ -133,7 +137,7 @@ async def limit_failed_attempts(pool: DbPool, secret: bytes, attempt: LoginAttem
         yield
     except Refused as refusal:
         if not _reveals_wrong_password_or_code(refusal):
-            await pool.execute(DELETE_FAILURE_SQL, failure_id)
+            await pool.execute(DELETE_LOGIN_FAILURE_SQL, failure_id)
             raise
         await write_security_entry(pool, SecurityEntryKind.LOGIN_FAILED, subject=attempt.account, way=attempt.way)
         if reached_scope:
@@ -246,7 +250,7 @@ async def _count_attempt_or_refuse_if_too_many(
         ]
         if waits:
             raise TooManyRequests(retry_after=ceil(max(waits).total_seconds()))
-        failure_id: int = await connection.fetchval(INSERT_FAILURE_SQL, *keys)
+        failure_id: int = await connection.fetchval(INSERT_LOGIN_FAILURE_SQL, *keys)
     return failure_id, next((limit.scope for limit in limits if len(ages[limit]) + 1 == limit.failures), None)
 
 

@@ -14,7 +14,7 @@ EVENTS_THAT_CHANGE_CABINET_ACCESS = (
     Account.OfficesAddedToPassword,
     Account.CounterPasswordVoided,
 )
-CABINETS_WITHOUT_ACCESS_EVENT_SQL = """
+ACCOUNTS_MISSING_CABINET_ACCESS_EVENT_SQL = """
 select activated.stream from events activated
   join events opened on opened.stream = activated.stream and opened.type in ('account.opened', 'account.opened-anew')
   where activated.type = 'account.claimed' and activated.stream > $1 and not exists(
@@ -40,7 +40,7 @@ async def backfill_cabinet_access_events(work: UnitOfWork, after_stream: str) ->
 
     Return the last account stream of the batch, or an empty string if there was nothing left.
     """
-    rows = await work.store.pool.fetch(CABINETS_WITHOUT_ACCESS_EVENT_SQL, after_stream)
+    rows = await work.store.pool.fetch(ACCOUNTS_MISSING_CABINET_ACCESS_EVENT_SQL, after_stream)
     streams: list[str] = list(dict.fromkeys(row["stream"] for row in rows))
     await work.prefetch_events((), streams)
     holders = [await work.load_aggregate(Account, stream) for stream in streams]

@@ -43,14 +43,14 @@ async def verify_signed_challenge(
     invalid. A refusal is recorded in the security log.
     """
     try:
-        return await _identify_signer(work, notary, secret, command)
+        return await _verify_challenge_and_identify_signer(work, notary, secret, command)
     except Refused as refusal:
         account = await accounts.find_account_by_iin_or_bin(work, secret, command.number) if command.number else None
         await record_failed_certificate_login(work.store.pool, secret, account.account if account else None, refusal)
         raise
 
 
-async def _identify_signer(
+async def _verify_challenge_and_identify_signer(
     work: UnitOfWork, notary: SignatureVerifier, secret: bytes, command: LogInByCertificate
 ) -> tuple[str, str]:
     nonce = _read_challenge_nonce(secret, command.text)

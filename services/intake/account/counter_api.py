@@ -25,7 +25,7 @@ from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import CommandRequest, begin_unit_of_work_for_reading, command_request_for_roles
 from shared.web.language import RequestLanguage
 
-ConfirmingCaller = Annotated[Caller, Depends(allow_roles(*counter.ROLES_THAT_CONFIRM_CLERK_REQUESTS))]
+ConfirmingOfficialCaller = Annotated[Caller, Depends(allow_roles(*counter.ROLES_THAT_CONFIRM_CLERK_REQUESTS))]
 ConfirmingCommandRequest = Annotated[
     CommandRequest, command_request_for_roles(*counter.ROLES_THAT_CONFIRM_CLERK_REQUESTS)
 ]
@@ -60,7 +60,7 @@ async def get_my_account_security(
 
 
 @router.get("/counter-requests", summary="List colleagues' requests that wait for the caller's confirmation")
-async def list_counter_requests(request: Request, caller: ConfirmingCaller) -> list[CounterRequestListItem]:
+async def list_counter_requests(request: Request, caller: ConfirmingOfficialCaller) -> list[CounterRequestListItem]:
     work = await begin_unit_of_work_for_reading(request, caller)
     return [
         CounterRequestListItem(

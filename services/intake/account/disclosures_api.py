@@ -1,4 +1,4 @@
-"""The route by which a citizen sees which offices opened their data."""
+"""The HTTP route that shows a citizen which government offices have read their personal data."""
 
 from fastapi import APIRouter, Request
 

@@ -18,7 +18,10 @@ DEVICE_NONCE_LENGTH = 16
 
 
 def find_account_entry_in_device_token(secret: bytes, account: Account | None, token: str | None) -> str | None:
-    """Return this account's entry in the token that marks a device as used for earlier logins, or None if it has no valid one."""
+    """Return this account's entry in a device token, or None if the token has no valid entry for the account.
+
+    An entry proves that the device has logged in to the account before.
+    """
     for entry in DEVICE_TOKEN_ENTRY_PATTERN.findall(token or ""):
         if account and hmac.compare_digest(
             entry, _sign_device_token_entry(secret, account, entry[:DEVICE_NONCE_LENGTH])

@@ -17,8 +17,11 @@ from shared.identity.number import is_bin
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import raise_combined_request_errors
 
-_CASE_OUTCOMES_THAT_DISCARD_LIST = ("withdrawn", "refused")
-"""The names on a list of recipients are ignored if its case ended this way, because wrong names may have been the reason."""
+_OUTCOMES_OF_UNTRUSTED_RECIPIENT_LISTS = ("withdrawn", "refused")
+"""The case outcomes after which a list of recipients is no longer trusted as a source of people's names.
+
+Wrong names may be the reason why the list was withdrawn or refused.
+"""
 NAME_CONFIRMATION_FIELD_SCHEMA = {"type": "boolean", "required": [], "shown_after": NameDiffersInForm.code()}
 """The form schema of the checkbox `same_person`, which confirms that a differing name belongs to the same person.
 
@@ -70,7 +73,9 @@ class SubmittedNameChecker:
         for application, part in reversed(account.list_part_by_application.items()):
             if application not in self._is_list_discarded:
                 ended = (await load_case(work, application)).progress.ended
-                self._is_list_discarded[application] = bool(ended and ended.outcome in _CASE_OUTCOMES_THAT_DISCARD_LIST)
+                self._is_list_discarded[application] = bool(
+                    ended and ended.outcome in _OUTCOMES_OF_UNTRUSTED_RECIPIENT_LISTS
+                )
             if not self._is_list_discarded[application]:
                 return part_of(application, part)
         return None

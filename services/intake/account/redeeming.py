@@ -1,4 +1,4 @@
-"""Redeem a one-time code: set a password with it, or let the current password open another office's cases.
+"""Redeem a one-time code, either to set a password or to give an existing password access to another office's cases.
 
 A password set with the operator's code opens all of the holder's cases. A password set with a clerk's code opens only
 the cases of that clerk's office. A citizen who also has a case at a second office enters that office's code together

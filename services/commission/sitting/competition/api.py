@@ -37,7 +37,7 @@ from shared.web.command_request import begin_unit_of_work_for_reading, log_data_
 from shared.web.language import RequestLanguage
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["competitions"])
-CallReader = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.PAYMENTS]))]
+CallBudgetReaderCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.PAYMENTS]))]
 
 
 @router.get("/sittings/{sitting}/points", summary="The agenda of a competition, with my own points")
@@ -62,7 +62,10 @@ async def give_points(
 async def record_paper_points(
     sitting: UUID, by: SecretaryCommandRequest, command: commands.RecordPaperPoints
 ) -> CommandAcceptedResponse:
-    """Each invalid entry of `rows` is listed in `errors`, with a pointer such as `/rows/3/points/plan`."""
+    """Record the points from commission members' paper score sheets.
+
+    Each invalid entry of `rows` is listed in `errors`, with a pointer such as `/rows/3/points/plan`.
+    """
     return await by.execute(handlers.record_paper_points, sitting, command)
 
 
@@ -97,12 +100,17 @@ async def get_ranking(
 async def close_ranking(
     sitting: UUID, by: SecretaryCommandRequest, language: RequestLanguage, command: commands.CloseRanking
 ) -> CommandAcceptedResponse:
-    """An error names only the first reason why the ranking cannot be closed. `GET /ranking` lists all as `obstacles`."""
+    """Rank a competition's applications by points, and grant or refuse each application on the agenda.
+
+    An error names only the first reason why the ranking cannot be closed. `GET /ranking` lists all as `obstacles`.
+    """
     return await by.execute(handlers.close_ranking, sitting, command, language, by.document_issuer)
 
 
 @router.get("/calls", summary="My providers' calls that are ranked by points or state money, the latest first")
-async def list_calls(request: Request, caller: CallReader, language: RequestLanguage) -> list[CallMoneyResponse]:
+async def list_calls(
+    request: Request, caller: CallBudgetReaderCaller, language: RequestLanguage
+) -> list[CallMoneyResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     calls = [
         current
@@ -112,15 +120,16 @@ async def list_calls(request: Request, caller: CallReader, language: RequestLang
     ]
     await work.prefetch_events((), [CallBudget.create_id(*current.key) for current in calls])
     return [
-        queries.build_call_money_response(current, await load_call_budget(work, current), language)
+        queries.build_call_budget_response(current, await load_call_budget(work, current), language)
         for current in sorted(calls, key=lambda current: current.opens, reverse=True)
     ]
 
 
 @router.get("/calls/{act}/{procedure}/{call}", summary="What is free of a call's money, and who is next in line")
 async def get_call_line(
-    act: str, procedure: str, call: str, request: Request, caller: CallReader, language: RequestLanguage
+    act: str, procedure: str, call: str, request: Request, caller: CallBudgetReaderCaller, language: RequestLanguage
 ) -> CallLineResponse:
+    """Return the remaining budget of a call for applications, and its waiting list."""
     work = await begin_unit_of_work_for_reading(request, caller)
     current = await load_current_call(work, CallKey(f"{act}/{procedure}", call))
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(current.edition.procedure.provider.code))

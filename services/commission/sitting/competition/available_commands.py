@@ -1,4 +1,4 @@
-"""The commands that a competition's sitting offers in place of voting."""
+"""Lists the actions available at a competition's sitting: give points, correct them and close the ranking."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any

@@ -26,7 +26,7 @@ class GivePoints(Command):
 
 
 class PaperSheet(Command):
-    """The points that one member gave to one application on paper."""
+    """A paper score sheet: the points that one commission member gave to one application."""
 
     application: UUID
     member: UUID
@@ -34,7 +34,7 @@ class PaperSheet(Command):
 
 
 class RecordPaperPoints(Command):
-    """Records points from the members' paper sheets, all or none."""
+    """Records the points from commission members' paper score sheets. If one sheet is invalid, none is recorded."""
 
     rows: tuple[PaperSheet, ...] = Field(min_length=1, max_length=MAX_SCORE_SHEETS_PER_COMMAND)
 

@@ -20,7 +20,12 @@ from services.commission.award.calls import (
 )
 from services.commission.body.rules import CompetitionRules, get_sitting_rules
 from services.commission.sitting.access import load_cases, load_sittings
-from services.commission.sitting.competition.ranking import Claim, Competitor, Placing, rank_competitors
+from services.commission.sitting.competition.ranking import (
+    Competitor,
+    CompetitorResult,
+    CompetitorStatus,
+    rank_competitors,
+)
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem, KeptScore, Score
 from shared.case.award import is_grant_in_force
@@ -59,7 +64,8 @@ class CompetitionEntry:
         return bool(self.case.progress.get_open_step(convene) or self.case.progress.get_step_completion(convene))
 
     @property
-    def claim(self) -> Claim:
+    def claim(self) -> CompetitorStatus:
+        """The application's status in the ranking: it has won, can still win (`open`), or cannot (`given-up`)."""
         vote, ended = self.case.standing_vote, self.case.progress.ended
         held = self.case.registered.held
         if (
@@ -72,9 +78,10 @@ class CompetitionEntry:
         return "open" if (has_lost or self.is_undecided) and not self.case.is_erased else "given-up"
 
     @property
-    def assured_sum(self) -> Decimal:
-        """The sum that an applicant who complained keeps from their earlier grant in any case, less what a signed contract
-        covers.
+    def guaranteed_sum_from_earlier_grant(self) -> Decimal:
+        """The sum in tenge that is guaranteed to an applicant who complained about an earlier grant.
+
+        It is the earlier grant minus the part that a signed contract already covers. For other applicants it is 0.
         """
         held = self.case.registered.held
         return Decimal(calculate_increase_over_earlier_grants(self.case, held.sum) if held and held.sum else 0)
@@ -92,7 +99,7 @@ class CompetitionEntry:
         earlier = self.ranked.sum if self.ranked and not is_open_again else None
         return (item and item.sum) or earlier or self.case.requested_amount
 
-    def get_wanted_sum(self, item: AgendaItem | None) -> str:
+    def get_sum_competed_for(self, item: AgendaItem | None) -> str:
         """Return the sum in tenge that the application competes for.
 
         A complainant who holds an earlier grant competes for the proposed or requested sum, even if a ranking has since
@@ -102,28 +109,29 @@ class CompetitionEntry:
             return item.sum_before_ranking or self.case.requested_amount
         return self.get_sum_if_winning(item)
 
-    def get_refusal_ground(self, placing: Placing) -> str | None:
+    def get_refusal_ground(self, placing: CompetitorResult) -> str | None:
         """Return the code of the reason for refusing the application, or None.
 
         An applicant who complained about a grant is never refused.
         """
         return placing.ground.value if placing.ground and not self.case.registered.held else None
 
-    def find_changed_granted_sum(self, item: AgendaItem, placing: Placing) -> str | None:
+    def find_changed_granted_sum(self, item: AgendaItem, placing: CompetitorResult) -> str | None:
         """Return the sum that the ranking grants to the application, or None if the agenda item already has that sum.
 
         A complainant gets at least the sum of their earlier grant.
         """
-        amount, held = self.get_wanted_sum(item), self.case.registered.held
+        amount, held = self.get_sum_competed_for(item), self.case.registered.held
         if amount and held and held.sum:
             amount = held.sum if placing.ground else max(amount, held.sum, key=Decimal)
         return amount if amount and Decimal(amount) != Decimal(item.sum or self.case.requested_amount) else None
 
-    def build_competitor(self, score: Score, claim: Claim, item: AgendaItem | None = None) -> Competitor:
-        case, amount = self.case, self.get_wanted_sum(item)
+    def build_competitor(self, score: Score, claim: CompetitorStatus, item: AgendaItem | None = None) -> Competitor:
+        case, amount = self.case, self.get_sum_competed_for(item)
         first_number = next((earlier.number for earlier in case.registered.predecessors), case.registered.number)
         needs = max(
-            Decimal(calculate_increase_over_earlier_grants(case, amount) if amount else 0) - self.assured_sum,
+            Decimal(calculate_increase_over_earlier_grants(case, amount) if amount else 0)
+            - self.guaranteed_sum_from_earlier_grant,
             Decimal(0),
         )
         lot = " ".join((find_competition_lot(case) or "").casefold().split())
@@ -132,8 +140,9 @@ class CompetitionEntry:
 
 @dataclass(frozen=True, slots=True)
 class Contest:
-    """A call for applications that is ranked by points, with its budget and its applications, keyed by their latest
-    case's id.
+    """A competition: a call for applications that are ranked by points, with its budget and all its applications.
+
+    `entries` is keyed by the id of each application's latest case.
     """
 
     current: CurrentCall
@@ -161,10 +170,14 @@ class Contest:
         """
         applications = [item.application for item in items]
         entries = (self.entries[application] for application in applications if application in self.entries)
-        keeping = [earlier for entry in entries if entry.assured_sum and (earlier := entry.case.registered.anew_of)]
+        keeping = [
+            earlier
+            for entry in entries
+            if entry.guaranteed_sum_from_earlier_grant and (earlier := entry.case.registered.anew_of)
+        ]
         return calculate_call_money_left(self.current, self.budget, [*applications, *keeping])
 
-    def rank_agenda_items(self, sitting: Sitting, items: list[AgendaItem]) -> dict[UUID, Placing]:
+    def rank_agenda_items(self, sitting: Sitting, items: list[AgendaItem]) -> dict[UUID, CompetitorResult]:
         """Rank these agenda items against the whole call, and return their results, best first. Items without points
         are skipped.
         """
@@ -175,11 +188,14 @@ class Contest:
         ]
         others = self._list_ranked_competitors(without={item.application for item in items})
         if (free := self.calculate_available_money(items)) is not None:
-            free = max(free - sum(self.entries[application].assured_sum for application in scored), Decimal(0))
+            free = max(
+                free - sum(self.entries[application].guaranteed_sum_from_earlier_grant for application in scored),
+                Decimal(0),
+            )
         placings = rank_competitors(sitting.competition, [*own, *others], free)
         return {p.competitor.application: p for p in placings if p.competitor.application in scored}
 
-    def rank_waiting_list(self, rules: CompetitionRules) -> list[Placing]:
+    def rank_waiting_list(self, rules: CompetitionRules) -> list[CompetitorResult]:
         """Return the waiting list: the applications that lost but could still win, each with the result it would get now."""
         free = calculate_call_money_left(self.current, self.budget)
         placings = rank_competitors(rules, self._list_ranked_competitors(without=set()), free)
@@ -221,7 +237,7 @@ async def find_inherited_score(work: UnitOfWork, case: Case) -> KeptScore | None
 
 
 async def _find_last_ranked_case(work: UnitOfWork, chain: list[Case]) -> tuple[str, AgendaItem | None]:
-    """Return the case number and the agenda item of the last of these cases that has a commission's decision in force."""
+    """Find the latest of these cases with a commission's decision in force; return its number and agenda item."""
     for case in reversed(chain):
         if vote := case.standing_vote:
             (sitting,) = await load_sittings(work, [vote.sitting])

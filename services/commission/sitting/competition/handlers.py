@@ -20,7 +20,7 @@ from services.commission.sitting.competition.commands import (
     RecordPaperPoints,
 )
 from services.commission.sitting.competition.contest import CompetitionEntry, Contest, load_contest_of_sitting
-from services.commission.sitting.competition.ranking import Placing
+from services.commission.sitting.competition.ranking import CompetitorResult
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_barred_members
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
@@ -85,7 +85,7 @@ async def correct_points(
 ) -> str:
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     sitting.correct_points(application, command.member, command.points, command.reason, work.now)
-    await rank_again_and_save(work, issuer, sitting)
+    await recalculate_ranking_and_save_sitting(work, issuer, sitting)
     return str(sitting_id)
 
 
@@ -99,7 +99,7 @@ async def add_prescribed_points(
 ) -> str:
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     sitting.add_points(application, command.points, sitting.as_personal_data(application, command.reason), work.now)
-    await rank_again_and_save(work, issuer, sitting)
+    await recalculate_ranking_and_save_sitting(work, issuer, sitting)
     return str(sitting_id)
 
 
@@ -138,7 +138,7 @@ async def close_ranking(
     return str(sitting_id)
 
 
-async def rank_again_and_save(work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting) -> None:
+async def recalculate_ranking_and_save_sitting(work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting) -> None:
     """Save a correction of the points or the roll call. If the ranking is closed, the whole call is ranked again."""
     ranked = [item for item in sitting.active_agenda_items if item.standing]
     if not (ranked and sitting.pending_events):
@@ -198,7 +198,9 @@ async def _rank_agenda_items_and_save(
     await check_decisions_and_apply_their_effects(work, issuer, sitting, changed, at)
 
 
-def _record_ranking_result_of_item(sitting: Sitting, entry: CompetitionEntry, placing: Placing, at: datetime) -> bool:
+def _record_ranking_result_of_item(
+    sitting: Sitting, entry: CompetitionEntry, placing: CompetitorResult, at: datetime
+) -> bool:
     """Record one agenda item's ranking result, with reasons in the applicant's language. Return False if nothing changed."""
     case, item = entry.case, sitting.items[entry.case.application]
     ground, new_sum = entry.get_refusal_ground(placing), entry.find_changed_granted_sum(item, placing)

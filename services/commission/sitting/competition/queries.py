@@ -19,7 +19,7 @@ from services.commission.sitting.competition.contest import (
     load_contest_of_sitting,
 )
 from services.commission.sitting.competition.handlers import find_obstacles_to_closing_ranking
-from services.commission.sitting.competition.ranking import Placing
+from services.commission.sitting.competition.ranking import CompetitorResult
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem, Standing
 from shared.case.award import is_money_grant_in_force
@@ -34,7 +34,7 @@ from shared.texts.languages import Language
 from shared.texts.texts import render_problem_text
 
 WAITING_LIST_REFUSAL_GROUNDS = (None, RankingGround.MONEY_RAN_OUT, RankingGround.LOT_WON_BY_ANOTHER)
-Result = tuple[Standing, str | None, str | None]
+ItemRankingResult = tuple[Standing, str | None, str | None]
 """An agenda item's ranking result: its points and place, its refusal ground if it loses, and its new sum if that changes."""
 
 
@@ -74,7 +74,7 @@ async def load_ranking(
         for case, row in zip(cases, rows, strict=True)
         if row.outcome == "granted"
         and row.sum
-        and (not is_final or is_money_grant_in_force(case) or _does_call_budget_hold_sum_for_case(contest, case))
+        and (not is_final or is_money_grant_in_force(case) or _is_money_reserved_for_case(contest, case))
     )
     order = {application: (-standing.score.points, standing.place) for application, (standing, *_) in results.items()}
     available, is_pending = contest.calculate_available_money(items), bool(items and sitting.roll and not is_closed)
@@ -101,7 +101,7 @@ async def load_ranking(
     )
 
 
-def build_call_money_response(
+def build_call_budget_response(
     current: CurrentCall, budget: CallBudget, language: Language
 ) -> schemas.CallMoneyResponse:
     return schemas.CallMoneyResponse(
@@ -129,10 +129,10 @@ async def load_call_waiting_list(
         for placing in (contest.rank_waiting_list(rules) if rules else ())
         if placing.ground in WAITING_LIST_REFUSAL_GROUNDS
     ]
-    return schemas.CallLineResponse(**dict(build_call_money_response(current, contest.budget, language)), line=line)
+    return schemas.CallLineResponse(**dict(build_call_budget_response(current, contest.budget, language)), line=line)
 
 
-def _does_call_budget_hold_sum_for_case(contest: Contest, case: Case) -> bool:
+def _is_money_reserved_for_case(contest: Contest, case: Case) -> bool:
     """Return whether money is still reserved for this case in the budget of the call for applications.
 
     It stays reserved while the case is decided again after a cancelled decision.
@@ -140,7 +140,7 @@ def _does_call_budget_hold_sum_for_case(contest: Contest, case: Case) -> bool:
     return bool(contest.budget.shares.get(case.application, ZERO_GRANT_SHARE).sum)
 
 
-def _calculate_ranking_results(contest: Contest, sitting: Sitting) -> Mapping[UUID, Result]:
+def _calculate_ranking_results(contest: Contest, sitting: Sitting) -> Mapping[UUID, ItemRankingResult]:
     results = {}
     for application, placing in contest.rank_agenda_items(sitting, sitting.active_agenda_items).items():
         entry, item = contest.entries[application], sitting.items[application]
@@ -188,7 +188,7 @@ def _describe_competing_agenda_item(case: Case, item: AgendaItem, amount: str) -
 
 
 def _build_ranking_row(
-    contest: Contest, sitting: Sitting, case: Case, result: Result | None, language: Language
+    contest: Contest, sitting: Sitting, case: Case, result: ItemRankingResult | None, language: Language
 ) -> schemas.RankingRowResponse:
     item, (standing, ground, new_sum) = sitting.items[case.application], result or (None, None, None)
     entry = CompetitionEntry(case, None) if item.standing else contest.entries[case.application]
@@ -215,7 +215,7 @@ def _describe_application_not_on_agenda(entry: CompetitionEntry) -> schemas.Miss
     )
 
 
-def _describe_waiting_list_entry(entry: CompetitionEntry, placing: Placing) -> schemas.NextInLineResponse:
+def _describe_waiting_list_entry(entry: CompetitionEntry, placing: CompetitorResult) -> schemas.NextInLineResponse:
     return schemas.NextInLineResponse(
         **_describe_competing_case(entry.case, entry.get_sum_if_winning()),
         points=placing.competitor.score.rounded,

@@ -12,7 +12,7 @@ from services.commission.body.rules import CompetitionRules
 from services.commission.sitting.state import Score, Standing
 from shared.case.competition import RankingGround
 
-Claim = Literal["open", "held", "won", "given-up"]
+CompetitorStatus = Literal["open", "held", "won", "given-up"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,11 +32,11 @@ class Competitor:
     score: Score
     needs: Decimal = Decimal(0)
     lot: str = ""
-    claim: Claim = "open"
+    claim: CompetitorStatus = "open"
 
 
 @dataclass(frozen=True, slots=True)
-class Placing:
+class CompetitorResult:
     """A competitor's place in the ranking, counted within its lot if there are lots.
 
     `ground` is the reason why the competitor loses. A competitor whose claim is `open` wins if `ground` is None.
@@ -51,7 +51,9 @@ class Placing:
         return Standing(score=self.competitor.score, place=self.place)
 
 
-def rank_competitors(rules: CompetitionRules, competitors: Iterable[Competitor], free: Decimal | None) -> list[Placing]:
+def rank_competitors(
+    rules: CompetitionRules, competitors: Iterable[Competitor], free: Decimal | None
+) -> list[CompetitorResult]:
     """Order the competitors from best to worst, and decide for each undecided one whether it wins.
 
     `free` is the money left in the call, or None if there is no limit. Money is given out from the top, and stops at
@@ -82,7 +84,7 @@ def rank_competitors(rules: CompetitionRules, competitors: Iterable[Competitor],
                 ground = RankingGround.MONEY_RAN_OUT if has_run_out else None
             if ground is None:
                 taken.add(competitor.lot)
-        placings.append(Placing(competitor, places[competitor.application], ground))
+        placings.append(CompetitorResult(competitor, places[competitor.application], ground))
     return placings
 
 

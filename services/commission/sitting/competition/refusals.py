@@ -38,7 +38,10 @@ class PointsAlreadyGiven(Refused):
 
 
 class PointsAreKept(Refused):
-    """The application's points cannot be changed, because they are inherited from the earlier case with this `number`."""
+    """The application cannot be scored again, because it keeps the points from its earlier, cancelled decision.
+
+    `number` is the number of the earlier case.
+    """
 
     param_names = ("number",)
 

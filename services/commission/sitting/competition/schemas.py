@@ -7,6 +7,8 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 
 class CriterionResponse(BaseModel):
+    """A criterion by which applications are scored. `most` is its maximum number of points."""
+
     code: str = Field(examples=["plan"])
     title: str
     most: int
@@ -41,6 +43,8 @@ class CompetitionItemResponse(BaseModel):
 
 
 class OwnPointsItemResponse(CompetitionItemResponse):
+    """An application in a competition, with the points that the calling commission member gave to it."""
+
     points: dict[str, int] | None = Field(description="The caller's own points, by criterion")
     is_recused: bool
     can_score: bool = Field(description="Whether the caller can give or change points now")
@@ -79,7 +83,10 @@ class MissingApplicationResponse(BaseModel):
 
 
 class ObstacleResponse(BaseModel):
-    """A reason why the ranking cannot be closed now, in the words of the error that closing would get."""
+    """A reason why a competition's ranking cannot be closed now.
+
+    It has the same code and texts as the error that an attempt to close the ranking would return.
+    """
 
     code: str = Field(examples=["points-missing"])
     title: str
