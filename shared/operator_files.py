@@ -65,7 +65,10 @@ def read_operator_text(path: Path) -> str:
 
 
 def _find_environment_variable_with_path(path: Path) -> str:
-    """Return the name of the environment variable that holds this path, so that an error can say where to correct it, or ""."""
+    """Return the name of the `REGLAMENT_` environment variable that holds this path, or "" if there is none.
+
+    An error message uses the name to say where to correct the path.
+    """
     settings = (name for name, value in os.environ.items() if name.startswith("REGLAMENT_") and Path(value) == path)
     return next(settings, "")
 
@@ -99,9 +102,9 @@ def parse_operator_yaml(
 
 
 def _find_no_break_space(path: Path, text: str) -> list[RegulationFileFault]:
-    """Return a fault for the first line with a no-break space in its indent or after a key.
+    """Return an error for the first YAML line that has a no-break space in its indent or after a key.
 
-    It explains any other faults.
+    Such a space usually causes the file's other errors, so it is reported instead of them.
     """
     if not (match := _NO_BREAK_SPACE_PATTERN.search(text)):
         return []

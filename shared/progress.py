@@ -25,11 +25,12 @@ ERASE_LINE_SEQUENCE = "\r\x1b[K"
 
 @dataclass(eq=False)
 class Progress:
-    """The progress of one long-running task, as shown on the command line. The code that does the work changes these fields.
+    """The progress of one long-running task, as shown on the command line. The task updates these fields.
 
     - `total`: None if it is not known. The line then has no bar.
     - `unit`: what `done` and `total` count, in the plural.
-    - `is_logged`: also report progress if standard error is a file or a pipe. It is off by default, as programs parse it.
+    - `is_logged`: also report progress if standard error is a file or a pipe. It is off by default, because programs
+      parse that output.
     """
 
     title: str
@@ -57,12 +58,15 @@ def format_progress(progress: Progress, seconds: float, columns: int | None = No
 
 @dataclass
 class ProgressDisplay:
-    """Draws the progress line of the most recently started work, from a thread that runs only while work is under way."""
+    """Draws the progress line of the most recently started task.
+
+    A background thread redraws the line, and stops when no task is running.
+    """
 
     stream: TextIO
     is_terminal: bool
     lock: threading.RLock = field(default_factory=threading.RLock)
-    _under_way: list[Progress] = field(default_factory=list)
+    _running_tasks: list[Progress] = field(default_factory=list)
     _thread: threading.Thread | None = None
     _started_at: float = 0.0
     _printed_at: float = 0.0
@@ -70,12 +74,12 @@ class ProgressDisplay:
     _is_line_unfinished: bool = False
 
     def add(self, progress: Progress) -> None:
-        """Start showing this work's progress. If it directly follows other work, the elapsed time is not reset."""
+        """Start showing a task's progress. If the task directly follows another, the elapsed time is not reset."""
         with self.lock:
-            if not self._under_way:
+            if not self._running_tasks:
                 # An earlier prompt's line was ended by the user's Enter, which is not part of our output.
                 self._is_line_unfinished = False
-            self._under_way.append(progress)
+            self._running_tasks.append(progress)
             if self._thread is None and (self.is_terminal or progress.is_logged):
                 self._started_at = self._printed_at = time.monotonic()
                 self._thread = threading.Thread(target=self._redraw_until_idle, name="progress", daemon=True)
@@ -83,8 +87,8 @@ class ProgressDisplay:
 
     def remove(self, progress: Progress) -> None:
         with self.lock:
-            self._under_way.remove(progress)
-            if not self._under_way:
+            self._running_tasks.remove(progress)
+            if not self._running_tasks:
                 self._erase_progress_line()
 
     def write_output(self, stream: TextIO, text: str) -> int:
@@ -96,13 +100,13 @@ class ProgressDisplay:
             return stream.write(text)
 
     def redraw(self, now: float) -> None:
-        if not self._under_way or self._is_line_unfinished:
+        if not self._running_tasks or self._is_line_unfinished:
             return
-        progress, seconds, silence = self._under_way[-1], now - self._started_at, now - self._printed_at
+        progress, seconds, silence = self._running_tasks[-1], now - self._started_at, now - self._printed_at
         if self.is_terminal and silence >= DELAY_BEFORE_SHOWING_PROGRESS_SECONDS:
             self._write(ERASE_LINE_SEQUENCE + format_progress(progress, seconds, self._measure_terminal_width()))
             self._is_drawn = True
-        elif not self.is_terminal and silence >= LOG_INTERVAL_SECONDS and any(p.is_logged for p in self._under_way):
+        elif not self.is_terminal and silence >= LOG_INTERVAL_SECONDS and any(p.is_logged for p in self._running_tasks):
             self._write(f"{format_progress(progress, seconds)}\n")
             self._printed_at = now
 
@@ -110,7 +114,7 @@ class ProgressDisplay:
         while True:
             time.sleep(REDRAW_INTERVAL_SECONDS)
             with self.lock:
-                if not self._under_way:
+                if not self._running_tasks:
                     self._thread = None
                     return
                 self.redraw(time.monotonic())
@@ -176,14 +180,14 @@ def show_progress() -> Iterator[None]:
     with ExitStack() as restore:
         if sys.stdout and sys.stderr:  # Either may be closed.
             _display = ProgressDisplay(sys.stderr, sys.stderr.isatty() and os.environ.get("TERM") != "dumb")
-            restore.callback(_forget_display)
+            restore.callback(_disable_progress_display)
         if _display and _display.is_terminal:
             restore.enter_context(redirect_stdout(cast("TextIO", _ProgressAwareOutputStream(sys.stdout))))
             restore.enter_context(redirect_stderr(cast("TextIO", _ProgressAwareOutputStream(sys.stderr))))
         yield
 
 
-def _forget_display() -> None:
+def _disable_progress_display() -> None:
     global _display
     _display = None
 
@@ -203,5 +207,7 @@ def _resume_display_after_fork() -> None:
 
 
 os.register_at_fork(
-    before=_pause_display_before_fork, after_in_parent=_resume_display_after_fork, after_in_child=_forget_display
+    before=_pause_display_before_fork,
+    after_in_parent=_resume_display_after_fork,
+    after_in_child=_disable_progress_display,
 )

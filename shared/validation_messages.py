@@ -38,13 +38,13 @@ MESSAGES_BY_ERROR_TYPE = {
     **dict.fromkeys(("greater_than", "greater_than_equal", "less_than", "less_than_equal"), OUT_OF_RANGE_MESSAGE),
 }
 """Messages that replace pydantic's English ones in Kazakh and Russian, by pydantic error type."""
-ERROR_TYPES_WITH_OBSCURE_ENGLISH = (
+ERROR_TYPES_WITH_UNHELPFUL_PYDANTIC_MESSAGE = (
     *("date_type", "date_parsing", "date_from_datetime_parsing", "date_from_datetime_inexact"),
     *("invalid_key", "model_type", "dict_type"),
 )
-"""pydantic's English messages for these errors name no remedy, so they are replaced in English too."""
+"""The pydantic error types whose messages are replaced even in English, because they suggest no fix."""
 ErrorDescriber = Callable[[ErrorDetails], TranslatedMessage | None]
-"""A function that has better messages for some errors of one kind of file, and returns None for the others."""
+"""A function that returns a custom message for a validation error, or None to use the default message."""
 
 
 def describe_validation_errors(
@@ -58,12 +58,12 @@ def describe_validation_errors(
     for e in errors:
         other_locs = (other["loc"] for other in errors if other is not e)
         if e["type"] != "too_short" or not any(loc[: len(e["loc"])] == e["loc"] for loc in other_locs):
-            key_path = tuple(_format_key(step) for step in e["loc"] if step != "[key]")
+            key_path = tuple(_format_yaml_key(step) for step in e["loc"] if step != "[key]")
             yield key_path, (describe(e) if describe else None) or _describe_validation_error(e)
 
 
-def _format_key(step: str | int) -> str | int:
-    """Return a key as the file has it. pydantic names a key that is a date by its Python representation."""
+def _format_yaml_key(step: str | int) -> str | int:
+    """Return a YAML key as the author wrote it, turning pydantic's `datetime.date(...)` text back into an ISO date."""
     match = re.fullmatch(r"datetime\.date\((\d+), (\d+), (\d+)\)", str(step))
     return date(*map(int, match.groups())).isoformat() if match else step
 
@@ -81,7 +81,7 @@ def _describe_validation_error(e: ErrorDetails) -> TranslatedMessage:
         hint or MESSAGES_BY_ERROR_TYPE.get(e["type"], "this value has the wrong format"),
         **_extract_allowed_values(context),
     )
-    if e["type"] in ERROR_TYPES_WITH_OBSCURE_ENGLISH:
+    if e["type"] in ERROR_TYPES_WITH_UNHELPFUL_PYDANTIC_MESSAGE:
         return translated
     return TranslatedMessage(
         e["msg"].removeprefix("Value error, ") + (f": {hint}" if hint else ""), translated.kk, translated.ru

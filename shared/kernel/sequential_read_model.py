@@ -1,4 +1,6 @@
-"""The interface for an append-only read model whose rows keep the order of the event store, such as the agencies' event feed.
+"""The interface for an append-only read model, such as the event feed for outside agencies.
+
+Its rows keep the order of the event store.
 
 An ordinary read model (`Projection`) replaces the rows of one subject, such as a case, at a time. An append-only one
 cannot be rebuilt that way, and is read while it is built, so it runs its own subscription. This interface lets the
@@ -26,10 +28,10 @@ class SequentialReadModel(Protocol):
         """Build the read model again, and return the number of its rows."""
 
     async def check(self, after: str, limit: int) -> tuple[list[ConsistencyProblem], str | None]:
-        """Compare the rows of one page of subjects with their events.
+        """Check that the read model's rows match the stored events, for one page of subjects (such as cases).
 
         Return the problems and the next cursor, if any.
         """
 
     async def retry(self, subject: str) -> None:
-        """Process again the events of a subject, such as a case, that the subscription has set aside."""
+        """Retry the deferred or failed events of one subject, such as a case."""

@@ -1,4 +1,7 @@
-"""Tracing spans for commands and event handlers (reactions): their names, outcomes and the applications that they concern."""
+"""Create tracing spans for commands and event handlers (reactions).
+
+Each span records a name, an outcome and the affected applications.
+"""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator
@@ -38,7 +41,7 @@ REACTION_OUTCOME_ATTRIBUTE = "reglament.reaction.outcome"
 
 
 class CommandLabel(NamedTuple):
-    """What a command's tracing span records: the command's name, and the id of the application in the request."""
+    """The command name and the application id that are recorded in a command's tracing span."""
 
     name: str
     application: str | None = None
@@ -46,7 +49,7 @@ class CommandLabel(NamedTuple):
 
 @dataclass(slots=True)
 class CommandProgress:
-    """What a command reports to its tracing span: the unit of work of its last attempt, and its result, if any."""
+    """The state of a running command that its tracing span needs: the latest unit of work and the result, if any."""
 
     work: UnitOfWork | None = None
     result: CommandResult | None = None
@@ -63,7 +66,9 @@ def get_command_name(handler: Callable[..., object]) -> str:
 async def trace_command(
     store: EventStore, label: CommandLabel, *, is_dry_run: bool = False
 ) -> AsyncIterator[CommandProgress]:
-    """Run the `with` block in the command's span. The block reports its progress in the yielded object.
+    """Run the `with` block in a tracing span for a command.
+
+    The block stores its unit of work and its result in the yielded object.
 
     A refusal is a regular outcome, so only a failure gives the span the status error.
     """
@@ -79,7 +84,7 @@ async def trace_command(
             else:
                 span.set_attribute(COMMAND_OUTCOME_ATTRIBUTE, "dry-run" if is_dry_run else "refused")
                 if span.is_recording():  # it may have been refused before it read the case
-                    await look_up_application_numbers(store, _list_addressed_applications(label, progress.work))
+                    await look_up_application_numbers(store, _list_command_target_application_ids(label, progress.work))
             raise
         else:
             replayed = progress.result is not None and progress.result.is_replayed
@@ -106,15 +111,21 @@ def _list_applications_touched_by_command(label: CommandLabel, progress: Command
     return addressed + written or [*work.read_subjects, *work.list_applications_of_aggregates()]
 
 
-def _list_addressed_applications(label: CommandLabel, work: UnitOfWork | None) -> list[str]:
-    """Return the ids of the applications that a command concerns, taken from its URL or else from its loaded aggregates."""
+def _list_command_target_application_ids(label: CommandLabel, work: UnitOfWork | None) -> list[str]:
+    """Return the ids of the applications that a command targets.
+
+    Use the id in the request's URL if there is one. Otherwise use the aggregates that the command loaded.
+    """
     if label.application:
         return [label.application]
     return work.list_applications_of_aggregates() if work else []
 
 
 def _get_subject_id_of_command_result(result: CommandResult) -> str:
-    """Return the subject of the last event that the command published, or else the id of its result."""
+    """Return the id of the resource, such as an application, that a finished command changed.
+
+    This is the subject of the command's last published event. If it published none, use the id in its result.
+    """
     return result.token.partition(":")[2].rpartition("@")[0] or result.result
 
 
@@ -133,7 +144,7 @@ async def look_up_application_numbers(store: EventStore, applications: Iterable[
 
 @contextmanager
 def trace_reaction(work: UnitOfWork, row: EventRow) -> Iterator[None]:
-    """Run the `with` block in the span of a reaction to this event, within the event's trace."""
+    """Run the `with` block in a tracing span for an event handler (reaction). The span joins the event's trace."""
     with continue_event_trace(row), _record_event_handler_span(work, row) if is_recording_spans() else ensure_trace():
         yield
 

@@ -1,7 +1,7 @@
-"""Validates amounts in the files that an operator writes: sums in tenge, and multiples of the monthly calculation index.
+"""Validates the amounts in an operator's files: sums in tenge, and multiples of the monthly calculation index.
 
-The checks apply only with the validation context `HANDWRITTEN_FILE_VALIDATION_CONTEXT`. A published edition is read back as
-it was stored.
+The checks apply only with the validation context `HANDWRITTEN_FILE_VALIDATION_CONTEXT`. A published edition is read
+back as it was stored.
 """
 
 import re
@@ -14,7 +14,7 @@ from shared.texts.sentences import translate_message
 from shared.texts.strict_yaml import HANDWRITTEN_FILE_VALIDATION_CONTEXT, YamlFloat
 
 _AMBIGUOUS_MULTIPLIER_PATTERN = re.compile(r"\+?[1-9][0-9_]*\.[0-9]{2}0")
-"""Matches `1.500`, which may be one and a half or fifteen hundred. A multiple such as `1.875` is a plain fraction."""
+"""Matches an ambiguous number such as `1.500`, which may mean 1.5 or 1500. It does not match `1.875`."""
 
 
 def _get_number_as_written_in_yaml(value: object) -> object:

@@ -1,4 +1,4 @@
-"""The model of `asks`: the largest sum that an applicant may request, and that a commission may therefore grant."""
+"""The limit on the money that an applicant may request and a commission may grant (the YAML key `asks`)."""
 
 from datetime import date
 from decimal import Decimal
@@ -20,7 +20,7 @@ class RequestedSumCeiling(RuleWithLegalSource):
     tenge: Annotated[Decimal | None, TENGE_AMOUNT_VALIDATOR] = Field(None, gt=0, decimal_places=2)
 
     @model_validator(mode="after")
-    def check_has_one_unit(self) -> Self:
+    def check_amount_is_in_either_mci_or_tenge(self) -> Self:
         if (self.mci is None) == (self.tenge is None):
             raise ValueError(translate_message("state the ceiling either in mci or in tenge"))
         return self

@@ -21,7 +21,7 @@ def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]
             "a step of kind pay and a list of people must be used together: add the step, or leave it out"
         )
         yield RegulationFault(("actions",), message)
-    yield from _check_start_dates_are_available(procedure)
+    yield from _check_time_limit_start_dates_are_known(procedure)
     if procedure.gives is None:
         if procedure.result == "assistance" or procedure.people:
             yield RegulationFault(("result",), translate_message("the procedure names no benefit; add gives"))
@@ -68,7 +68,7 @@ def _check_household_income_test(procedure: Procedure) -> Iterator[RegulationFau
             )
 
 
-def _check_start_dates_are_available(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_time_limit_start_dates_are_known(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that the application supplies each date that a time limit is counted from.
 
     For example, if a benefit must be claimed soon after an event, the form must ask for the date of that event.

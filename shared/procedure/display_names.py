@@ -67,7 +67,7 @@ def get_display_names(edition: RegulationEdition) -> DisplayNames:
 
 
 def _add_example_suffix_if_act_is_invented(edition: RegulationEdition, name: TrilingualName) -> TrilingualName:
-    """Append "(example)" to a service's name if its act is invented.
+    """Append "(example)" to a public service's name if its legal act is a fictional example.
 
     The word is added here and not in the act's files, so that a region's copy of the example does not inherit it.
     """
@@ -133,7 +133,10 @@ def _get_built_in_participant_title(participant: str) -> TrilingualName:
 
 
 def get_step_title(procedure: Procedure, code: str) -> TrilingualName:
-    """Return a step's title: that of its action or, if the action has several manual steps, the built-in title of the step."""
+    """Return the title that users see for a procedure step.
+
+    If the step's action has exactly one manual step, use the action's title. Otherwise use the step's built-in title.
+    """
     action, step = procedure.steps[code]
     if sum(not other.automatic for other in action.steps) == 1:
         return action.title

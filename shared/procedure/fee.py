@@ -1,4 +1,4 @@
-"""The model of `fee`: what an applicant pays for the service before filing."""
+"""The fee that an applicant pays for a public service before applying (the YAML key `fee`)."""
 
 from datetime import date
 from decimal import Decimal
@@ -27,13 +27,16 @@ class ServiceFee(RuleWithLegalSource):
     refuses: tuple[Literal["paper", "portal"], ...] = ("paper", "portal")
 
     @model_validator(mode="after")
-    def check_has_one_unit(self) -> Self:
+    def check_amount_is_in_either_mci_or_tenge(self) -> Self:
         if (self.mci is None) == (self.tenge is None):
             raise ValueError(translate_message("state the fee either in mci or in tenge"))
         return self
 
     def find_fee_in_tenge(self, day: date, entered: OperatorEnteredReferenceAmounts) -> Decimal | None:
-        """Return the fee in tenge on this day, or None if it depends on a monthly calculation index that is not entered yet."""
+        """Return the fee in tenge on this day.
+
+        Return None if the fee is stated in monthly calculation indices and the index for that day is not known yet.
+        """
         if self.mci is None:
             return self.tenge
         index = find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, entered)

@@ -35,7 +35,7 @@ class GeneralRule(RegulationModel):
 
 
 class HearingRule(GeneralRule):
-    """How an applicant is heard before a refusal.
+    """The time limits of a hearing, in which the applicant can object before the application is refused.
 
     - `before`: how long before the refusal the applicant must learn the preliminary decision.
     - `object`: the applicant's time to object.
@@ -65,13 +65,16 @@ class ComplaintRule(GeneralRule):
 
 
 class CarryOutRule(GeneralRule):
-    """The time limit for carrying out a decision, such as paying a granted benefit, unless the provider's act sets another."""
+    """The default time limit for carrying out a decision, such as paying a granted benefit.
+
+    The provider's own legal act may set a different limit.
+    """
 
     term: Term
 
 
 class GeneralGroundForRefusal(LegalGroundForRefusal):
-    """A ground on which any public service can be refused."""
+    """A legal reason for refusing an application that applies to every public service."""
 
     paragraph: GeneralLawReference
 
@@ -116,7 +119,7 @@ def find_rule_for_carrying_out_decision(day: date) -> CarryOutRule | None:
 
 
 def list_general_refusal_grounds(day: date) -> tuple[GeneralGroundForRefusal, ...]:
-    """Return the grounds on which any service can be refused on this day."""
+    """Return the legal reasons for refusal that apply to every public service on this day."""
     return _find_rule_in_force(_load_general_law().grounds, day) or ()
 
 

@@ -33,16 +33,16 @@ def check_all_procedure_paths(procedure: Procedure) -> list[RegulationFault]:
     """
     fault_by_loc: dict[object, RegulationFault] = {}
     for path in islice(walk_procedure_paths(procedure, ["done"]), MAX_PROCEDURE_PATHS_TO_CHECK):
-        for fault in check_path_ends_as_decided(procedure, path):
+        for fault in check_path_ending_matches_decision(procedure, path):
             fault_by_loc.setdefault(fault.loc, fault)
     return [
-        *_check_single_official_decision(procedure),
-        *_check_documents_brought_later_optional(procedure),
+        *_check_procedure_decided_by_one_official(procedure),
+        *_check_late_documents_are_not_required(procedure),
         *fault_by_loc.values(),
     ]
 
 
-def _check_single_official_decision(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_procedure_decided_by_one_official(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check a procedure in which a single official decides.
 
     It must have one `determine` step and a legal ground for refusal. Every step except the registration must follow
@@ -71,15 +71,15 @@ def _check_single_official_decision(procedure: Procedure) -> Iterator[Regulation
             )
 
 
-def _check_documents_brought_later_optional(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_late_documents_are_not_required(procedure: Procedure) -> Iterator[RegulationFault]:
     for loc, _, step in procedure.steps_with_key_paths:
         if required_codes := [d.code for d in procedure.documents if d.required and d.code in step.documents]:
             message = "{document} is brought later, yet no application is taken without it; mark it required: false"
             yield RegulationFault((*loc, "documents"), translate_message(message, document=required_codes[0]))
 
 
-def check_path_ends_as_decided(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
-    """Check that a case which follows this path reaches an end, and that the end matches the decision (granted or refused)."""
+def check_path_ending_matches_decision(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
+    """Check that this sequence of steps ends the case, and that the ending matches the official's decision."""
     beginnings = (dict(islice(path.items(), length)) for length in range(1, len(path) + 1))
     path = next((steps for steps in beginnings if find_first_case_ending_on_path(procedure, steps)), path)
     end, forks = find_first_case_ending_on_path(procedure, path), list_branches_taken_on_path(path)

@@ -43,7 +43,7 @@ def list_outcomes_of_step_kinds(procedure: Procedure, path: OutcomesByStepCode, 
 
 
 def list_branches_taken_on_path(path: OutcomesByStepCode) -> list[str]:
-    """Return the step outcomes, such as `check.refused`, that identify a path through the procedure in an error message."""
+    """Return the step outcomes, such as `check.refused`, that describe this sequence of steps in an error message."""
     return [f"{code}.{outcome}" for code, outcome in path.items() if outcome not in (None, "done")] or list(path)
 
 
@@ -85,7 +85,10 @@ def _list_step_outcomes(procedure: Procedure, path: OutcomesByStepCode, step: Pr
 
 
 def _drop_equivalent_outcomes(procedure: Procedure, step: ProcedureStep, outcomes: Collection[str]) -> list[str]:
-    """Reduce a step's outcomes to those worth exploring: each that the procedure refers to, and one to represent the rest."""
+    """Drop the step outcomes that lead to the same next steps, so that fewer paths need checking.
+
+    Keep each outcome that a condition in the procedure names, and one of the remaining outcomes.
+    """
     if step.kind in ("check", "notify", *DECISION_STEP_KINDS) or len(outcomes) == 1:
         return list(outcomes)
     conditions = [

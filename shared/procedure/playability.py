@@ -11,7 +11,7 @@ from itertools import combinations, islice
 from shared.procedure.checks import DECISION_STEP_KINDS, RegulationFault
 from shared.procedure.format import CaseEndingRule, Procedure, ProcedureStep
 from shared.procedure.kinds import NOTIFIABLE_STEP_KINDS, STEP_KINDS, get_service_responsible_for_step_kind
-from shared.procedure.path_checks import check_path_ends_as_decided
+from shared.procedure.path_checks import check_path_ending_matches_decision
 from shared.procedure.paths import (
     MAX_PROCEDURE_PATHS_TO_CHECK,
     OutcomesByStepCode,
@@ -24,7 +24,7 @@ from shared.procedure.paths import (
 from shared.texts.sentences import translate_message
 
 SITTING_STEP_KINDS = ("convene", "sit", "decide", "draw-protocol", "sign-protocol", "approve-protocol")
-"""The steps of one sitting, in order. A sitting does each of them for all cases on its agenda."""
+"""The kinds of step in a commission's meeting (sitting), in order. Each is done for all cases on the agenda."""
 REQUIRED_EARLIER_STEP_KIND = {
     **dict(zip(SITTING_STEP_KINDS[1:], SITTING_STEP_KINDS, strict=False)),
     **dict.fromkeys(("sign-result", "register-result", "issue"), "prepare-result"),
@@ -41,13 +41,13 @@ def check_cases_can_be_completed(procedure: Procedure) -> list[RegulationFault]:
 
     Each place in the procedure's file is reported once.
     """
-    if faults := [*_check_only_signing_steps_have_parts(procedure), *_check_form_asks_for_amount(procedure)]:
+    if faults := [*_check_only_signing_steps_list_signers(procedure), *_check_form_asks_for_amount(procedure)]:
         return faults
     paths = list(islice(_walk_all_paths(procedure), MAX_PROCEDURE_PATHS_TO_CHECK + 1))
     if len(paths) > MAX_PROCEDURE_PATHS_TO_CHECK:
         message = "a case can take more than {most} paths, too many to check; let fewer steps depend on outcomes"
         return [RegulationFault(("actions",), translate_message(message, most=MAX_PROCEDURE_PATHS_TO_CHECK))]
-    paths = [path for path in paths if _are_path_decisions_possible(procedure, path)]
+    paths = [path for path in paths if _are_decisions_on_path_legally_possible(procedure, path)]
     fault_by_loc: dict[object, RegulationFault] = {}
     for path in paths:
         for fault in _check_path_through_procedure(procedure, path):
@@ -57,7 +57,7 @@ def check_cases_can_be_completed(procedure: Procedure) -> list[RegulationFault]:
 
 def list_paths_to_case_ending(procedure: Procedure, end: CaseEndingRule) -> list[OutcomesByStepCode]:
     """Return the sequences of steps and outcomes by which a case can reach this ending."""
-    paths = (path for path in _walk_all_paths(procedure) if _are_path_decisions_possible(procedure, path))
+    paths = (path for path in _walk_all_paths(procedure) if _are_decisions_on_path_legally_possible(procedure, path))
     return [path for path in paths if _can_path_reach_case_ending(procedure, path, end)]
 
 
@@ -65,10 +65,10 @@ def _walk_all_paths(procedure: Procedure) -> Iterator[OutcomesByStepCode]:
     return walk_procedure_paths(procedure, STEP_KINDS["sign-protocol"].outcomes)
 
 
-def _check_only_signing_steps_have_parts(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that the signing steps, and no others, have `parts` (one per signer).
+def _check_only_signing_steps_list_signers(procedure: Procedure) -> Iterator[RegulationFault]:
+    """Check that the signing steps list their signers (`parts` or `parts_from`), and that no other step does.
 
-    Another step could never complete its parts.
+    Any other kind of step is done by one person, so its parts could never be completed.
     """
     for loc, _, step in procedure.steps_with_key_paths:
         if step.kind == "sign-protocol":
@@ -93,7 +93,7 @@ def _check_form_asks_for_amount(procedure: Procedure) -> Iterator[RegulationFaul
         yield RegulationFault(("form", "project", "required"), translate_message(message, name="amount"))
 
 
-def _are_path_decisions_possible(procedure: Procedure, path: OutcomesByStepCode) -> bool:
+def _are_decisions_on_path_legally_possible(procedure: Procedure, path: OutcomesByStepCode) -> bool:
     """Return whether officials could really make the combination of decisions on this path through the procedure.
 
     Each refusal needs an applicable legal ground, and each granted benefit needs the commission's proposal if there is
@@ -115,8 +115,8 @@ def _are_path_decisions_possible(procedure: Procedure, path: OutcomesByStepCode)
 
 
 def _check_path_through_procedure(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
-    yield from check_path_ends_as_decided(procedure, path)
-    yield from _check_one_service_at_a_time(procedure, path)
+    yield from check_path_ending_matches_decision(procedure, path)
+    yield from _check_parallel_steps_belong_to_one_service(procedure, path)
     for loc, _, step in procedure.steps_with_key_paths:
         if path.get(step.code) and (message := _explain_why_step_cannot_be_done(procedure, path, step)):
             yield RegulationFault(loc, message)
@@ -130,7 +130,9 @@ def _check_path_through_procedure(procedure: Procedure, path: OutcomesByStepCode
             )
 
 
-def _check_one_service_at_a_time(procedure: Procedure, path: OutcomesByStepCode) -> Iterator[RegulationFault]:
+def _check_parallel_steps_belong_to_one_service(
+    procedure: Procedure, path: OutcomesByStepCode
+) -> Iterator[RegulationFault]:
     """Check that steps of different services are never open at once. Only one service can be responsible for a case."""
     steps = [
         (loc, step.code, service)
@@ -197,7 +199,10 @@ def _explain_why_case_gets_stuck_at_sitting(
 
 
 def _find_unfinished_sitting_step(procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule) -> str | None:
-    """Return the kind of a commission's step, such as signing the minutes, that is left undone if a voted case ends this way."""
+    """Find a step of the commission's meeting, such as signing the minutes, that this case ending does not wait for.
+
+    Return the step's kind. Return None if there is no such step, or if the ending does not follow a vote.
+    """
     awaited = select_prerequisite_steps_on_path(procedure, path, end.after)
     if not list_outcomes_of_step_kinds(procedure, awaited, "decide"):
         return None

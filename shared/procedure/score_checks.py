@@ -1,4 +1,4 @@
-"""Checks that a procedure's scoring rules, and the budgets of its calls for applications, fit the rest of the procedure."""
+"""Checks that a competition's scoring rules and budgets are consistent with the rest of its procedure."""
 
 from collections.abc import Iterator
 
@@ -7,7 +7,7 @@ from shared.procedure.format import Procedure
 from shared.procedure.scores import ScoringRules
 from shared.texts.sentences import translate_message
 
-SCORES_KEY_PATH = ("body", "scores")
+SCORING_RULES_YAML_KEY_PATH = ("body", "scores")
 
 
 def check_competition_rules(procedure: Procedure) -> Iterator[RegulationFault]:
@@ -28,26 +28,32 @@ def check_competition_rules(procedure: Procedure) -> Iterator[RegulationFault]:
 
 
 def _check_scoring_rules(procedure: Procedure, scores: ScoringRules) -> Iterator[RegulationFault]:
-    yield from find_duplicate_codes([criterion.code for criterion in scores.criteria], *SCORES_KEY_PATH, "criteria")
+    yield from find_duplicate_codes(
+        [criterion.code for criterion in scores.criteria], *SCORING_RULES_YAML_KEY_PATH, "criteria"
+    )
     if scores.at_least > scores.most:
         message = "the criteria give at most {most} points together, so nobody could win; lower at_least"
-        yield RegulationFault((*SCORES_KEY_PATH, "at_least"), translate_message(message, most=scores.most))
+        yield RegulationFault((*SCORING_RULES_YAML_KEY_PATH, "at_least"), translate_message(message, most=scores.most))
     if procedure.calls is None:
         message = "the applications of one call are ranked together; add calls"
-        yield RegulationFault(SCORES_KEY_PATH, translate_message(message))
+        yield RegulationFault(SCORING_RULES_YAML_KEY_PATH, translate_message(message))
     if procedure.gives or procedure.people:
         message = "benefits are not ranked by points; leave out either scores, or gives and people"
-        yield RegulationFault(SCORES_KEY_PATH, translate_message(message))
+        yield RegulationFault(SCORING_RULES_YAML_KEY_PATH, translate_message(message))
     if sum(step.kind == "decide" for _, step in procedure.steps.values()) != 1:
         message = "a call is ranked once; let the procedure have exactly one step of kind decide"
-        yield RegulationFault(SCORES_KEY_PATH, translate_message(message))
+        yield RegulationFault(SCORING_RULES_YAML_KEY_PATH, translate_message(message))
 
 
 def _check_rule_for_choosing_winners(procedure: Procedure, scores: ScoringRules) -> Iterator[RegulationFault]:
     required, field = procedure.form.project.get("required", ()), scores.winners.one_for
     if field and field not in required:
         message = "every application must name its lot: add {field} to the form, and list it under required"
-        yield RegulationFault((*SCORES_KEY_PATH, "winners", "one_for"), translate_message(message, field=field))
+        yield RegulationFault(
+            (*SCORING_RULES_YAML_KEY_PATH, "winners", "one_for"), translate_message(message, field=field)
+        )
     if scores.winners.within and "amount" not in required:
         message = "the winners share the call's money: add {field} to the form, and list it under required"
-        yield RegulationFault((*SCORES_KEY_PATH, "winners", "within"), translate_message(message, field="amount"))
+        yield RegulationFault(
+            (*SCORING_RULES_YAML_KEY_PATH, "winners", "within"), translate_message(message, field="amount")
+        )

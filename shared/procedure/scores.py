@@ -1,4 +1,4 @@
-"""The model of `body.scores`: how a commission ranks the applications of a call by points instead of voting."""
+"""The rules by which a commission ranks competing applications by points (the YAML key `body.scores`)."""
 
 from decimal import Decimal
 from typing import Annotated, Literal, Self
@@ -22,7 +22,7 @@ class ScoringCriterion(RegulationModel):
 
 
 class WinnersRule(RegulationModel):
-    """Who wins a competition. Set either `within` or `one_for`.
+    """The rule that selects the winners of a competition. Set either `within` or `one_for`.
 
     - `within: call`: as many win, from the top, as the call's money (`tenge`) allows.
     - `one_for`: a field of the form that names what is on offer, such as a lot. The best application for each wins.
@@ -34,7 +34,7 @@ class WinnersRule(RegulationModel):
     among: int = Field(1, ge=1, le=100)
 
     @model_validator(mode="after")
-    def check_has_one_way_to_win(self) -> Self:
+    def check_exactly_one_winner_rule_is_set(self) -> Self:
         if (self.within is None) == (self.one_for is None):
             raise ValueError(translate_message("give exactly one of within and one_for"))
         if self.within and self.among != 1:

@@ -1,4 +1,4 @@
-"""Models of details that the legal text states around an action: other paragraphs, results, participants and documents.
+"""Models of the details that a legal act gives about an action, such as its results, participants and documents.
 
 They are descriptive: `reglament lint` compares them for contradictions, and they are displayed with the procedure.
 """
@@ -30,8 +30,9 @@ ActOrAnnexName = Annotated[str, StringConstraints(pattern=r"^(act|annex \d+)$")]
 
 @published_as("OtherTerm")
 class OutcomeDependentTimeLimit(RegulationModel):
-    """A different time limit that applies to an action once a step has a certain outcome, such as a shorter one for a
-    refusal.
+    """An alternative time limit for an action, which applies after a step has a certain outcome.
+
+    For example, a refusal may have a shorter time limit.
 
     Set `from` if this time limit also has a different starting point.
     """
@@ -43,8 +44,9 @@ class OutcomeDependentTimeLimit(RegulationModel):
 
 @published_as("Place")
 class ActionRestatedInAct(RegulationModel):
-    """Another paragraph of the legal act that describes the same action, with the actor, time limits and starting point
-    it states.
+    """A second description of the same action, in another paragraph of the legal act.
+
+    It holds the actor, the time limits and the starting point that this paragraph states.
     """
 
     paragraph: Paragraph

@@ -1,4 +1,4 @@
-"""Messages for the validation errors that only regulation files have: an unknown actor, and a code in the wrong format."""
+"""Messages for the validation errors that only regulation files have: an unknown actor or a malformed code."""
 
 from collections.abc import Iterable
 

@@ -45,7 +45,10 @@ class DittoAndMergedCellFiller:
         return row if row.is_blank else row._replace(cells=tuple(cells))
 
     def _register_merged_ranges(self, merged: tuple[str, ...]) -> Iterator[str]:
-        """Remember the merged ranges that can be filled from their top cell, and yield the others that cover imported cells."""
+        """Record which merged cell ranges can be filled with the value of their top cell.
+
+        Yield each range that cannot be filled but covers imported cells, so that it is reported as an error.
+        """
         header_row, read = self._headings.row.number, [p for p, c in self._headings.columns.items() if c.reads]
         for cell_range in merged:
             left, top, right, bottom = (bound or 0 for bound in range_boundaries(cell_range))

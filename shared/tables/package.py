@@ -1,4 +1,6 @@
-"""Find the parts of an XLSX workbook through its relationships, as the Open Packaging Conventions require.
+"""Find the XML files ("parts") inside an XLSX archive by following the links in its `.rels` files.
+
+The Open Packaging Conventions require this, and call the links "relationships".
 
 Programs name the parts differently: 1C, for example, writes `SharedStrings.xml`. Part names are case-insensitive.
 """
@@ -30,13 +32,13 @@ class WorkbookArchive(ZipFile):
         return self._entry_by_key[_normalize_zip_entry_name(name)]
 
     def find_part(self, name: str) -> str | None:
-        """Return the name under which the archive stores this part, or None if it has no such part."""
+        """Return the exact name of this file inside the XLSX archive, or None if the archive has no such file."""
         entry = self._entry_by_key.get(_normalize_zip_entry_name(name))
         return entry.filename if entry else None
 
 
 class WorkbookParts(NamedTuple):
-    """The names of a workbook's parts in its archive.
+    """The names of the XML files ("parts") inside an XLSX archive.
 
     `worksheets` is keyed by relationship id. `other_relationships` has the ids of all other parts, such as charts.
     """
@@ -48,18 +50,20 @@ class WorkbookParts(NamedTuple):
     other_relationships: set[str]
 
 
-class _Relationship(NamedTuple):
+class _XlsxPartRelationship(NamedTuple):
     id: str
     kind: str
     target: str
 
 
 def find_workbook_parts(archive: WorkbookArchive, parse_part: XmlPartParser) -> WorkbookParts:
-    """Follow the relationships from the archive's root to the workbook, and from there to its parts.
+    """Locate the workbook, worksheet, style and shared string files inside an XLSX archive.
 
     Raise UnsupportedTableFileFormat, StrictXlsxFormatNotSupported, or TableFileDamaged if a worksheet is missing.
     """
-    workbook = _find_part(archive, _read_relationships(archive, "", parse_part), "officedocument", "xl/workbook.xml")
+    workbook = _find_workbook_part_of_kind(
+        archive, _read_relationships(archive, "", parse_part), "officedocument", "xl/workbook.xml"
+    )
     tag = parse_part(workbook).tag if workbook and not workbook.casefold().endswith(".bin") else None
     if workbook is None or tag != _WORKBOOK_TAG:
         raise StrictXlsxFormatNotSupported if tag == _STRICT_WORKBOOK_TAG else UnsupportedTableFileFormat
@@ -70,24 +74,31 @@ def find_workbook_parts(archive: WorkbookArchive, parse_part: XmlPartParser) -> 
         raise TableFileDamaged
     return WorkbookParts(
         workbook,
-        _find_part(archive, relationships, "sharedstrings", "xl/sharedStrings.xml"),
-        _find_part(archive, relationships, "styles", "xl/styles.xml"),
+        _find_workbook_part_of_kind(archive, relationships, "sharedstrings", "xl/sharedStrings.xml"),
+        _find_workbook_part_of_kind(archive, relationships, "styles", "xl/styles.xml"),
         worksheets,
         {link.id for link in relationships} - worksheets.keys(),
     )
 
 
-def _find_part(archive: WorkbookArchive, relationships: list[_Relationship], kind: str, usual_name: str) -> str | None:
+def _find_workbook_part_of_kind(
+    archive: WorkbookArchive, relationships: list[_XlsxPartRelationship], kind: str, usual_name: str
+) -> str | None:
     names = (*(link.target for link in relationships if link.kind == kind), usual_name)
     return next(filter(None, map(archive.find_part, names)), None)
 
 
-def _read_relationships(archive: WorkbookArchive, source: str, parse_part: XmlPartParser) -> list[_Relationship]:
-    """Return the relationships of a part, or of the whole archive if `source` is empty, with absolute targets."""
+def _read_relationships(
+    archive: WorkbookArchive, source: str, parse_part: XmlPartParser
+) -> list[_XlsxPartRelationship]:
+    """Return the links from one file in an XLSX archive to other files, with absolute target paths.
+
+    If `source` is empty, return the links from the archive's root.
+    """
     folder, name = posixpath.split(source.replace("\\", "/"))
     part = archive.find_part(f"{folder}/_rels/{name}.rels")
     return [
-        _Relationship(
+        _XlsxPartRelationship(
             link.get("Id", ""),
             link.get("Type", "").rpartition("/")[2].casefold(),
             posixpath.join("/", folder, link.get("Target", "").replace("\\", "/")),

@@ -18,7 +18,10 @@ _WORDS_MEANING_NO_VALUE = """
     no patronymic, no middle name, no address, no account
 """
 _SHORT_WORDS_MEANING_NO_VALUE = "отс, нд, бо, бн, ну, нп, бос, na, nd, no, nil, nan, none, null, net, x, xx, xxx, 0"
-"""Short words for "none" that can also be a name or initials, such as Na or «Н.Д.», unless written with a slash («н/д»)."""
+"""Short words for "no value" that can also be a person's name or initials, such as Na or «Н.Д.».
+
+In a name, they mean "no value" only if they are written with a slash, as in «н/д».
+"""
 _WORDS_MEANING_SAME_AS_ABOVE = """
     то же, то же самое, тот же, та же, те же, там же, так же, тот же адрес, адрес тот же, как выше, см выше, аналогично,
     сондай, сондай-ақ, сол сияқты, сол жерде, сол мекенжай, дәл сондай, дәл солай, жоғарыдағыдай, жоғарыдай, бұл да сол,
@@ -26,11 +29,13 @@ _WORDS_MEANING_SAME_AS_ABOVE = """
 """
 _SHORT_WORDS_MEANING_SAME_AS_ABOVE = "сол, солай, бұл да, same, do"
 """Short words for "same as above" that can also be a name."""
-_DITTO_SIGN = r"""(?:/{2,3}|\\{2}|\|{2}|["“”„‟«»″ʺ＂〃]{1,2}|['’‘`′,]{2}|[↑^])"""
+_DITTO_SYMBOL_REGEX = r"""(?:/{2,3}|\\{2}|\|{2}|["“”„‟«»″ʺ＂〃]{1,2}|['’‘`′,]{2}|[↑^])"""
 _DITTO_MARK_PATTERN = re.compile(
-    rf"[{_DASHES}.]*{_DITTO_SIGN}[{_DASHES}.]*|[{_DASHES}]+(?:[/\\|=']|[IІl1]{{2}})[{_DASHES}]+"
+    rf"[{_DASHES}.]*{_DITTO_SYMBOL_REGEX}[{_DASHES}.]*|[{_DASHES}]+(?:[/\\|=']|[IІl1]{{2}})[{_DASHES}]+"
 )
-_EMBEDDED_DITTO_PATTERN = re.compile(rf"[{_DASHES}] ?{_DITTO_SIGN} ?[{_DASHES}]|〃|^(?:то же|там же),", re.IGNORECASE)
+_EMBEDDED_DITTO_PATTERN = re.compile(
+    rf"[{_DASHES}] ?{_DITTO_SYMBOL_REGEX} ?[{_DASHES}]|〃|^(?:то же|там же),", re.IGNORECASE
+)
 _DIGIT_PATTERN = re.compile("[0-9]")
 _MAX_PLACEHOLDER_LENGTH = 30
 
@@ -40,7 +45,7 @@ def _normalize_placeholder_text(text: str) -> str:
     return "".join(filter(str.isalnum, normalize_to_russian_letters(text)))
 
 
-_NOTHING, _SHORT_NOTHING, _SAME, _SHORT_SAME = (
+_NORMALIZED_NO_VALUE_WORDS, _NORMALIZED_SHORT_NO_VALUE_WORDS, _NORMALIZED_DITTO_WORDS, _NORMALIZED_SHORT_DITTO_WORDS = (
     frozenset(map(_normalize_placeholder_text, words.split(",")))
     for words in (
         _WORDS_MEANING_NO_VALUE,
@@ -60,9 +65,13 @@ def is_placeholder_for_no_value(text: str, *, may_be_name: bool = False) -> bool
         return not text.strip(_DASHES)
     key = _normalize_placeholder_text(text)
     if not may_be_name:
-        return not key or key in _NOTHING or key in _SHORT_NOTHING
+        return not key or key in _NORMALIZED_NO_VALUE_WORDS or key in _NORMALIZED_SHORT_NO_VALUE_WORDS
     has_slash = "/" in text or "\\" in text
-    return not text.strip(f"{_DASHES} ") or key in _NOTHING or (has_slash and "#" not in text and key in _SHORT_NOTHING)
+    return (
+        not text.strip(f"{_DASHES} ")
+        or key in _NORMALIZED_NO_VALUE_WORDS
+        or (has_slash and "#" not in text and key in _NORMALIZED_SHORT_NO_VALUE_WORDS)
+    )
 
 
 def is_ditto(text: str, *, may_be_name: bool = False) -> bool:
@@ -76,12 +85,12 @@ def is_ditto(text: str, *, may_be_name: bool = False) -> bool:
         "" if _DIGIT_PATTERN.search(text) else _normalize_placeholder_text(text)
     )  # None of the words has a digit, and folding is slow.
     return (
-        key in _SAME
-        or (key in _SHORT_SAME and not may_be_name)
+        key in _NORMALIZED_DITTO_WORDS
+        or (key in _NORMALIZED_SHORT_DITTO_WORDS and not may_be_name)
         or bool(_DITTO_MARK_PATTERN.fullmatch("".join(text.split())))
     )
 
 
 def contains_ditto(text: str) -> bool:
-    """Return whether the text, or a part of it as in `-//-, 5`, refers to the row above."""
+    """Return whether a cell's text contains a ditto mark ("same as above"), alone or as in `-//-, 5`."""
     return is_ditto(text, may_be_name=True) or bool(_EMBEDDED_DITTO_PATTERN.search(text))

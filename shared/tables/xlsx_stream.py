@@ -23,9 +23,9 @@ DATE_FORMAT = "dd.mm.yyyy"
 AMOUNT_FORMAT = "0.00"
 _FIRST_SHEET_ZIP_ENTRY = "xl/worksheets/sheet1.xml"
 _END_OF_ROWS_XML_TAG = b"</sheetData>"
-_DIMENSION_PATTERN = re.compile(rb"<dimension [^>]*>")
-_SPECIAL_CHARACTER_PATTERN = re.compile("[&<>\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
-_ESCAPE_BY_CHARACTER = {"&": "&amp;", "<": "&lt;", ">": "&gt;"}
+_SHEET_DIMENSION_TAG_PATTERN = re.compile(rb"<dimension [^>]*>")
+_XML_UNSAFE_CHARACTER_PATTERN = re.compile("[&<>\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
+_XML_ESCAPE_BY_CHARACTER = {"&": "&amp;", "<": "&lt;", ">": "&gt;"}
 """The XML escapes. Control characters cannot be written in XML at all, so they become spaces."""
 
 
@@ -68,7 +68,9 @@ class WorkbookStream:
         self._output = _DrainableByteBuffer()
         self._archive = ZipFile(cast("IO[bytes]", self._output), "w", ZIP_DEFLATED, compresslevel=1)
         self._sheet = self._archive.open(_FIRST_SHEET_ZIP_ENTRY, "w")
-        self._sheet.write(_DIMENSION_PATTERN.sub(b"", head))  # Some readers would stop at the stated last row.
+        self._sheet.write(
+            _SHEET_DIMENSION_TAG_PATTERN.sub(b"", head)
+        )  # Some readers would stop at the stated last row.
 
     def append_rows(self, rows: Iterable[Sequence[StreamedCell]]) -> bytes:
         """Append rows. Text stays text even if it starts like a formula, and an empty text leaves its cell empty."""
@@ -105,7 +107,7 @@ class WorkbookStream:
 
     def _format_cell(self, reference: str, value: StreamedCell) -> str:
         if isinstance(value, str):
-            text = _SPECIAL_CHARACTER_PATTERN.sub(_escape_character, value)
+            text = _XML_UNSAFE_CHARACTER_PATTERN.sub(_escape_character, value)
             return f'<c r="{reference}" t="inlineStr"><is><t>{text}</t></is></c>'
         if isinstance(value, Decimal):
             return f'<c r="{reference}" s="{self._amount_style}" t="n"><v>{value.normalize():f}</v></c>'
@@ -116,4 +118,4 @@ class WorkbookStream:
 
 
 def _escape_character(match: re.Match[str]) -> str:
-    return _ESCAPE_BY_CHARACTER.get(match[0], " ")
+    return _XML_ESCAPE_BY_CHARACTER.get(match[0], " ")

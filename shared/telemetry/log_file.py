@@ -72,7 +72,10 @@ class LogFileHandler(logging.Handler):
             self._shown_library_lines.clear()
 
     def _schedule_retry(self) -> None:
-        """Schedule another attempt to write a note about lost log lines to the file, as the next log line may be hours away."""
+        """Schedule another attempt to record in the log file that lines were lost.
+
+        Without a timer, that record would wait for the next log line, which may be hours away.
+        """
         if not self._is_retry_scheduled:
             with suppress(RuntimeError):  # No event loop is running. The next line will report the gap.
                 asyncio.get_running_loop().call_later(RETRY_INTERVAL_SECONDS, self._retry)

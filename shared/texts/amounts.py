@@ -1,4 +1,4 @@
-"""Parses and formats amounts of money. Every sum in tenge that a person or a program writes is read by `parse_tenge`."""
+"""Parses and formats amounts of money. `parse_tenge` reads every sum in tenge that a person or program writes."""
 
 import re
 from decimal import Decimal
@@ -29,7 +29,7 @@ class ThousandsMarkInAmount(InvalidAmount):
     error_type = "thousands_marked"
 
 
-class TooManyTiynDigits(InvalidAmount):
+class TooManyDecimalPlaces(InvalidAmount):
     """The amount has more than two digits after the point."""
 
     error_type = "decimal_max_places"
@@ -58,7 +58,7 @@ def parse_tenge(value: object) -> Decimal:
         raise InvalidAmount
     amount = Decimal(re.sub("[ _]", "", text).replace(",", "."))
     if len(match["fraction"] or "") - int((match["exponent"] or "e0")[1:]) > TIYN_DIGITS:
-        raise TooManyTiynDigits
+        raise TooManyDecimalPlaces
     if amount.adjusted() >= MAX_WHOLE_TENGE_DIGITS:
         raise AmountTooLong
     return amount or abs(amount)
@@ -74,7 +74,7 @@ def validate_tenge(value: object) -> Decimal:
 
 
 def reject_currency_sign(value: object) -> object:
-    """Refuse a currency sign in a quantity field.
+    """Raise a validation error if a field for a quantity contains a currency sign.
 
     Otherwise `100 тг` would be granted as 100 monthly calculation indices.
     """

@@ -9,7 +9,7 @@ import unicodedata
 _INVISIBLE_LETTER_PATTERN = re.compile("[\u034f\u115f\u1160\u2800\u3164\ufe00-\ufe0f\uffa0]")
 """Matches the characters that show nothing although Unicode does not class them as format characters."""
 _CONTROL_CHARACTER_PATTERN = re.compile(r"[\x01-\x1f\x7f-\x9f]")
-_SIGNS_BY_LOOKALIKE = {"\N{MINUS SIGN}": "-", "\N{HYPHEN BULLET}": "-", "\N{FULLWIDTH PLUS SIGN}": "+"}
+_ASCII_SIGN_BY_LOOKALIKE = {"\N{MINUS SIGN}": "-", "\N{HYPHEN BULLET}": "-", "\N{FULLWIDTH PLUS SIGN}": "+"}
 
 
 def remove_invisible_characters(text: str) -> str:
@@ -41,4 +41,4 @@ def compact_pasted_number(text: str) -> str:
 def _to_plain_character(character: str) -> str:
     if unicodedata.category(character) == "Pd":
         return "-"
-    return _SIGNS_BY_LOOKALIKE.get(character) or str(unicodedata.decimal(character, character))
+    return _ASCII_SIGN_BY_LOOKALIKE.get(character) or str(unicodedata.decimal(character, character))

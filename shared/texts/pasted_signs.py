@@ -1,7 +1,7 @@
 """Maps symbols that are pasted from Microsoft Word or a messenger to equivalent characters that our fonts can print."""
 
 MS_WORD_SYMBOL_CODE_OFFSET = 0xF000
-"""Word stores a character of the fonts Symbol and Wingdings as this private-use code plus its position in the font."""
+"""The offset that Microsoft Word adds to a Symbol or Wingdings character code to get a private-use code point."""
 CHARACTER_BY_SYMBOL_FONT_CODE = {
     **{ord(sign): sign for sign in " !%()+,./0123456789:;<=>?[]"},
     0x2A: "∗", 0x2D: "−", 0x44: "Δ", 0x53: "Σ", 0x61: "α", 0x62: "β", 0xA3: "≤", 0xA5: "∞", 0xAB: "↔", 0xAC: "←",
@@ -13,7 +13,10 @@ CHARACTER_BY_WINGDINGS_CODE = {
     0x9F: "•", 0xA1: "○", 0xA7: "▪", 0xA8: "◻", 0xD8: "➢", 0xDF: "←", 0xE0: "→", 0xE1: "↑", 0xE2: "↓", 0xE8: "➔",
     0xF0: "⇨", 0xFB: "✗", 0xFC: "✓", 0xFD: "☒", 0xFE: "☑",
 }  # fmt: skip
-"""Pasted text does not name its font. Where Symbol and Wingdings share a position, we take the sign of Word's lists."""
+"""Maps a character code of the Wingdings font to its Unicode equivalent.
+
+Pasted text does not name its font. If Symbol uses the same code, we choose the character that Word uses in lists.
+"""
 
 LOOKALIKES_BY_PRINTABLE_CHARACTER = {
     "✓": "✅🗸", "☑": "🗹", "✗": "❌❎🗴🗙", "☒": "🗷🗵", "➢": "⮚⮞", "→": "🡪🡢🡲🠖⭢⮕👉", "←": "🡨🡠🡰⭠👈", "↑": "🡩⭡", "↓": "🡫⭣",

@@ -8,8 +8,11 @@ from shared.texts.pasted import remove_invisible_characters
 _RUSSIAN_LETTER_BY_VARIANT = str.maketrans("әғқңөұүһіəɵiabcehkmopxty", "агкноуухиаоиавсенкморхту", "ьъ")
 """Maps Kazakh letters, and Latin letters that look like Cyrillic ones, to Russian letters."""
 _COMBINING_MARK_PATTERN = re.compile("[\u0300-\u036f]")
-_SEARCH_LETTER_BY_VARIANT = str.maketrans("ыэх", "иек")
-"""Merges the letters in which Kazakh and Russian spell one name differently, as in Ысқақ and Искак, or Бақыт and Бахыт."""
+_SIMILAR_LETTER_REPLACEMENTS_FOR_SEARCH = str.maketrans("ыэх", "иек")
+"""Maps similar letters to one letter, so that a search finds both the Kazakh and the Russian spelling of a name.
+
+Examples are Ысқақ and Искак, or Бақыт and Бахыт.
+"""
 _REPEATED_LETTER_PATTERN = re.compile(r"([^\W\d_])\1+")
 _WORD_PATTERN = re.compile(r"[^\W_]+")
 
@@ -31,7 +34,7 @@ def split_into_search_words(text: str) -> list[str]:
     increase the `fold_version` of their projections.
     """
     folded = normalize_to_russian_letters(text.replace("№", " ")).translate(
-        _SEARCH_LETTER_BY_VARIANT
+        _SIMILAR_LETTER_REPLACEMENTS_FOR_SEARCH
     )  # NFKD turns № into "No"
     return _WORD_PATTERN.findall(_REPEATED_LETTER_PATTERN.sub(r"\1", folded))
 

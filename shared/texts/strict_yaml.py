@@ -16,7 +16,7 @@ class YamlNestedTooDeeply(yaml.MarkedYAMLError):
 
 
 class YamlFloat(float):
-    """A number with a point that remembers how it was written, because `150.000` may not mean 150."""
+    """A float that keeps its original YAML text, because the author of `150.000` may have meant 150 000."""
 
     written: str
 
@@ -71,7 +71,10 @@ def load_yaml(text: str) -> Any:
 
 
 def _require_shallow_nesting(text: str) -> None:
-    """Raise YamlNestedTooDeeply before a recursive parser overflows its stack. An alias counts as what it names."""
+    """Raise YamlNestedTooDeeply if the YAML is nested too deeply, which could overflow the parser's stack.
+
+    An alias counts with the depth of the value that it refers to.
+    """
     levels_by_anchor: dict[str | None, int] = {}
     anchors: list[str | None] = []
     levels_inside = [0]  # The deepest nesting found so far in the document and in each open list or mapping.

@@ -120,7 +120,11 @@ async def load_dead_letter(
 
 
 async def retry_dead_letter(store: EventStore, location: KafkaRecordLocation, cipher: DeadLetterCipher) -> None:
-    """Try again to store a dead letter as an event. Raises NotFound, or InvalidKafkaRecord after saving the new reason."""
+    """Try again to store a dead-lettered Kafka record as an event.
+
+    If the record is still invalid, save the new reason and raise InvalidKafkaRecord. Raises NotFound for an unknown
+    one.
+    """
     record = await load_dead_letter(store, location, cipher)
     try:
         await _store_event_and_delete_dead_letter(store, location, record)

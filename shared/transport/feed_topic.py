@@ -16,7 +16,7 @@ from shared.transport.cluster import ADMIN_REQUEST_TIMEOUT_MS, KafkaCluster
 ACK_TIMEOUT_SECONDS = 15.0
 FEED_PARTITION = 0
 """An agency's events all go to this partition, so that they stay in order even if the topic has more partitions."""
-_HEADERS = {"content-type": CLOUD_EVENT_MEDIA_TYPE}
+_CLOUD_EVENT_RECORD_HEADERS = {"content-type": CLOUD_EVENT_MEDIA_TYPE}
 
 
 @dataclass(frozen=True)
@@ -33,14 +33,21 @@ class FeedTopic:
         return not any(end_offsets.values())
 
     async def write(self, events: Iterable[tuple[str, bytes]]) -> None:
-        """Write events, each given as a subject and JSON, to the agency's topic, and wait until Kafka acknowledges them all.
+        """Write events to the agency's Kafka topic, and wait until Kafka acknowledges them all.
+
+        Each event is a pair of its subject id and its JSON body.
 
         Raises KafkaError.
         """
         pending_acks = []
         for subject, body in events:
             acknowledged = await self.broker.publish(
-                body, self.name, key=subject.encode(), partition=FEED_PARTITION, headers=_HEADERS, no_confirm=True
+                body,
+                self.name,
+                key=subject.encode(),
+                partition=FEED_PARTITION,
+                headers=_CLOUD_EVENT_RECORD_HEADERS,
+                no_confirm=True,
             )
             acknowledged.add_done_callback(ignore_future_error)
             pending_acks.append(acknowledged)

@@ -16,8 +16,9 @@ SELECT_CONFLICTING_EVENTS_SQL = (
     " where not exists (select from events e where (e.stream, e.version, e.id) = (n.stream, n.version, n.id))"
 )
 LOCK_EVENT_COPYING_SQL = "select pg_advisory_xact_lock(7162002)"
-"""SQL that takes a lock before event copies are inserted, so that two workers with the same events cannot mix up their
-order.
+"""SQL that takes a lock before other services' events are inserted.
+
+The lock keeps the events in order when two workers insert the same ones.
 """
 POISON_RECORD_ERRORS = (asyncpg.DataError, asyncpg.IntegrityConstraintViolationError)
 """Errors caused by the record's content. A retry would fail again."""

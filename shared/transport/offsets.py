@@ -144,7 +144,7 @@ class KafkaStoredOffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
             yield self._seek_count == seek_count_at_poll
 
     async def _seek_to_stored_offsets_if_needed(self, consumer: AIOKafkaConsumer) -> None:
-        # aiokafka creates a new assignment object in every rebalance, and a rebalance may happen while the offsets load.
+        # aiokafka creates a new assignment object in every rebalance, which may happen while the offsets load.
         while (assignment := consumer.assignment()) is not self._assignment or not self._offsets.is_in_sync:
             offsets = await self._load_offsets(consumer, assignment)
             if not assignment or consumer.assignment() is assignment:

@@ -1,4 +1,4 @@
-"""Tracing spans for sending and receiving events between services, by OpenTelemetry's semantic conventions for messaging."""
+"""Tracing spans for events sent between services. They follow OpenTelemetry's conventions for messaging."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -26,7 +26,10 @@ def describe_kafka_producer_span(service: str, row: EventRow, prefix: str) -> Ev
 
 
 def describe_kafka_consumer_span(record: ConsumerRecord, row: NewEventRow, group: str) -> EventSpanSpec:
-    """Describe the span in which the inbox stores a record. The record's `traceparent` names its producer's span."""
+    """Describe the tracing span for storing a received Kafka record.
+
+    The record's `traceparent` header identifies the producer's span.
+    """
     attributes = {
         **describe_kafka_position(record.partition, record.offset),
         "messaging.kafka.message.key": row.subject or "",
@@ -45,7 +48,7 @@ def describe_kafka_position(partition: int, offset: int) -> SpanAttributes:
 
 @contextmanager
 def trace_event_copies(source: str, target: str, rows: Sequence[EventRow]) -> Iterator[None]:
-    """Record producer and consumer tracing spans for events that are copied between services without Kafka (embedded mode)."""
+    """Record producer and consumer tracing spans for events that are copied between services without Kafka."""
     sends = (
         _describe_messaging_span(EMBEDDED_MESSAGING_SYSTEM, "send", _get_topic_name(source, row), row, {})
         for row in rows

@@ -16,7 +16,10 @@ def group_people_by_case(people: Iterable[DisclosedPerson]) -> dict[UUID, list[U
 
 
 async def record_names_disclosed_event(work: UnitOfWork, agency: str, people: Iterable[DisclosedPerson]) -> str:
-    """Record a `NamesDisclosed` event when an agency reads people's data, unless it read exactly these people before."""
+    """Record a `NamesDisclosed` event, which says that an outside agency read these people's data.
+
+    Record nothing if the agency has read exactly the same people before. Return the event's subject id.
+    """
     ordered = tuple(sorted(set(people), key=lambda disclosed: (disclosed.application, disclosed.person)))
     event = NamesDisclosed(happened_at=work.now, agency=agency, people=ordered)
     subject = f"disclosure:{sha256(event.model_dump_json(exclude={'happened_at'}).encode()).hexdigest()}"

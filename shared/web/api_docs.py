@@ -1,4 +1,4 @@
-"""The interactive API documentation. The service serves Swagger UI itself, so the page loads nothing from other hosts."""
+"""The interactive API documentation. The service serves Swagger UI itself, so the page needs no other host."""
 
 import base64
 from hashlib import sha256
@@ -15,7 +15,7 @@ SWAGGER_UI_INIT_SCRIPT = (
     'SwaggerUIBundle({url: "openapi.json", dom_id: "#docs", deepLinking: true, '
     "showExtensions: true, validatorUrl: null})"
 )
-PAGE_HTML = (
+API_DOCS_PAGE_HTML = (
     '<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
     '<title>{title} API</title><link rel="icon" href="data:,"><link rel="stylesheet" href="docs/swagger-ui.css"></head>'
     '<body><noscript><a href="openapi.json">The OpenAPI description</a></noscript><div id="docs"></div>'
@@ -35,7 +35,9 @@ def build_api_docs_router(title: str, prefix: str) -> APIRouter:
 
     @router.get("")
     async def show_api_docs() -> HTMLResponse:
-        return HTMLResponse(PAGE_HTML.format(title=escape(title), script=SWAGGER_UI_INIT_SCRIPT), headers=PAGE_HEADERS)
+        return HTMLResponse(
+            API_DOCS_PAGE_HTML.format(title=escape(title), script=SWAGGER_UI_INIT_SCRIPT), headers=PAGE_HEADERS
+        )
 
     @router.get("/{name}")
     async def download_swagger_ui_file(name: Literal["swagger-ui-bundle.js", "swagger-ui.css"]) -> FileResponse:

@@ -1,4 +1,4 @@
-"""Derive from a request body's JSON Schema how large a valid body can be, and find the part of a body that is larger.
+"""Compute size limits for a request body from its JSON Schema, and find the parts of a body that exceed them.
 
 Validation costs time for every wrong item and unknown field, so these bounds are checked before it.
 """
@@ -17,15 +17,15 @@ MAX_NESTING_LEVELS = 32
 MAX_ENTRIES_WITHOUT_STATED_LIMIT = 5000
 """The most entries in a list or mapping whose model states no maximum."""
 MAX_BYTES_PER_CHARACTER = 12
-"""JSON may write one character as two escapes, such as `\\ud83d\\ude00`."""
+"""The most bytes that one character can take in JSON: two escapes, such as `\\ud83d\\ude00`."""
 MAX_BYTES_PER_BASE64_CHARACTER = 2
-"""JSON writers escape only a few characters of base64, such as `/` and line breaks."""
+"""The bytes allowed per character of base64 text in JSON. Only a few characters, such as `/`, are escaped."""
 MAX_SCALAR_BYTES = 100
-"""Enough for a number, a boolean, an id or a date."""
+"""The size allowed for the JSON text of a number, a boolean, an id or a date."""
 JSON_FORMATTING_BYTES_PER_ENTRY = 64
 """Room for the quotes, separators and indentation around one field or item."""
 SHORT_STRING_FORMATS = ("uuid", "date", "date-time", "time")
-FIXED_LENGTH_PATTERN = re.compile(r"\^\[[^\]]+\]\{(?:\d+,)?(\d+)\}\$")
+LENGTH_LIMIT_IN_REGEX_PATTERN = re.compile(r"\^\[[^\]]+\]\{(?:\d+,)?(\d+)\}\$")
 """Matches a regular expression such as `^[0-9]{12}$`, and captures the greatest length that it allows."""
 
 JsonSchema = Mapping[str, Any]
@@ -49,7 +49,7 @@ class JsonSizeBounds:
     entry: "JsonSizeBounds | None" = None
 
 
-UNKNOWN_VALUE_BOUNDS = JsonSizeBounds()
+DEFAULT_JSON_SIZE_BOUNDS = JsonSizeBounds()
 
 
 def derive_size_bounds_from_schema(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> JsonSizeBounds:
@@ -75,7 +75,7 @@ def derive_size_bounds_from_schema(schema: JsonSchema, definitions: Mapping[str,
             return JsonSizeBounds(_calculate_max_string_bytes(schema), 0)
         case "integer" | "number" | "boolean" | "null":
             return JsonSizeBounds(MAX_SCALAR_BYTES, 0)
-    return UNKNOWN_VALUE_BOUNDS
+    return DEFAULT_JSON_SIZE_BOUNDS
 
 
 def _derive_object_bounds(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> JsonSizeBounds:
@@ -95,7 +95,7 @@ def _calculate_max_string_bytes(schema: JsonSchema) -> float:
         return max(map(len, choices)) * MAX_BYTES_PER_CHARACTER
     if schema.get("format") in SHORT_STRING_FORMATS:
         return MAX_SCALAR_BYTES
-    fixed_length = FIXED_LENGTH_PATTERN.fullmatch(schema.get("pattern", ""))
+    fixed_length = LENGTH_LIMIT_IN_REGEX_PATTERN.fullmatch(schema.get("pattern", ""))
     length: float = schema.get("maxLength", int(fixed_length[1]) if fixed_length else inf)
     return length * (MAX_BYTES_PER_BASE64_CHARACTER if schema.get("format") == "signature" else MAX_BYTES_PER_CHARACTER)
 
@@ -138,5 +138,5 @@ def _iter_oversized_lists_and_objects(
     for key, inner in value.items() if isinstance(value, dict) else enumerate(value):
         if has_fixed_fields and key not in bounds.fields:
             yield {"type": "extra_forbidden", "loc": (*location, key), "input": None}
-        inner_bounds = bounds.fields.get(str(key)) or bounds.entry or UNKNOWN_VALUE_BOUNDS
+        inner_bounds = bounds.fields.get(str(key)) or bounds.entry or DEFAULT_JSON_SIZE_BOUNDS
         yield from _iter_oversized_lists_and_objects(inner, inner_bounds, (*location, key))

@@ -1,6 +1,7 @@
-"""Read each request body once and bound it, before the route parses it.
+"""Read each request body once and enforce its size limits, before the route parses it.
 
-A JSON route's size limit follows from its request model. An upload route declares its limit with `declare_upload_size_limit`.
+A JSON route's size limit follows from its request model. An upload route declares its limit with
+`declare_upload_size_limit`.
 """
 
 import json
@@ -38,14 +39,17 @@ BYTES_PER_MEGABYTE = 1_000_000
 DEFAULT_MAX_BODY_BYTES = BYTES_PER_MEGABYTE
 """The size limit of a request body, unless the route declares its own or its model implies a lower one."""
 WHITESPACE_ALLOWANCE_BYTES = 2000
-"""Added to the size that a model allows, for blanks around the values."""
+"""The extra bytes that a JSON request body may use for whitespace, beyond the size that its model allows."""
 FORM_OVERHEAD_BYTES = BYTES_PER_MEGABYTE
 """Extra size allowed for the multipart form around an uploaded file."""
 MAX_OVERSIZED_BODY_BYTES_TO_DRAIN = 200 * BYTES_PER_MEGABYTE
-"""How much of an oversized body is read and discarded, because a client that is still sending would not see the error."""
+"""The most bytes of an oversized request body that are read and discarded before the error is sent.
+
+A client that is still sending would not see the error.
+"""
 OPENAPI_MAX_BODY_BYTES_KEY = "x-max-body-bytes"
 """The field of an OpenAPI operation that states its size limit."""
-_THREE_DECIMALS_PATTERN = re.compile(rb"\.[0-9]{2}0\s*[,}\]]")
+_AMBIGUOUS_JSON_NUMBER_PATTERN = re.compile(rb"\.[0-9]{2}0\s*[,}\]]")
 _STRING_OR_NUMBER_PATTERN = re.compile(rb'"(?:[^"\\]|\\.)*+"?|(-?[0-9]++\.[0-9]{2}0)(?![0-9eE])|[0-9.]+', re.DOTALL)
 
 
@@ -121,7 +125,9 @@ class BodyLimitMiddleware:
         is_anonymous = rules is not None and rules.requires_login and find_token_error(request) is not None
         max_bytes = rules.max_bytes if rules else DEFAULT_MAX_BODY_BYTES
         try:
-            body = await _read_request_body(receive, 0 if is_anonymous else _add_form_overhead(request, max_bytes))
+            body = await _read_request_body(
+                receive, 0 if is_anonymous else _add_multipart_overhead_to_size_limit(request, max_bytes)
+            )
         except ClientDisconnect:
             return None
         if body is None and not is_anonymous:
@@ -147,7 +153,7 @@ class BodyLimitMiddleware:
         return next((rules for rules in candidates if rules.path_pattern.match(scope["path"])), None)
 
 
-def _add_form_overhead(request: Request, max_bytes: int) -> int:
+def _add_multipart_overhead_to_size_limit(request: Request, max_bytes: int) -> int:
     is_upload = max_bytes > DEFAULT_MAX_BODY_BYTES and request.headers.get("content-type", "").startswith("multipart/")
     return max_bytes + FORM_OVERHEAD_BYTES if is_upload else max_bytes
 
@@ -175,11 +181,11 @@ def _check_json_size_and_depth(request: Request, body: bytes, bounds: JsonSizeBo
 
 
 def _quote_ambiguous_numbers(body: bytes) -> bytes:
-    """Turn JSON numbers such as `150.000` into strings, so that a money field can refuse them as ambiguous (150 or 150 000).
+    """Turn JSON numbers such as `150.000` into strings, so that a money field can reject them as ambiguous.
 
-    The JSON parser would otherwise pass on plain 150.
+    The sender may mean 150 or 150 000. The JSON parser would silently choose 150.
     """
-    if not _THREE_DECIMALS_PATTERN.search(body):
+    if not _AMBIGUOUS_JSON_NUMBER_PATTERN.search(body):
         return body
     return _STRING_OR_NUMBER_PATTERN.sub(lambda match: b'"%s"' % match[1] if match[1] else match[0], body)
 

@@ -33,8 +33,8 @@ def build_event_actor(
 ) -> EventActor:
     """Build the actor that is recorded with a command's events, using the first of these roles that the caller has.
 
-    If `provider` (a government office) is given, the caller must have the role in that office. Raises CallerLacksRequiredRole, or
-    CallerLacksRoleInGovernmentOffice if the caller has the role only in another office.
+    If `provider` (a government office) is given, the caller must have the role in that office. Raises
+    CallerLacksRequiredRole, or CallerLacksRoleInGovernmentOffice if the caller has the role only in another office.
     """
     matching_grants = [(role, grant) for role in roles for grant in caller.grants if grant.role == role]
     if not matching_grants:

@@ -30,7 +30,7 @@ from shared.web.idempotency import (
     require_idempotency_key_unless_dry_run,
 )
 from shared.web.own_case_guard import OwnCaseGuard
-from shared.web.portal_limits import require_case_open_to_portal
+from shared.web.portal_limits import require_portal_may_act_on_case
 from shared.web.request_span import get_application_id_in_path
 
 HandlerParams = ParamSpec("HandlerParams")
@@ -72,7 +72,7 @@ class CommandRequest:
         """
 
         async def run_command_handler(work: UnitOfWork) -> str:
-            await require_case_open_to_portal(work, self.actor_context.caller, self.request.path_params)
+            await require_portal_may_act_on_case(work, self.actor_context.caller, self.request.path_params)
             running = handler(work, self.actor_context, *args, **kwargs)
             return await (running if self.is_own_case_allowed else self.own_case_guard.run_handler(work, running))
 
@@ -86,7 +86,7 @@ class CommandRequest:
         return await execute_command(self.request, self.optional_key, self.event_actor, run_command_handler, label)
 
     async def begin_unit_of_work(self) -> UnitOfWork:
-        """Start a unit of work in the caller's name, for a route that works between or outside its commands."""
+        """Start a unit of work with the caller as its actor, for route code that runs outside a command handler."""
         return await get_service_node(self.request).begin_unit_of_work(self.event_actor)
 
     def build_command_label(self, handler: Callable[..., object]) -> CommandLabel:
@@ -99,9 +99,7 @@ class CommandRequest:
 
     @property
     def document_issuer(self) -> DocumentIssuer:
-        """The object that renders the documents which the user signs with this command, and accepts the user's
-        signature.
-        """
+        """The `DocumentIssuer` for this command. It renders the documents to sign and accepts the user's signature."""
         state, wants_text = (
             self.request.app.state,
             self.request.headers.get(DRY_RUN_HEADER) == DRY_RUN_MODE_TEXT_TO_SIGN,
@@ -123,7 +121,10 @@ class CommandRequest:
         return build_event_actor(self.actor_context.caller, *self.roles)
 
     def allow_own_case(self) -> "CommandRequest":
-        """Return a copy of this request that an official may send in their own case, to declare a conflict of interest."""
+        """Return a copy of this request that skips the check against officials acting in their own case.
+
+        An official needs this exception to declare a conflict of interest.
+        """
         return replace(self, is_own_case_allowed=True)
 
     def with_role(self, role: Role | None) -> "CommandRequest":

@@ -1,4 +1,4 @@
-"""Show a citizen which offices opened their data. Each service answers from its own access log.
+"""Show a citizen which government offices read their personal data. Each service uses its own access log.
 
 Only intake knows all the applications and lists that belong to a person. It gives the citizen links to the other
 services, with a signed list of those ids.
@@ -35,7 +35,7 @@ from shared.web.operations.access_log import describe_route
 
 DISCLOSURES_PATH = "/accounts/me/disclosures"
 MAX_SIGNED_APPLICATION_IDS = 500
-"""How many of a person's latest applications the list covers. Their ids must fit into a URL."""
+"""The most applications, latest first, for which a citizen is shown who read them. Their ids must fit into a URL."""
 UUID_BYTES = 16
 
 ApplicantCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT))]

@@ -45,11 +45,11 @@ It may raise NotFound, DocumentNotYetSignedOrIssued or DocumentReplacedByNewerVe
 
 
 class DocumentNotYetSignedOrIssued(Refused, code="not-complete-yet"):
-    """The document cannot be looked up by its verification code yet, because it is not fully signed or not yet issued."""
+    """The document is not fully signed or not issued yet, so its verification code does not work yet."""
 
 
 class ContractClosedWithoutSigning(Refused, code="never-completed"):
-    """The contract cannot be looked up by its verification code, because it was declined or closed without being signed."""
+    """The contract was declined or closed without being signed, so its verification code does not work."""
 
 
 @published_as("shared__web__papers_by_code__SignatureShown")
@@ -61,7 +61,10 @@ class SignatureShown(BaseModel):
 
 
 class DocumentCancellationResponse(BaseModel):
-    """The day on which a document's decision was cancelled, and the number of the case in which it is made again."""
+    """Says that the decision in a document was cancelled.
+
+    `on` is the day of the cancellation. `replaced_by` is the number of the new case that decides the application again.
+    """
 
     on: date
     replaced_by: str = Field(examples=["SZK/2026/000042"])
@@ -81,7 +84,10 @@ class PaperShown(BaseModel):
 
 
 class DocumentLookup(Command):
-    """The verification code that is printed on a document. It opens the document, so it is not sent in a URL."""
+    """A request to find a document by its printed verification code.
+
+    The code gives access to the document, so it is sent in the body and not in the URL.
+    """
 
     code: str = Field(max_length=100, pattern=STORABLE_TEXT_PATTERN, examples=["7K3Q-DM0X-RT9AB"])
 
@@ -131,7 +137,10 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
 async def _find_document_by_verification_code(
     request: Request, finders: Mapping[str, DocumentFinder], code: str
 ) -> tuple[PdfDocument, IssuedDocument, Case | None]:
-    """Return the document with this verification code, the record of its issue, and its case if it belongs to only one."""
+    """Find a document by its verification code. Return the document, its `IssuedDocument` record and its case.
+
+    The case is None unless the document belongs to exactly one.
+    """
     work = await get_service_node(request).begin_unit_of_work()
     issued = await work.find_aggregate(
         IssuedDocument, IssuedDocument.create_id(hash_document_lookup_code(request.app.state.secret, code))
@@ -173,7 +182,7 @@ def _summarize_document(document: PdfDocument, case: Case | None, language: Lang
 
 
 async def load_case_anonymously(request: Request, work: UnitOfWork, application: str) -> Case:
-    """Load the case behind a document and record an anonymous access in the access log.
+    """Load a document's case for a visitor who is not logged in, and record the read in the access log.
 
     Raises NotFound if the applicant was erased, because their documents are gone.
     """

@@ -122,7 +122,10 @@ def _build_service_unavailable_error(request: Request, error: Exception) -> Data
 
 
 async def _handle_unstorable_value(request: Request, _: Exception) -> Response:
-    """Respond to a value that the database refused with a validation error that lists the fields containing NUL characters."""
+    """Return a validation error response when PostgreSQL rejects a value from the request.
+
+    The response lists the fields that contain NUL characters.
+    """
     values: dict[str, object] = {"path": request.path_params, "query": request.query_params}
     field = getattr(request.scope.get("route"), "body_field", None)
     if field and isinstance(field.field_info, Form):

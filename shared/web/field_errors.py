@@ -25,7 +25,7 @@ def translate_validation_errors(error: RequestValidationError, language: Languag
 
 
 def list_fields_with_nul(values_by_place: Mapping[str, object], language: Language) -> list[RequestFieldError]:
-    """Return an error for each request field that contains NUL, up to the limit. PostgreSQL cannot store or search for NUL.
+    """Return errors for the request fields that contain a NUL character, which PostgreSQL cannot store or search for.
 
     `values_by_place` has the parsed `body`, `query` and `path` of a request.
     """
@@ -107,7 +107,7 @@ For example, `minLength` maps to the error `string_too_short` and its parameter 
 
 
 def list_field_errors_of_refusal(refused: Refused, language: Language) -> list[RequestFieldError]:
-    """Return the first errors in individual request fields that a `Refused` exception describes.
+    """Convert a `Refused` exception into per-field errors, at most MAX_REPORTED_FIELD_ERRORS of them.
 
     The exception may carry further refusals in `other_refusals`. Their field errors are included too.
     """

@@ -1,4 +1,4 @@
-"""The API routes for hearing an applicant before a refusal.
+"""The API routes for a hearing, in which the applicant can object before the application is refused.
 
 Intake and commission share them, because both can refuse.
 """
@@ -95,7 +95,10 @@ class AnnounceRefusal(Command):
 
 
 class RecordAnnouncementDelivery(Command):
-    """Record when the preliminary decision reached the applicant on paper. The periods can only become longer."""
+    """Record when the applicant received the paper notice of an intended refusal.
+
+    This can extend the hearing's deadlines, but never shortens them.
+    """
 
     told_at: PlausibleDatetime = Field(examples=["2026-03-06T11:00:00+05:00"])
 
@@ -180,7 +183,7 @@ async def download_preliminary_decision(
 def list_preliminary_decision_links(
     prefix: str, case: Case, caller: Caller, now: datetime, language: Language, *, with_replaced: bool
 ) -> list[PrintableDocumentListItem]:
-    """Return links to the documents in which this service announced a refusal, oldest first, if the caller may read them.
+    """Return links to this service's notices of an intended refusal, oldest first, if the caller may read them.
 
     With `with_replaced`, include the announcements that a later one has replaced, because an objection may refer to
     them.

@@ -261,13 +261,13 @@ async def stream_changes_over_websocket(
         return
     with OPEN_WEBSOCKETS_GAUGE.labels(store.service).track_inprogress():
         close_status = await socket.serve(
-            greeting[1], _send_frames(socket, store, watcher, interval_seconds), watcher.authorize
+            greeting[1], _send_updates_and_heartbeats(socket, store, watcher, interval_seconds), watcher.authorize
         )
     if close_status:
         await socket.close(*close_status)
 
 
-async def _send_frames(
+async def _send_updates_and_heartbeats(
     socket: LiveUpdateWebSocket, store: EventStore, watcher: WebSocketUpdateSource, interval_seconds: float
 ) -> None:
     """Send each changed state, and a heartbeat when nothing was sent for a while.

@@ -30,7 +30,7 @@ from shared.web.idempotency import DRY_RUN_HEADER
 from shared.web.problem import build_problem_response
 
 MAX_ACTIVE_REQUESTS = 64
-MAX_TOTAL_REQUESTS = 512
+MAX_ACTIVE_AND_QUEUED_REQUESTS = 512
 QUEUE_TIMEOUT_SECONDS = 1.0
 """How long a queued request waits for its turn to run before it is rejected with 503."""
 REQUEST_BODY_GRACE_SECONDS = 0.05
@@ -64,7 +64,7 @@ class LoadSheddingMiddleware:
         self,
         app: ASGIApp,
         max_active: int = MAX_ACTIVE_REQUESTS,
-        max_total: int = MAX_TOTAL_REQUESTS,
+        max_total: int = MAX_ACTIVE_AND_QUEUED_REQUESTS,
         queue_timeout_seconds: float = QUEUE_TIMEOUT_SECONDS,
     ) -> None:
         self.app, self.max_active, self.max_total, self.queue_timeout_seconds = (
@@ -184,7 +184,7 @@ class ConcurrencyLimit:
         self.max_active, self.retry_after_seconds, self.active_count = max_active, retry_after_seconds, 0
 
     async def __call__(self, request: Request) -> AsyncIterator[None]:
-        """Count the request towards the concurrency limit while it runs, or raise Overloaded.
+        """Count the request towards the concurrency limit while it runs, or raise ServiceOverloaded.
 
         A dry run is not counted.
         """

@@ -11,7 +11,7 @@ from shared.contracts.open_schemas import Schema, map_schema, open_schema
 
 SCHEMA_REF_PREFIX = "#/components/schemas/"
 SCHEMA_REF_PATTERN = re.compile(rf'"{SCHEMA_REF_PREFIX}([^"]+)"')
-RESPONSE_COPY_SUFFIX = "-Output"
+RESPONSE_SCHEMA_NAME_SUFFIX = "-Output"
 """The suffix of a schema's relaxed copy for responses. Pydantic uses the same suffix for its own output schemas."""
 
 
@@ -29,16 +29,18 @@ def make_response_schemas_extensible(description: dict[str, Any]) -> None:
     requests = [(operation.get("parameters"), operation.get("requestBody")) for operation in operations]
     received = _collect_referenced_schema_names(_find_schema_references(requests) | (schemas.keys() - sent), references)
 
-    tags = _find_union_tags([*(schemas[name] for name in sent), *(content.get("schema", {}) for content in contents)])
+    tags = _collect_discriminator_values(
+        [*(schemas[name] for name in sent), *(content.get("schema", {}) for content in contents)]
+    )
     opened = {name: open_schema(schemas[name], tags) for name in sorted(sent)}
     changed = {name for name in sent if opened[name] != schemas[name]}
     copied = {name for name in sent & received if changed & _collect_referenced_schema_names({name}, references)}
     for name, schema in opened.items():
-        schemas[name + RESPONSE_COPY_SUFFIX if name in copied else name] = _point_references_to_response_copies(
+        schemas[name + RESPONSE_SCHEMA_NAME_SUFFIX if name in copied else name] = _redirect_refs_to_response_schemas(
             schema, copied
         )
     for content in contents:
-        content["schema"] = _point_references_to_response_copies(open_schema(content.get("schema", {}), tags), copied)
+        content["schema"] = _redirect_refs_to_response_schemas(open_schema(content.get("schema", {}), tags), copied)
     description["components"]["schemas"] = dict(sorted(schemas.items()))
 
 
@@ -55,7 +57,7 @@ def _collect_referenced_schema_names(names: set[str], references: dict[str, set[
     return found
 
 
-def _find_union_tags(schemas: list[Schema]) -> frozenset[str]:
+def _collect_discriminator_values(schemas: list[Schema]) -> frozenset[str]:
     tags: set[str] = set()
 
     def collect_tags(node: Schema) -> Schema:
@@ -67,9 +69,9 @@ def _find_union_tags(schemas: list[Schema]) -> frozenset[str]:
     return frozenset(tags)
 
 
-def _point_references_to_response_copies(schema: Schema, copied: set[str]) -> Schema:
+def _redirect_refs_to_response_schemas(schema: Schema, copied: set[str]) -> Schema:
     def rename(match: re.Match[str]) -> str:
-        return f'"{SCHEMA_REF_PREFIX}{match[1]}{RESPONSE_COPY_SUFFIX}"' if match[1] in copied else match[0]
+        return f'"{SCHEMA_REF_PREFIX}{match[1]}{RESPONSE_SCHEMA_NAME_SUFFIX}"' if match[1] in copied else match[0]
 
     renamed: Schema = json.loads(SCHEMA_REF_PATTERN.sub(rename, json.dumps(schema)))
     return renamed

@@ -21,7 +21,10 @@ from shared.refusal import Forbidden, Refused
 
 ResultT = TypeVar("ResultT")
 ROLES_ALLOWED_IN_OWN_CASE = (Role.APPLICANT, Role.REPRESENTATIVE, Role.SYSTEM, Role.OPERATOR, *AGENCY_ROLES)
-"""The roles in which nobody takes an official step. The operator only erases the data of cases that have ended."""
+"""The roles in which a user may act in their own case, because these roles perform no official step.
+
+The operator only erases the data of cases that have ended.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,11 +67,14 @@ class OwnCaseGuard:
                 await require_caller_not_party_to_case(work, self.identity, case)
 
     def _may_caller_be_acting_as_applicant(self, work: UnitOfWork, case: Case) -> bool:
-        """Return whether the caller might be acting as the applicant, although the command stopped before it could check that."""
+        """Return whether the caller could have sent this command as the applicant instead of as an official.
+
+        This is needed when the command stopped early, possibly before it chose the caller's role.
+        """
         return self.is_open_to_applicants and can_act_for_applicant(case, self.identity.caller, work.now)
 
     def _list_affected_cases(self, work: UnitOfWork) -> list[Case]:
-        """Return the cases that the command is addressed to or writes about, but not those that it only consults.
+        """Return the cases that the command targets or changes. Cases that it only reads are left out.
 
         The streams of a case have the application's id between colons in their names. The entitlement of a person on a
         list has an id of its own, so a command on an entitlement affects the first case that it loads.

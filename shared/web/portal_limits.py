@@ -20,11 +20,11 @@ PORTAL_SCOPE_KEY = "reglament.portal"
 
 
 class AccountClosedToPortals(Forbidden):
-    """Another agency's portal may not use the routes for the user's sessions, password, contact details or access log."""
+    """Another agency's portal may not access the user's sessions, password, contact details or access log."""
 
 
 class ProcedureClosedToPortal(Forbidden):
-    """The request is rejected, because it came through another agency's portal that is not allowed to use this procedure."""
+    """The request came through another agency's portal, which has no permission to use this procedure."""
 
 
 def require_route_open_to_portal(caller: Caller, route: str) -> None:
@@ -34,12 +34,12 @@ def require_route_open_to_portal(caller: Caller, route: str) -> None:
 
 
 def require_procedure_open_to_portal(caller: Caller, procedure: str) -> None:
-    """Raise ProcedureClosedToPortal if the caller came through another agency's portal that may not use this procedure."""
+    """Raise ProcedureClosedToPortal if the caller uses another agency's portal that may not use this procedure."""
     if caller.portal and not caller.portal.covers_procedure(procedure):
         raise ProcedureClosedToPortal
 
 
-async def require_case_open_to_portal(work: UnitOfWork, caller: Caller, path_params: Mapping[str, object]) -> None:
+async def require_portal_may_act_on_case(work: UnitOfWork, caller: Caller, path_params: Mapping[str, object]) -> None:
     """Raise ProcedureClosedToPortal if a portal sends a command about a case in a procedure that it may not use.
 
     Another person's case is not checked here. The command refuses it without revealing that the case exists.

@@ -1,4 +1,4 @@
-"""Request fields for texts that an official writes into a document. They reject characters that our fonts cannot print.
+"""Request field types for texts that an official writes into a document. They reject unprintable characters.
 
 An applicant's own words and name are never checked in this way, because they must not block a case.
 """
@@ -15,7 +15,7 @@ from shared.web.commands import NonEmptyInputText
 
 
 class UnprintableSigns(Refused, ValueError):
-    """A text is rejected, because it will be printed in a document and has characters that none of the fonts can print.
+    """A text for a document contains characters that none of the fonts can print.
 
     It is a ValueError, so that validation names the field.
     """
@@ -25,7 +25,7 @@ class UnprintableSigns(Refused, ValueError):
 
 
 def require_printable_text(text: str) -> str:
-    """Return the text, or raise UnprintableSigns with the first of the signs that a document cannot show."""
+    """Return the text unchanged. Raise UnprintableSigns if it has characters that the document fonts cannot print."""
     if signs := describe_unprintable_characters(text):
         raise UnprintableSigns(signs=signs)
     return text

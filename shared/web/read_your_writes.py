@@ -26,7 +26,8 @@ STALE_READ_HEADER = "Reglament-Behind"
 async def wait_for_consistency_token(store: EventStore, projection_name: str | None, token: str) -> bool:
     """Wait until the read model has the event named by a read-your-writes token. Return False on timeout.
 
-    If no read model is named, wait for the event store instead. Raises InvalidAfterQueryParameter if the token is invalid.
+    If no read model is named, wait for the event store instead. Raises InvalidAfterQueryParameter if the token is
+    invalid.
     """
     token_match = CONSISTENCY_TOKEN_PATTERN.fullmatch(token)
     if token_match is None:

@@ -1,4 +1,4 @@
-"""Record requests that were denied access in the security log, within limits that keep a client from filling the disk."""
+"""Record denied requests in the security log. A quota keeps a client from filling the disk."""
 
 import hmac
 from collections import Counter
@@ -18,17 +18,20 @@ from shared.refusal import Forbidden, Refused
 
 LOG_QUOTA_WINDOW_SECONDS = 600
 MAX_LOG_ENTRIES_PER_CALLER = 50
-"""The most refusals that one process records in one window for one account, or for one address without an account."""
+"""The most denied requests that a process logs per time window for one account or one anonymous IP address."""
 MAX_ANONYMOUS_LOG_ENTRIES = 500
-"""The most refusals without an account that one process records in one window, from all addresses together."""
+"""The most denied anonymous requests that a process logs per time window, for all IP addresses together."""
 TOKEN_ACCOUNT_SCOPE_KEY = "reglament.account"  # noqa: S105 - not a token
 """The key in the ASGI scope that holds the account of the request's token, once its signature is verified."""
 ACCESS_ERRORS_TO_LOG = (Forbidden, TokenInvalid, TokenRevoked)
-"""A missing or expired token is routine and is not recorded. The login routes record their own failures."""
+"""The errors that are written to the security log as denied access.
+
+A missing or expired token is routine and is not logged. The login routes log their own failures.
+"""
 
 
 class DeniedAccessLogQuota:
-    """Limits how many denied requests one process writes to the security log in each time window, and drops repeats."""
+    """Limits how many denied requests a process writes to the security log per time window, and drops repeats."""
 
     def __init__(self) -> None:
         self._window_end = 0.0
@@ -61,7 +64,11 @@ async def log_denied_access(connection: HTTPConnection, refused: Refused) -> Non
     The entry has the route's template and the ids in its path, but never the URL, which may contain user input.
     """
     state, scope = connection.app.state, connection.scope
-    if not isinstance(refused, ACCESS_ERRORS_TO_LOG) or not hasattr(state, "node") or _is_optional_read(connection):
+    if (
+        not isinstance(refused, ACCESS_ERRORS_TO_LOG)
+        or not hasattr(state, "node")
+        or _has_valid_optional_read_header(connection)
+    ):
         return
     account, route = scope.get(TOKEN_ACCOUNT_SCOPE_KEY), getattr(scope.get("route"), "path", None)
     ids = _find_ids_in_path(connection)
@@ -72,13 +79,16 @@ async def log_denied_access(connection: HTTPConnection, refused: Refused) -> Non
             await write_security_entry(state.node.store.pool, kind, actor=account, subject=subject, **details)
 
 
-def _is_optional_read(connection: HTTPConnection) -> bool:
+def _has_valid_optional_read_header(connection: HTTPConnection) -> bool:
     marker, signed = connection.headers.get(OPTIONAL_READ_HEADER, ""), get_signed_source_address()
     return signed is not None and hmac.compare_digest(marker.encode(), signed.encode())
 
 
 def _find_ids_in_path(connection: HTTPConnection) -> dict[str, UUID]:
-    """Return the path parameters that are UUIDs. A parameter `subject` is renamed, because an entry's subject is an account."""
+    """Return the URL path parameters that are UUIDs, by name.
+
+    A parameter named `subject` is returned as `id`, because `subject` means an account in the security log.
+    """
     ids = {}
     for name, value in connection.path_params.items():
         with suppress(ValueError):

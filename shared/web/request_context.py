@@ -1,5 +1,6 @@
-"""Middleware that gives each request a correlation id, a trace, one log line and a response even after an unexpected
-error.
+"""Middleware that gives each request a correlation id, a trace and one log line.
+
+It also sends an error response after an unexpected exception.
 """
 
 from collections.abc import Iterator
@@ -48,16 +49,18 @@ class RequestContextMiddleware:
         ):
             if scope["type"] == "websocket":
                 return await self.app(scope, receive, send)
-            return await self._handle_http(scope, receive, _StatusRecorder(send, correlation))
+            return await self._handle_http(scope, receive, _ResponseStatusRecorder(send, correlation))
 
-    async def _handle_http(self, scope: Scope, receive: Receive, send: "_StatusRecorder") -> None:
+    async def _handle_http(self, scope: Scope, receive: Receive, send: "_ResponseStatusRecorder") -> None:
         with start_request_span(scope) as request_span:
-            with _observe_request(scope, send, request_span):
-                await self._respond(scope, receive, send)
+            with _log_and_measure_request(scope, send, request_span):
+                await self._call_app_with_error_fallback(scope, receive, send)
             if request_span.is_recording():
                 await add_application_from_path_to_span(request_span, scope, send.status)
 
-    async def _respond(self, scope: Scope, receive: Receive, send: "_StatusRecorder") -> None:
+    async def _call_app_with_error_fallback(
+        self, scope: Scope, receive: Receive, send: "_ResponseStatusRecorder"
+    ) -> None:
         try:
             await self.app(scope, receive, send)
         except Exception as error:
@@ -73,7 +76,7 @@ def _get_service_name(scope: Scope) -> str | None:
 
 
 @contextmanager
-def _observe_request(scope: Scope, send: "_StatusRecorder", request_span: Span) -> Iterator[None]:
+def _log_and_measure_request(scope: Scope, send: "_ResponseStatusRecorder", request_span: Span) -> Iterator[None]:
     """Time the request, and afterwards record its outcome in the log, the metrics and the span."""
     start = perf_counter()
     try:
@@ -96,7 +99,7 @@ def _observe_request(scope: Scope, send: "_StatusRecorder", request_span: Span) 
             add_route_and_status_to_span(request_span, scope, send.status)
 
 
-class _StatusRecorder:
+class _ResponseStatusRecorder:
     """Wraps ASGI `send` to remember the response status and to add the correlation id header."""
 
     def __init__(self, send: Send, correlation: UUID) -> None:

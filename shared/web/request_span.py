@@ -29,7 +29,7 @@ def start_request_span(scope: Scope) -> AbstractContextManager[Span]:
 
 
 def add_route_and_status_to_span(span: Span, scope: Scope, status: int | None) -> None:
-    """Add the request's route and the response's status to the tracing span. `status` is None if no response was sent."""
+    """Add the route and the response status to the tracing span. `status` is None if no response was sent."""
     route: str | None = getattr(scope.get("route"), "path", None)
     path = (route or "/{unknown}").replace("{application}", get_application_id_in_path(scope) or REDACTED)
     span.set_attribute("url.path", PATH_PARAMETER_PATTERN.sub(REDACTED, path))

@@ -20,8 +20,8 @@ class RouteIndex:
         self._router = router
 
     @cached_property
-    def _entries_by_method(self) -> dict[str, list[tuple[re.Pattern[str], BaseRoute]]]:
-        """For each HTTP method, every route's path pattern with the top-level route or included router that contains it."""
+    def _route_patterns_by_http_method(self) -> dict[str, list[tuple[re.Pattern[str], BaseRoute]]]:
+        """Maps each HTTP method to pairs of a path pattern and the top-level route or router that handles the path."""
         entries: dict[str, list[tuple[re.Pattern[str], BaseRoute]]] = {}
         for entry in self._router.routes:
             for route in iter_route_contexts([entry]):
@@ -30,7 +30,7 @@ class RouteIndex:
         return entries
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        for pattern, entry in self._entries_by_method.get(scope.get("method", ""), ()):
+        for pattern, entry in self._route_patterns_by_http_method.get(scope.get("method", ""), ()):
             if pattern.match(scope["path"]):
                 match, matched_scope = entry.matches(scope)
                 if match == Match.FULL:

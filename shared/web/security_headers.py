@@ -10,9 +10,13 @@ DEFAULT_HEADERS = {
     b"content-security-policy": b"default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none';"
     b" form-action 'none'; frame-ancestors 'none'",
 }
-"""The default policy lets a response load and run nothing. Printable sheets and charts carry their own styles."""
+"""The security headers for every response.
+
+Their Content-Security-Policy blocks scripts and external resources. It allows the inline styles of printable sheets and
+charts.
+"""
 PDF_HEADERS = {b"content-security-policy": b"frame-ancestors 'none'"}
-"""Some browsers treat their PDF viewer as a plug-in, which the default policy would block."""
+"""A looser Content-Security-Policy for PDF responses. The default policy would block some browsers' PDF viewers."""
 HTTPS_HEADERS = {b"strict-transport-security": b"max-age=31536000; includeSubDomains"}
 
 

@@ -18,7 +18,7 @@ from shared.web.problem import RequestFieldError, build_problem_response
 
 MAX_REPORTED_TABLE_PROBLEMS = 1000
 """At most this many of a file's errors are listed in the response."""
-_CHUNK_BYTES = 1 << 20
+_UPLOAD_READ_CHUNK_BYTES = 1 << 20
 MAX_NAME_MISMATCH_CONFIRMATION_CHARS = 100_000
 
 ConfirmedIins = Annotated[
@@ -35,18 +35,21 @@ CONFIRMED_IINS_FIELD_SCHEMA = {
     "required": [],
     "shown_after": NameDiffersFromKnown.code(),
 }
-"""The form schema of `ConfirmedIins`. A page shows the field only after that error."""
+"""The schema of the form field in which a user confirms people whose names differ from the known ones.
+
+A page shows the field only after the error `name-differs`.
+"""
 TableRemarks = Annotated[list[str], Field(description="What was ignored in the table, in the caller's language")]
 
 
 class TableAcceptedResponse(CommandAcceptedResponse):
-    """The table was imported."""
+    """The response to a successful spreadsheet import. `remarks` says which parts of the file were ignored."""
 
     remarks: TableRemarks
 
 
 def parse_confirmed_iins(text: str) -> set[str]:
-    """Return the id numbers (IINs) in the text, restoring leading zeros that were lost in copying from a spreadsheet."""
+    """Return the id numbers (IINs) in the text, restoring leading zeros that a spreadsheet dropped."""
     return {digits.zfill(12) for digits in re.findall("[0-9]+", normalize_pasted_text(text))}
 
 
@@ -66,7 +69,7 @@ def save_upload(upload: BinaryIO, destination: Path) -> str:
     """Write the uploaded file to `destination` and return its SHA-256."""
     digest = hashlib.sha256()
     with destination.open("wb") as output:
-        while chunk := upload.read(_CHUNK_BYTES):
+        while chunk := upload.read(_UPLOAD_READ_CHUNK_BYTES):
             digest.update(chunk)
             output.write(chunk)
     return digest.hexdigest()

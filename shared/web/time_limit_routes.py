@@ -57,9 +57,7 @@ class ExtendCaseTimeLimit(TimeLimitChange):
 
 @cache
 def build_time_limit_router(prefix: str) -> APIRouter:
-    """Build the routes that suspend or resume a case or extend its time limits, for a service that can be responsible
-    for cases.
-    """
+    """Build the routes that suspend a case, resume it or extend its time limits."""
     router = APIRouter(prefix=f"{prefix}/applications/{{application}}", tags=["terms"])
     router.post("/suspension", summary="Suspend the case until a given time")(suspend)
     router.post("/resumption", summary="Resume a suspended case early")(resume)

@@ -9,8 +9,9 @@ from shared.kernel.postgres.pool import DatabaseConnectionPool
 
 
 class DemonstrationClock:
-    """The clock used for legal deadlines in a demo installation: system time plus an offset kept in a separate
-    database.
+    """The clock that a demo installation uses for legal deadlines.
+
+    Its time is the system time plus an offset, which is stored in a separate database.
 
     Every call reads the offset, so all processes see a change at once. The clock keeps running after it is set. It
     stops while the installation is off, so a user who returns weeks later finds every case unchanged.

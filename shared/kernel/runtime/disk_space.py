@@ -10,10 +10,13 @@ from shared.telemetry.metrics import DISK_FULL_GAUGE
 DISK_FULL_REASON = "DiskFull"
 """The reason that /ready gives for any full disk."""
 MIN_FREE_BYTES = 17 * 2**20
-"""A disk with less room counts as full, because PostgreSQL stops when its next log file of 16 MB does not fit."""
+"""The least free space that a disk must have. With less, the disk counts as full.
+
+PostgreSQL stops if it cannot create its next write-ahead log file, which takes 16 MB.
+"""
 MIN_FREE_INODES = 16
 HOME_SUBFOLDERS_TO_CHECK = ("", "postgres", "postgres/data", "postgres/data/pg_wal", "kafka", "brokers", "logs")
-"""The folders in the home that may be on a disk of their own."""
+"""The subfolders of the installation's home folder whose free space is checked. Each may be on a separate disk."""
 
 
 class HomeDiskMonitor:
@@ -27,7 +30,7 @@ class HomeDiskMonitor:
         self._was_full = False
 
     def watch(self, home: Path) -> None:
-        """Start monitoring the free space under this home folder, in this process and in those that are forked from it."""
+        """Start monitoring the free disk space under this folder. Forked child processes inherit the setting."""
         self._folders = [home.absolute() / name for name in HOME_SUBFOLDERS_TO_CHECK]
         DISK_FULL_GAUGE.labels("home").set_function(lambda: self.find_folder_on_full_disk() is not None)
 

@@ -29,7 +29,7 @@ SUBPROCESS_NICE_INCREMENT = 10
 """Lowers the subprocess's CPU priority, so that HTTP requests are served first."""
 RESOURCE_LIMIT_EXIT_CODES = -signal.SIGXCPU, -signal.SIGABRT
 """Exit codes of a subprocess that hit the CPU limit, or hit the memory limit inside native code."""
-MAX_LINE_BYTES = 1_000_000
+MAX_SUBPROCESS_MESSAGE_BYTES = 1_000_000
 SendMessage = Callable[..., None]
 MessageHandler = Callable[[list[Any]], Awaitable[None]]
 
@@ -62,7 +62,7 @@ async def run_in_subprocess(job: partial[None], on_message: MessageHandler, limi
         stdout=PIPE,
         stderr=DEVNULL,
         start_new_session=True,  # Ctrl-C in the terminal must reach only the parent
-        limit=MAX_LINE_BYTES,
+        limit=MAX_SUBPROCESS_MESSAGE_BYTES,
     )
     try:
         assert process.stdin

@@ -15,7 +15,7 @@ from shared.pagination import Page, decode_cursor, encode_cursor
 INSERT_ACCESS_LOG_ENTRIES_SQL = (
     "insert into openings(account, subject, route, roles) select $1, unnest($2::text[]), $3, $4::text[]"
 )
-INSERT_AGENCY_ENTRIES_SQL = (
+INSERT_AGENCY_ACCESS_LOG_ENTRIES_SQL = (
     "insert into openings(at, account, subject, route, agency, people)"
     " select coalesce($5::timestamptz, now()), $1, subject, $3, $4::text::jsonb, people"
     " from jsonb_to_recordset($2::text::jsonb) as entry(subject text, people uuid[]) where $5 is null"
@@ -25,7 +25,7 @@ LIST_ACCESS_LOG_ENTRIES_SQL = (
     "select position, at, account, subject, route, agency::text from openings"
     " where position > $1 and ($2::text[] is null or subject = any($2)) order by position limit $3"
 )
-LIST_DISCLOSURES_SQL = (
+LIST_PERSONAL_DATA_READS_SQL = (
     "select position, at, account, subject, route, roles, agency::text from openings"
     " where subject = any($2::text[]) and account <> $1 and (people is null or $1 = any(people))"
     " and ($3::timestamptz is null or (at, position) < ($3, $4::bigint)) order by at desc, position desc limit $5"
@@ -59,7 +59,7 @@ class PersonalDataAccessEntry(BaseModel):
 
 
 class Disclosure(NamedTuple):
-    """One access to personal data, with the official roles that the reader held.
+    """An access log entry: one read of personal data, with the official roles that the reader had.
 
     Entries of earlier releases have no roles.
     """
@@ -101,7 +101,12 @@ async def record_agency_access(
     entries = [{"subject": subject, "people": people} for subject, people in people_by_subject.items()]
     if entries:
         await pool.execute(
-            INSERT_AGENCY_ENTRIES_SQL, agency.account, to_json(entries).decode(), route, agency.model_dump_json(), at
+            INSERT_AGENCY_ACCESS_LOG_ENTRIES_SQL,
+            agency.account,
+            to_json(entries).decode(),
+            route,
+            agency.model_dump_json(),
+            at,
         )
 
 
@@ -127,8 +132,13 @@ async def list_access_log_entries(
 async def list_personal_data_reads(
     pool: DbPool, holder: UUID, subjects: Iterable[UUID], before: tuple[datetime, int] | None, limit: int
 ) -> list[Disclosure]:
-    """Return the access log's entries about these applications or accounts, newest first, except the reads by `holder`."""
-    rows = await pool.fetch(LIST_DISCLOSURES_SQL, holder, [*map(str, subjects)], *(before or (None, None)), limit)
+    """Return the occasions on which others read a person's applications or accounts, newest first.
+
+    `holder` is that person's account. The person's own reads are left out.
+    """
+    rows = await pool.fetch(
+        LIST_PERSONAL_DATA_READS_SQL, holder, [*map(str, subjects)], *(before or (None, None)), limit
+    )
     return [
         Disclosure(
             r["position"],

@@ -24,11 +24,11 @@ SELECT_DOCUMENT_INFO_SQL = (
 DELETE_DOCUMENT_SQL = "delete from documents where person = $1 and digest = $2"
 DELETE_DOCUMENTS_SQL = "delete from documents where person = $1"
 
-MAX_BATCH_BYTES = 10_000_000
-"""Documents that are together smaller than this are encrypted and inserted in one step."""
+MAX_DOCUMENT_BATCH_BYTES = 10_000_000
+"""The maximum total size of the documents that are encrypted and inserted as one batch."""
 MAX_DOCUMENT_MEGABYTES = 20
 MAX_FILES_PER_DOCUMENT = 20
-"""A document may consist of several files, such as one photo of each page."""
+"""The maximum number of files in one document, which may have a separate photo of each page."""
 MEDIA_TYPE_BY_MAGIC_BYTES = {
     rb"\xff\xd8\xff": "image/jpeg",
     rb"\x89PNG\r\n\x1a\n": "image/png",
@@ -41,7 +41,7 @@ PDF readers accept a header anywhere in the first 1024 bytes, for example after 
 ARCHIVE_OR_PROGRAM_PATTERN = re.compile(
     rb"PK\x03\x04|Rar!|7z\xbc\xaf|\x1f\x8b|\xd0\xcf\x11\xe0|MZ|\x7fELF|.{257}ustar", re.DOTALL
 )
-"""Matches the start of a file that is not a PDF, even if it contains one."""
+"""Matches the first bytes of an archive or a program. Such a file is rejected even if it contains a PDF."""
 UNSUPPORTED_FORMAT_BY_BYTE_PATTERN = {
     rb"\Z": "empty",
     rb"....ftyp(hei[cxms]|hev[cx]|m[is]f1|avif)": "heic",
@@ -49,7 +49,7 @@ UNSUPPORTED_FORMAT_BY_BYTE_PATTERN = {
     rb"\xd0\xcf\x11\xe0|\{\\rtf|PK\x03\x04.{26}(\[Content_Types]|_rels/|docProps/|word/|xl/|ppt/|mimetype)": "office",
     rb"PK\x03\x04|Rar!|7z\xbc\xaf|\x1f\x8b|.{257}ustar": "archive",
 }
-"""The first bytes of files that people often send instead of a scan. Each kind has its own advice."""
+"""Maps the first bytes of a rejected upload to its kind of file, so that the error can give specific advice."""
 
 
 class UnsupportedDocumentFormat(Refused, code="unknown-format"):
@@ -118,7 +118,7 @@ async def store_documents(pool: DbPool, keys: KeyRing, documents: Sequence[tuple
 
     Small documents share one commit, because a sitting's protocol can produce very many at once.
     """
-    if len(documents) < 2 or sum(len(content) for _, content in documents) > MAX_BATCH_BYTES:
+    if len(documents) < 2 or sum(len(content) for _, content in documents) > MAX_DOCUMENT_BATCH_BYTES:
         for person, content in documents:
             await store_document(pool, keys, person, content)
         return

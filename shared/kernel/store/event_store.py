@@ -43,7 +43,9 @@ OWN_INTEGRATION_EVENTS_FILTER = "subject is not null and origin is null"
 READ_STREAM_SQL = f"{SELECT_EVENTS_SQL} where stream = $1 order by version"
 READ_STREAMS_SQL = f"{SELECT_EVENTS_SQL} where stream = any((select $1::text[])::text[]) order by version"
 FIND_EXISTING_STREAM_SQL = "select stream from events where stream = any($1::text[]) and version = 1 limit 1"
-READ_AT_POSITIONS_SQL = f"{SELECT_EVENTS_SQL} where (tx, position) in (select * from unnest($1::xid8[], $2::bigint[]))"
+READ_EVENTS_AT_POSITIONS_SQL = (
+    f"{SELECT_EVENTS_SQL} where (tx, position) in (select * from unnest($1::xid8[], $2::bigint[]))"
+)
 SELECT_HEAD_POSITION_SQL = (
     "select tx, position from events where tx < pg_snapshot_xmin(pg_current_snapshot()) and %s"
     " order by tx desc, position desc limit 1"
@@ -121,9 +123,7 @@ class EventRow(asyncpg.Record):
 
     @property
     def source_service(self) -> str:
-        """The service that published this integration event, taken from the event's stream name,
-        `<service>:<subject>`.
-        """
+        """The service that published this integration event. It is the first part of the stream's name."""
         return self.stream.partition(":")[0]
 
 
@@ -230,8 +230,7 @@ class EventStore:
         await self.pool.close()
 
     def notify_commit(self, has_new_events: bool = True, only_copies: bool = False) -> None:
-        """Announce a local commit: wake the waiters in this process and, if LISTEN/NOTIFY is running, in other
-        processes.
+        """Wake the tasks that wait for a commit. Other processes are notified too, if LISTEN/NOTIFY is running.
 
         Pass `has_new_events=False` if only read models changed.
         """
@@ -242,7 +241,10 @@ class EventStore:
         self.wake_waiting_readers(has_new_events, only_copies)
 
     def notify_change(self, signal: str) -> None:
-        """Set one of the `change_signals` in this process and, if LISTEN/NOTIFY is running, in other processes."""
+        """Wake the background loops that wait for a change to one kind of aggregate.
+
+        `signal` is a key of `change_signals`. Other processes are notified too, if LISTEN/NOTIFY is running.
+        """
         self.pending_notifications.add(signal)
         self.commit_signal.set()
         self.change_signals[signal].set()
@@ -317,9 +319,7 @@ class EventStore:
         return await self.pool.fetch(READ_STREAMS_SQL, list(streams))
 
     async def read_integration_events_for_subjects(self, subjects: Iterable[str]) -> list[EventRow]:
-        """Return all of this service's integration events about these subjects (such as applications), in no particular
-        order.
-        """
+        """Return the stored integration events about these subjects (such as applications), in any order."""
         return await self.pool.fetch(READ_EVENTS_BY_SUBJECT_SQL, list(subjects))
 
     async def read_events_for_command(
@@ -366,7 +366,9 @@ class EventStore:
 
     async def read_events_at_positions(self, positions: Sequence[EventStorePosition]) -> list[EventRow]:
         return (
-            await self.pool.fetch(READ_AT_POSITIONS_SQL, [p.tx for p in positions], [p.position for p in positions])
+            await self.pool.fetch(
+                READ_EVENTS_AT_POSITIONS_SQL, [p.tx for p in positions], [p.position for p in positions]
+            )
             if positions
             else []
         )

@@ -11,7 +11,7 @@ MAX_ENTRIES_PER_PREFETCH_HINT = 20
 If the previous command read more, nothing is loaded in advance, because much of it may not be needed.
 """
 MAX_PREFETCH_HINTS = 5_000
-"""Prefetch hints, which say what to load in advance with an aggregate, are kept for at most this many aggregates."""
+"""The maximum number of cached prefetch hints. A hint lists the data to load together with one aggregate."""
 
 
 @dataclass(slots=True)

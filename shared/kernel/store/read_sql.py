@@ -23,8 +23,7 @@ READ_EVENTS_WITH_ARRAY_PARAMS_SQL = f"""{READ_EVENTS_BY_SUBJECT_SQL}
   union all {SELECT_IDEMPOTENCY_RECORDS_SQL} where scope = any((select $4::text[])::text[]) \
 and key = any((select $5::text[])::text[])
   limit $6"""
-"""The form of a command's read query that takes arrays, and so fits any number of subjects, streams and idempotency
-records.
+"""SQL that reads a command's events and idempotency records. It takes arrays, so it works for any number of ids.
 
 Its `limit` parameter is always null. It only makes the generic query plan look cheaper, so that PostgreSQL keeps that
 plan as the table grows.

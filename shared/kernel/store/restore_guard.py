@@ -12,7 +12,7 @@ from shared.kernel.store.event_store import EventStore
 from shared.refusal import Refused
 
 COUNT_MISSING_EVENTS_SQL = "select count(*) from missing"
-RECHECK_INTERVAL_SECONDS = 5.0
+MISSING_EVENTS_RECOUNT_SECONDS = 5.0
 
 
 class RestoredBehind(Refused):
@@ -35,7 +35,7 @@ class IncompleteRestoreGuard:
 
     async def require_complete_history(self) -> None:
         """Raise RestoredBehind while any of the service's own events are missing."""
-        if monotonic() - self._checked_at > RECHECK_INTERVAL_SECONDS:
+        if monotonic() - self._checked_at > MISSING_EVENTS_RECOUNT_SECONDS:
             self.missing_count = await self.store.pool.fetchval(COUNT_MISSING_EVENTS_SQL)
             self._checked_at = monotonic()
         if self.missing_count:

@@ -59,7 +59,10 @@ class Revocation(BaseModel):
     lost_grant: AccountRoleGrant | None = None
 
     def apply_to(self, caller: Caller) -> Caller:
-        """Return the caller without the lost role, or the same object if nothing changes. Raises TokenRevoked."""
+        """Apply this revocation to the caller, and return the caller without the revoked role.
+
+        Return the same object if nothing changes. Raises TokenRevoked if the caller's session has ended.
+        """
         is_older = caller.account_version < self.account_version
         if caller.session and (
             caller.session == self.ended_session or (is_older and caller.session not in self.remaining_sessions)
@@ -70,8 +73,11 @@ class Revocation(BaseModel):
         return caller
 
 
-def _list_revocable_ids_of_caller(caller: Caller) -> tuple[UUID, ...]:
-    """Return the ids under which a revocation of the caller's token can be stored: the account, and a portal's session."""
+def _list_revocation_lookup_ids(caller: Caller) -> tuple[UUID, ...]:
+    """Return the ids to look up when checking whether the caller's token is revoked.
+
+    These are the account id and, for a user of another agency's portal, the session id.
+    """
     return (caller.account, caller.session) if caller.portal and caller.session else (caller.account,)
 
 
@@ -103,11 +109,11 @@ class RevocationList:
         return self.apply_to(caller)
 
     def apply_to(self, caller: Caller) -> Caller:
-        """Return the caller without their lost roles, using the cached list without refreshing it.
+        """Return the caller without their revoked roles. The cached revocation list is not refreshed first.
 
         Raises TokenRevoked.
         """
-        for key in _list_revocable_ids_of_caller(caller):
+        for key in _list_revocation_lookup_ids(caller):
             for revocation in self._by_account.get(key, ()):
                 caller = revocation.apply_to(caller)
         return caller
@@ -119,7 +125,7 @@ class RevocationList:
         One task polls the database for all watched callers.
         """
         wakeup = asyncio.Event()
-        self._wakeups[wakeup] = _list_revocable_ids_of_caller(caller)
+        self._wakeups[wakeup] = _list_revocation_lookup_ids(caller)
         self._poll_task = self._poll_task or asyncio.create_task(self._poll_for_revocations())
         try:
             yield wakeup

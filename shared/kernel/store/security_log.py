@@ -1,4 +1,4 @@
-"""The security log: logins, refusals and changes of rights, with who, when and from where.
+"""The security log: logins, denied requests and permission changes, each with its account, time and IP address.
 
 Each service keeps its own entries. They are not events, because they must be deleted after their retention period and
 because a refused attempt commits no event. The service's database role can only append them.
@@ -28,7 +28,10 @@ SELECT_SECURITY_ENTRIES_SQL = (
     " where {conditions} order by at desc, id desc limit $1"
 )
 FILTER_CONDITIONS_SQL = ("{} in (actor, subject)", "kind = any({}::text[])", "at >= {}", "at < {}")
-"""The SQL condition for each field of `SecurityLogFilter`. Unused ones are left out, so that PostgreSQL can use an index."""
+"""The SQL condition for each field of `SecurityLogFilter`.
+
+A query leaves out the unused conditions, so that PostgreSQL can use an index.
+"""
 DAYS_PER_YEAR = 365.25
 
 
@@ -150,7 +153,7 @@ async def write_security_entry(
     way: LoginWay | None = None,
     **details: object,
 ) -> None:
-    """Write an entry at once, for something that commits no event, such as a login or a refused attempt.
+    """Write a security log entry immediately, for an action that commits no event, such as a login.
 
     A command handler uses `UnitOfWork.record_security_entry` instead, because it may run twice or as a dry run.
     """

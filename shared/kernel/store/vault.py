@@ -37,17 +37,17 @@ DISABLE_KEY_STATISTICS_SQL = "alter table keys alter key type bytea, alter key s
 HAS_KEY_STATISTICS_SQL = (
     "select attstattarget is distinct from 0 from pg_attribute where attrelid = 'keys'::regclass and attname = 'key'"
 )
-NEXT_TRANSACTION_SQL = "select pg_snapshot_xmax(pg_current_snapshot())::text"
+SELECT_NEXT_TRANSACTION_ID_SQL = "select pg_snapshot_xmax(pg_current_snapshot())::text"
 HAVE_OLDER_TRANSACTIONS_ENDED_SQL = """select pg_snapshot_xmin(pg_current_snapshot()) >= $1::text::xid8 and not exists(
   select from pg_stat_activity where datname = current_database() and backend_type = 'client backend'
   and age(backend_xmin) > age($1::text::xid8::xid))"""
 REWRITE_KEYS_TABLE_SQL = "vacuum (full) keys"
-REWRITE_LOCK_TIMEOUT_SQL = "set lock_timeout = '2s'"
-OLDER_TRANSACTIONS_TIMEOUT_SECONDS = 10.0
+SET_LOCK_TIMEOUT_FOR_VACUUM_SQL = "set lock_timeout = '2s'"
+MAX_WAIT_FOR_OLDER_TRANSACTIONS_SECONDS = 10.0
 OLDER_TRANSACTIONS_POLL_SECONDS = 0.02
 NONCE_BYTES = 12
 PADDING_BYTE = b"\xff"
-"""UTF-8 never contains this byte, so padding cannot be mistaken for text."""
+"""The byte that pads a text before encryption. UTF-8 never contains it, so it cannot be mistaken for text."""
 
 
 def extract_person_ids(texts: Iterable[str]) -> set[UUID]:
@@ -172,20 +172,20 @@ class KeyVault:
         await self.pool.execute(DELETE_KEY_SQL, person)
 
     async def purge_deleted_keys(self) -> None:
-        """Rewrite the table of keys, because PostgreSQL leaves the bytes of a deleted key in the table's file.
+        """Remove the remains of deleted encryption keys from the table's file, by rewriting the table.
 
         A rewrite keeps the rows that an older transaction can still see, so it waits for those transactions. Raises
         DatabaseUnavailable if they do not end, or if the table stays locked, for example by a backup.
         """
         async with self.pool.acquire() as connection:
-            next_transaction = await connection.fetchval(NEXT_TRANSACTION_SQL)
-            for _ in range(int(OLDER_TRANSACTIONS_TIMEOUT_SECONDS / OLDER_TRANSACTIONS_POLL_SECONDS)):
+            next_transaction = await connection.fetchval(SELECT_NEXT_TRANSACTION_ID_SQL)
+            for _ in range(int(MAX_WAIT_FOR_OLDER_TRANSACTIONS_SECONDS / OLDER_TRANSACTIONS_POLL_SECONDS)):
                 if await connection.fetchval(HAVE_OLDER_TRANSACTIONS_ENDED_SQL, next_transaction):
                     break
                 await asyncio.sleep(OLDER_TRANSACTIONS_POLL_SECONDS)
             else:
                 raise DatabaseUnavailable
-            await connection.execute(REWRITE_LOCK_TIMEOUT_SQL)
+            await connection.execute(SET_LOCK_TIMEOUT_FOR_VACUUM_SQL)
             try:
                 await connection.execute(REWRITE_KEYS_TABLE_SQL)
             except asyncpg.LockNotAvailableError as error:
@@ -198,7 +198,10 @@ class KeyVault:
 
 
 class DisabledKeyVault(KeyVault):
-    """The vault of a service that may not read keys. It can neither decrypt nor encrypt, but reads the revocations."""
+    """A key vault without keys, for a service that may not decrypt personal data.
+
+    It cannot encrypt or decrypt. It only provides the list of revoked tokens.
+    """
 
     def __init__(self, pool: DatabaseConnectionPool[asyncpg.Record] | None = None) -> None:
         self._pool = pool

@@ -72,10 +72,7 @@ class HeldBackEvent:
 
 
 def get_event_dependency_keys(rows: Iterable[EventRow]) -> set[str]:
-    """Return the ids of these new events and of their subjects (such as applications).
-
-    Deferred events name what they wait for by these ids.
-    """
+    """Return the ids that deferred events may be waiting for: those of these new events and of their subjects."""
     return {key for r in rows for key in (r.subject or r.stream, str(r.id))}
 
 

@@ -135,7 +135,7 @@ It may raise CheckpointMovedByAnotherWorker.
 
 
 @dataclass(slots=True)
-class _Backoff:
+class _SubscriptionPollingState:
     """The current batch size of a subscription loop, and how long the loop waits before it polls again."""
 
     max_batch_size: int
@@ -165,7 +165,7 @@ class _Backoff:
         )
 
     async def on_conflict(self, conflict: Exception) -> None:
-        """Shrink the batch after losing to a concurrent writer.
+        """Reduce the subscription's batch size after a conflict with a concurrent writer.
 
         Re-raise a version conflict that persists, because it is a bug.
         """
@@ -237,7 +237,7 @@ async def run_subscriptions(
 
     A subscription that lags, for example after a rebuild, takes turns with the others until it catches up.
     """
-    target, wakeup, backoff = target or source, asyncio.Event(), _Backoff(limit, limit)
+    target, wakeup, backoff = target or source, asyncio.Event(), _SubscriptionPollingState(limit, limit)
     checkpoints: dict[str, EventStorePosition] = {}  # the subscription that has waited longest comes first
     _register_subscriptions(source, target, names, event_filter)
     with _register_wakeup_signal(_get_wakeup_signals(source, event_filter), wakeup):
@@ -264,7 +264,7 @@ async def _poll_and_process_batch(
     checkpoints: dict[str, EventStorePosition],
     process_batch: BatchProcessor,
     event_filter: str,
-    backoff: _Backoff,
+    backoff: _SubscriptionPollingState,
 ) -> tuple[dict[str, EventStorePosition], bool, bool]:
     """Read and process the next batch of the subscription that has waited longest.
 

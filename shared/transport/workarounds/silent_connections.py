@@ -8,8 +8,8 @@ Defects (aiokafka 0.14.0):
 - Closing a TLS connection waits 30 seconds for the broker's answer, and a client cannot stop before that.
 - Connecting has the same timeout as a request, and a client makes only one attempt at a time.
 
-A broker that merely answers slowly is not affected, because its operating system still acknowledges the packets. One that
-stops reading for four seconds while a large batch is being sent loses the connection, and the batch is sent again.
+A broker that merely answers slowly is not affected, because its operating system still acknowledges the packets. One
+that stops reading for four seconds while a large batch is being sent loses the connection, and the batch is sent again.
 """
 
 import socket
@@ -19,14 +19,17 @@ from contextlib import suppress
 from aiokafka.conn import AIOKafkaConnection
 
 MAX_CONNECT_SECONDS = 5.0
-"""The timeout for connecting to a broker. TCP retries after 1, 3 and 7 seconds, so this keeps each pause within two."""
-SILENCE_TIMEOUT_MS = 4000
+"""The timeout for connecting to a Kafka broker.
+
+TCP retries after 1, 3 and 7 seconds. Starting again after five seconds keeps the attempts at most two seconds apart.
+"""
+UNACKNOWLEDGED_DATA_TIMEOUT_MS = 4000
 """The operating system ends a connection whose data or keepalive probes stay unacknowledged for this long."""
 _SOCKET_OPTIONS = (
     (socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1),
     (socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, 2),
     (socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, 1),
-    (socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, SILENCE_TIMEOUT_MS),
+    (socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT, UNACKNOWLEDGED_DATA_TIMEOUT_MS),
 )
 
 unpatched_kafka_connect = AIOKafkaConnection.connect

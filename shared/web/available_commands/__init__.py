@@ -50,7 +50,9 @@ async def filter_available_commands(
             and result.status not in HTTP_STATUSES_THAT_HIDE_COMMAND
         )
         blocker = result if isinstance(result, Refused) and is_shown_as_blocked else None
-        if isinstance(blocker, OfficialBarredFromCase) and _is_ban_on_official_already_explained(commands, offer):
+        if isinstance(blocker, OfficialBarredFromCase) and _has_command_explaining_why_official_is_barred(
+            commands, offer
+        ):
             continue
         if blocker or _is_command_available(offer, result):
             form = apply_signature_policy(form, _get_signature_policy(request))
@@ -59,7 +61,10 @@ async def filter_available_commands(
 
 
 def _is_command_available(offer: CandidateCommand, result: DryRunSucceeded | Refused) -> bool:
-    """Return whether to offer a command: its dry run would have changed something, or failed only on the example input."""
+    """Return whether the result of a command's dry run means that the user can run the command.
+
+    That is so if the command would have changed something, or failed only because of the example input.
+    """
     if isinstance(result, DryRunSucceeded):
         return result.would_write
     return result.status == HTTP_STATUS_FOR_INVALID_EXAMPLE_INPUT or isinstance(result, offer.example_refusals)
@@ -74,7 +79,12 @@ def _get_signature_policy(request: Request) -> SignaturePolicy:
     return "eds" if request.scope.get(PORTAL_SCOPE_KEY) else policy
 
 
-def _is_ban_on_official_already_explained(commands: list[AvailableCommandResponse], offer: CandidateCommand) -> bool:
-    """Return whether a listed command already explains why this official may not act here, so that it need not be repeated."""
+def _has_command_explaining_why_official_is_barred(
+    commands: list[AvailableCommandResponse], offer: CandidateCommand
+) -> bool:
+    """Return whether one of these commands already tells the official why they are barred from the case.
+
+    The explanation is then not repeated for another command.
+    """
     item = None if offer.shares_dry_run else offer.item
     return any(command.blocked and command.blocked.barred and command.item == item for command in commands)

@@ -19,7 +19,7 @@ from shared.web.available_commands.offer import CandidateCommand
 from shared.web.idempotency import DRY_RUN_HEADER
 from shared.web.route_inspection import iter_dependencies
 
-FORWARDED_HEADERS = (b"authorization", b"accept-language")
+HEADERS_COPIED_TO_DRY_RUN = (b"authorization", b"accept-language")
 ASGI_SCOPE_KEYS_TO_DROP = ("starlette.exception_handlers", "route", "endpoint", "fastapi")
 """ASGI scope entries that a dry-run request does not inherit from the real request.
 
@@ -40,7 +40,7 @@ class _RouteWithRoleGuards(NamedTuple):
     route: RouteContext
     guards: list[RoleGuard]
 
-    def admits(self, caller: Caller) -> bool:
+    def allows_caller(self, caller: Caller) -> bool:
         try:
             for guard in self.guards:
                 guard.check_caller(caller)
@@ -57,7 +57,7 @@ async def dry_run_candidate_commands(
     The dry runs run concurrently, so that the event store answers their reads with one query.
     """
     routes, caller = _index_routes_by_function(request.app), await get_optional_caller(request)
-    admitted = [offer for offer in offers if caller is None or routes[offer.endpoint].admits(caller)]
+    admitted = [offer for offer in offers if caller is None or routes[offer.endpoint].allows_caller(caller)]
     candidates = [(offer, routes[offer.endpoint].route, build_command_form(offer, language)) for offer in admitted]
     run_keys = [offer.name if offer.shares_dry_run else index for index, offer in enumerate(admitted)]
     runs: dict[str | int, Awaitable[DryRunResult]] = {}
@@ -89,7 +89,7 @@ async def _dry_run_command(
         {**build_example_from_schema(form), **offer.example}, form, get_request_body_media_type(offer)
     )
     path = route.path_format.format(**offer.path_params)
-    headers = [(name, value) for name, value in request.scope["headers"] if name in FORWARDED_HEADERS]
+    headers = [(name, value) for name, value in request.scope["headers"] if name in HEADERS_COPIED_TO_DRY_RUN]
     scope = {
         **{key: value for key, value in request.scope.items() if key not in ASGI_SCOPE_KEYS_TO_DROP},
         "method": next(iter(route.methods)),

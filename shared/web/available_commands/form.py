@@ -54,9 +54,7 @@ def prefill_schema_defaults(schema: Mapping[str, Any], entered: Any) -> JsonSche
 
 
 def apply_signature_policy(form: JsonSchemaDict, signatures: SignaturePolicy) -> JsonSchemaDict:
-    """Make the `signature` field optional, required or absent, according to the kinds of signature that the operator
-    accepts.
-    """
+    """Make a form's `signature` field optional, required or absent, as the installation's signature policy demands."""
     if "signature" not in form["properties"] or signatures == "either":
         return form
     if signatures == "eds":

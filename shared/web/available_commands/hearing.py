@@ -23,7 +23,10 @@ MAX_OBJECTION_ANSWER_CHARACTERS = 8000
 
 
 class RefusalAnnouncementCommands(NamedTuple):
-    """A service's commands for announcing an intended refusal (first and repeated), and the kind of step that refuses."""
+    """The commands with which an official tells an applicant that the application is going to be refused.
+
+    `first` makes the first announcement, and `again` replaces it. `step_kind` is the kind of step that refuses.
+    """
 
     step_kind: str
     first: CandidateCommand
@@ -64,7 +67,7 @@ async def _adapt_refusal_command_to_hearing(
     announcing: RefusalAnnouncementCommands,
     language: Language,
 ) -> list[CandidateCommand]:
-    """Return the commands that replace a plain "refuse": announce the refusal, refuse and answer objections, or both.
+    """Return the commands to offer in place of "refuse": announce the refusal, answer objections and refuse, or both.
 
     The later dry run hides a refusal that was not announced. It shows one that has to wait as blocked, with the date.
     """

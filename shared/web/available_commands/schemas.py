@@ -62,9 +62,7 @@ class CommandBlockedReason(BaseModel):
 
 @published_as("Said")
 class CommandConfirmationValue(BaseModel):
-    """A label and a value, such as an amount, that the user sees before submitting a command and agrees to by
-    submitting it.
-    """
+    """A labelled value, such as an amount, that the user is asked to confirm before submitting a command."""
 
     title: str
     value: str

@@ -15,7 +15,7 @@ OperatorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR))]
 OperatorOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR))]
 AuditorCaller = Annotated[Caller, Depends(allow_roles(Role.AUDITOR))]
 REQUIRE_IDEMPOTENCY_KEY = [Depends(require_idempotency_key)]
-"""Requires an Idempotency-Key but stores no record, because these operations are safe to repeat."""
+"""Route dependencies that require an Idempotency-Key header but do not store it. The routes are safe to repeat."""
 
 
 @published_as("Done")

@@ -62,7 +62,9 @@ async def _list_access_log_entries(
 
 
 def describe_route(route: str, language: Language) -> str:
-    """Describe a route in plain words, using the last segment of its path that has a translation.
+    """Return a translated label for the data that a route reads, for display in the access log.
+
+    The label comes from the last segment of the route's path that has a translation.
 
     In the agencies' API, a key such as `agencies/people` takes precedence over the segment's own.
     """

@@ -40,8 +40,9 @@ class DeadLetterRecordStillInvalid(Refused, code="still-unfit"):
 
 @published_as("HeldFact")
 class HeldBackEventResponse(BaseModel):
-    """An event that a subscription holds back: dead-lettered with an error, deferred, or queued behind such an
-    event.
+    """An event whose processing a subscription has postponed.
+
+    The event failed (a dead letter), waits for another event, or is queued behind such an event.
     """
 
     reader: str = Field(examples=["intake-reactions"])
@@ -165,7 +166,10 @@ async def _list_dead_letter_records(request: Request, _: OperatorOrAuditorCaller
 
 
 async def _get_dead_letter_record(request: Request, record: str, caller: OperatorCaller) -> RawKafkaRecordResponse:
-    """Return the record. Its value can hold anything about a person, so it needs the auditor's role as well."""
+    """Return the raw content of a dead-lettered Kafka record.
+
+    Its `value` may contain personal data, so it is returned only if the caller is also an auditor.
+    """
     raw = await dead_letters.load_dead_letter(
         get_service_node(request).store, _decode_record_location(record), _build_dead_letter_cipher(request)
     )
@@ -174,14 +178,14 @@ async def _get_dead_letter_record(request: Request, record: str, caller: Operato
     headers = [(name, _encode_base64(value) or "") for name, value in raw.headers]
     is_withheld = not can_read_every_case(caller, CasePart.EVENTS)
     if not is_withheld:
-        await log_data_access(request, caller, _parse_record_subjects(raw.key))
+        await log_data_access(request, caller, _parse_subject_ids_from_kafka_key(raw.key))
     value = None if is_withheld else _encode_base64(raw.value)
     return RawKafkaRecordResponse(
         topic=raw.topic, key=_encode_base64(raw.key), value=value, headers=headers, withheld=is_withheld
     )
 
 
-def _parse_record_subjects(key: bytes | None) -> list[UUID]:
+def _parse_subject_ids_from_kafka_key(key: bytes | None) -> list[UUID]:
     """Return the id of the application or account that a record's key names, if it names one."""
     try:
         return [UUID((key or b"").decode())]

@@ -42,7 +42,10 @@ EVENT_TYPES_WITHOUT_PERSONAL_DATA = frozenset(
         *(SheetSent, EvaluationApproved),
     )
 )
-"""The event types that an operator may read in full. Of any other type, they see only `EVENT_FIELDS_SHOWING_CASE_PROGRESS`."""
+"""The event types that an operator may read in full.
+
+For other types, an operator sees only the fields in `EVENT_FIELDS_SHOWING_CASE_PROGRESS`.
+"""
 EVENT_FIELDS_SHOWING_CASE_PROGRESS = (
     "happened_at",
     "step",
@@ -111,13 +114,13 @@ def _build_event_response(
         if is_withheld and _is_event_caused_by_applicant(row)
         else names_by_account.get(_get_actor_account(row)),
         origin=row.origin,
-        data=_withhold_event_fields(data) if is_withheld else data,
+        data=_keep_only_case_progress_fields(data) if is_withheld else data,
         withheld=is_withheld,
         meta=row.meta,
     )
 
 
-def _withhold_event_fields(data: str) -> str:
+def _keep_only_case_progress_fields(data: str) -> str:
     fields = from_json(data)
     return to_json({name: fields[name] for name in EVENT_FIELDS_SHOWING_CASE_PROGRESS if name in fields}).decode()
 

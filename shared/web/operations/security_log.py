@@ -24,7 +24,7 @@ TRANSLATION_CATEGORY_BY_DETAIL_KEY = {"role": "roles", "seat": "seats", "policy"
 StorableDatetime = Annotated[
     AwareDatetime, Field(ge=datetime.min.replace(tzinfo=UTC), le=datetime.max.replace(tzinfo=UTC))
 ]
-"""A time whose year is still between 1 and 9999 in UTC, to which the database driver converts it."""
+"""A datetime that the database driver can convert to UTC: its year in UTC is between 1 and 9999."""
 
 
 class SecurityLogItem(BaseModel):
