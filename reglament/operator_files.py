@@ -1,4 +1,4 @@
-"""Validates the operator's own data files, such as the calendar and the bank directory, which environment variables name.
+"""Validates the data files that the operator supplies, such as the calendar and the bank directory, at startup.
 
 A mistake in one of them then stops startup, instead of failing a request later.
 """

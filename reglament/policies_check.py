@@ -19,7 +19,9 @@ SELECT_POLICY_EVENTS_SQL = "select data from events where subject = $1 order by 
 
 
 async def check_policies(cluster: PostgresCluster) -> list[ServerRequirement]:
-    """Return a line for each provider policy, and for each benefit amount that looks too small. They are only warnings.
+    """Return the results for `reglament check` about provider policies and published benefit amounts.
+
+    A policy that is switched off, or an amount that looks too small, causes only a warning.
 
     Return nothing if intake's database or the calendar cannot be read. Other lines of the check then give the reason.
     """

@@ -23,7 +23,7 @@ from deploy.kafka.jars import KafkaUnavailable, fetch_jars
 from shared.progress import show_progress, track_progress
 
 REPOSITORY_ROOT = Path(__file__).parents[2]
-INSTALLER = Path(__file__).with_name("install.sh")
+INSTALL_SCRIPT_PATH = Path(__file__).with_name("install.sh")
 PYTHON_VERSIONS = ("3.11", "3.12", "3.13", "3.14")
 GLIBC_TAG_PATTERN = re.compile(r"manylinux_2_(\d+)_")
 OLDEST_GLIBC_MINOR_VERSION = 17
@@ -35,7 +35,10 @@ class BundleBuildFailed(Exception):
 
 
 def build_bundle(folder: Path, python_version: str) -> Path:
-    """Write a bundle for this kind of machine into `folder`, and return it. Raises BundleBuildFailed or KafkaUnavailable."""
+    """Build the offline installer for this machine's platform in `folder`, and return its path.
+
+    Raises BundleBuildFailed or KafkaUnavailable.
+    """
     version = tomllib.loads((REPOSITORY_ROOT / "pyproject.toml").read_text())["project"]["version"]
     folder.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(prefix="reglament-bundle-") as temporary:
@@ -47,15 +50,18 @@ def build_bundle(folder: Path, python_version: str) -> Path:
 
 
 def pack_bundle(content: Path, folder: Path, release: str, python_version: str) -> Path:
-    """Write the installer and the archive of `content` as one file, and its checksum beside it. Return the file."""
+    """Join the install script and an archive of `content` into one installer file, and return its path.
+
+    A checksum file is written next to the installer.
+    """
     values = {
         "RELEASE": release,
         "SYSTEM": f"{platform.system()}-{platform.machine()}",
         "GLIBC": find_minimum_glibc_version(wheel.name for wheel in (content / "wheels").iterdir()),
         "PYTHON": python_version,
-        "ARCHIVE_LINE": str(INSTALLER.read_text().count("\n") + 1),
+        "ARCHIVE_LINE": str(INSTALL_SCRIPT_PATH.read_text().count("\n") + 1),
     }
-    shebang, checksum_line, script = INSTALLER.read_text().split("\n", 2)
+    shebang, checksum_line, script = INSTALL_SCRIPT_PATH.read_text().split("\n", 2)
     bundle = folder / f"reglament-{release}-python{python_version}-{platform.machine()}.run"
     with TemporaryFile() as rest, bundle.open("wb") as file:
         rest.write(re.sub(r"@([A-Z_]+)@", lambda match: values[match[1]], script).encode())
@@ -102,7 +108,10 @@ def _list_non_jar_files(_: str, names: list[str]) -> list[str]:
 
 
 def _make_readable_by_all(member: tarfile.TarInfo) -> tarfile.TarInfo:
-    """Drop the builder's user and permissions, because root installs the files and the service's user reads them."""
+    """Make an archive entry owned by root and readable by all users.
+
+    Root installs the files, but the service's OS user must read them.
+    """
     member.uid, member.gid, member.uname, member.gname = 0, 0, "", ""
     member.mode = 0o755 if member.isdir() else 0o644
     return member

@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 
 @dataclass(frozen=True)
 class Keystore:
-    """A private key, its certificate, and then the certificates of the authorities that issued it."""
+    """A Kafka broker's private TLS key and its certificate chain, starting with the broker's own certificate."""
 
     key: RSAPrivateKey | EllipticCurvePrivateKey = field(repr=False)
     chain: list[x509.Certificate]
@@ -50,7 +50,10 @@ class Keystore:
 
 
 def load_keystore(path: Path) -> Keystore:
-    """Read a key and its certificates from a PEM file. Raises ValueError, whose message is meant to follow the file's name."""
+    """Read a private key and its certificates from a PEM file.
+
+    Raises ValueError. Its message has no subject ("has a broken chain"), so the caller puts the file name before it.
+    """
     try:
         pem = path.read_bytes()
     except OSError as error:

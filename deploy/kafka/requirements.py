@@ -75,7 +75,10 @@ async def check_connection(admin: KafkaCluster, timeout_seconds: float = 0.0) ->
 
 
 async def check_feed(agency: str, reader: KafkaCluster, writer: KafkaCluster) -> ServerRequirement:
-    """Check that an agency's feed topic exists, and that the agency may read it and intake may write it."""
+    """Check that the Kafka topic with an outside agency's events exists and has the correct permissions.
+
+    The agency must be able to read the topic, and the intake service to write to it.
+    """
     topic = reader.prefix + get_feed_topic(agency)
     for user, operation in ((writer, AclOperation.WRITE), (reader, AclOperation.READ)):
         if not (await check_connection(user)).met:

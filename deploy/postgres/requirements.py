@@ -16,8 +16,11 @@ MIN_CONNECTIONS = 200
 CONNECTION_ERRORS = (OSError, asyncpg.PostgresError, asyncpg.InterfaceError)
 LONG_TRANSACTION_AGE = timedelta(seconds=10)
 MAX_CLOCK_SKEW = timedelta(seconds=5)
-POOLER_PROBE_TIMEOUT_VALUE = "61s"
-"""An unusual value that no server has by default. Reading it back shows whether session settings reach the server."""
+TIMEOUT_SETTING_FOR_POOLER_DETECTION = "61s"
+"""An unusual timeout value that is used to detect a connection pooler.
+
+The check sets it when connecting and then reads it back. A different value means that a pooler dropped the setting.
+"""
 SELECT_SERVER_INFO_SQL = """select current_setting('server_version_num')::int / 10000 as version, version() as called,
     current_setting('idle_in_transaction_session_timeout') as timeout, pg_backend_pid() as pid, clock_timestamp() as now,
     current_setting('max_connections')::int as connections, rolname as role,
@@ -41,7 +44,7 @@ async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[
     try:
         admin = await asyncpg.connect(
             cluster.build_database_dsn("postgres"),
-            server_settings={"idle_in_transaction_session_timeout": POOLER_PROBE_TIMEOUT_VALUE},
+            server_settings={"idle_in_transaction_session_timeout": TIMEOUT_SETTING_FOR_POOLER_DETECTION},
         )
     except CONNECTION_ERRORS as error:
         return [_describe_connection_failure(error)]
@@ -51,7 +54,10 @@ async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[
         server_info = await admin.fetchrow(SELECT_SERVER_INFO_SQL, our_databases)
         assert server_info is not None
         clock_skew = max(started_at - server_info["now"], server_info["now"] - datetime.now(UTC))
-        is_direct = (server_info["pid"], server_info["timeout"]) == (admin.get_server_pid(), POOLER_PROBE_TIMEOUT_VALUE)
+        is_direct = (server_info["pid"], server_info["timeout"]) == (
+            admin.get_server_pid(),
+            TIMEOUT_SETTING_FOR_POOLER_DETECTION,
+        )
         blocking_transaction = await admin.fetchrow(
             SELECT_BLOCKING_TRANSACTION_SQL, LONG_TRANSACTION_AGE, our_databases
         )
@@ -65,7 +71,7 @@ async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[
         _check_encoding(encodings),
         await _check_collation(cluster, existing if server_info["version"] >= MIN_POSTGRES_VERSION else ()),
         _check_clock_skew(clock_skew),
-        _check_for_long_foreign_transactions(blocking_transaction),
+        _check_for_long_transactions_of_other_programs(blocking_transaction),
     ]
 
 
@@ -174,7 +180,7 @@ def _check_clock_skew(clock_skew: timedelta) -> ServerRequirement:
     )
 
 
-def _check_for_long_foreign_transactions(blocking_transaction: Any) -> ServerRequirement:
+def _check_for_long_transactions_of_other_programs(blocking_transaction: Any) -> ServerRequirement:
     message = (
         "no transaction delays the services"
         if blocking_transaction is None

@@ -33,6 +33,7 @@ DEMO_USERS_BY_GROUP_ACTION = {
     "sign-protocol": COMMISSION_MEMBER_USERNAMES,
 }
 APPLICANT_REQUEST_ACTIONS = ("object", "waive-hearing", "complain")
+"""The script actions in which the applicant sends a written request, online or through the clerk."""
 
 
 @cache

@@ -139,7 +139,7 @@ def _compare_actions(chain: list[dict[str, Any]], expect: ExpectedCaseResult, zo
 
 def _compare_action_times(action: dict[str, Any], expected: ExpectedAction, zone: str) -> list[str]:
     keys = ("started_at", "due_at", "completed_at")
-    times = ((key, action[key][:16], _format_minute(getattr(expected, key), zone)) for key in keys)
+    times = ((key, action[key][:16], _format_time_to_the_minute(getattr(expected, key), zone)) for key in keys)
     return [f"{expected.code}: {key} {actual}, expected {wanted}" for key, actual, wanted in times if actual != wanted]
 
 
@@ -150,10 +150,10 @@ def _compare_optional_expectations(result: dict[str, Any], expect: ExpectedCaseR
         for key, wanted in model.model_dump(exclude_none=True).items() if model else ():
             actual = (result[part] or {}).get(key)
             if isinstance(wanted, str):
-                actual, wanted = actual and actual[:16], _format_minute(wanted, zone)
+                actual, wanted = actual and actual[:16], _format_time_to_the_minute(wanted, zone)
             pairs.append((f"{part}: {key}", str(actual), str(wanted)))
     if expect.pay_by:
-        pairs.append(("pay_by", (result["pay_by"] or "")[:16] or None, _format_minute(expect.pay_by, zone)))
+        pairs.append(("pay_by", (result["pay_by"] or "")[:16] or None, _format_time_to_the_minute(expect.pay_by, zone)))
     if expect.payments is not None:
         pairs.append(("payments", result["payments"], [f"{amount:.2f}" for amount in expect.payments]))
     if expect.reserved is not None:
@@ -167,14 +167,14 @@ def _compare_optional_expectations(result: dict[str, Any], expect: ExpectedCaseR
     yield from (f"{name} {actual}, expected {wanted}" for name, actual, wanted in pairs if actual != wanted)
 
 
-def _format_minute(local_time: str, zone: str) -> str:
+def _format_time_to_the_minute(local_time: str, zone: str) -> str:
     return parse_local_time(local_time, zone).isoformat()[:16]
 
 
 def _list_escalations_to_compare(
     case: dict[str, Any], published: PublishedEdition, expected: Sequence[tuple[str, str, str]]
 ) -> list[tuple[str, str, str]]:
-    """Return the escalations of the case that are to be compared with the expected ones.
+    """Return the case's escalations (reports of missed deadlines) that are compared with the expected result.
 
     An escalation of an action that had not started yet is left out, unless the example expects it. The script does not
     wait for such an escalation, so whether it happens depends on timing. The same holds for a deadline that belongs to

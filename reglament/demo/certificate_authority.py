@@ -22,7 +22,7 @@ ORGANISATION_HEAD_KEY_USAGE_OIDS = ("1.2.398.3.3.4.1.2", "1.2.398.3.3.4.1.2.1")
 ORGANISATION_NAME = "«Көрсетілім» ЖШС"
 
 
-def _find_holder_name(iin: str) -> str:
+def _find_certificate_holder_name(iin: str) -> str:
     """Return the name of the demo user with this IIN. For an unknown IIN, return the demo applicant's name."""
     names = {person.number: person.name for person in DEMO_USERS.values()}
     names |= {person.iin: person.name for person in load_demo_office().people.values()}
@@ -61,7 +61,7 @@ class DemoCertificateAuthority:
         number = iin or DEMO_APPLICANT.number
         if (number, bin_) not in self._holders:
             subject = {
-                "common_name": _find_holder_name(number).upper(),
+                "common_name": _find_certificate_holder_name(number).upper(),
                 "serial_number": f"IIN{number}",
                 "country_name": "KZ",
                 **({"organization_name": ORGANISATION_NAME, "organizational_unit_name": f"BIN{bin_}"} if bin_ else {}),

@@ -1,4 +1,4 @@
-"""The actions of an example case's script in a competition: entering the commission members' points and closing the ranking."""
+"""Demo script actions for a grant competition: entering the commission's points and closing the ranking."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -27,14 +27,20 @@ class CompetitionActions:
     _scored_sitting: str = ""
 
     async def score(self, act: ScriptedCaseAction) -> str:
-        """Enter the commission members' points, and close the ranking unless a later action of the example case changes it."""
+        """Enter the commission members' points for the competing applications, then close the ranking.
+
+        The ranking stays open if the script has another `score` or `decide` action before its next `draw-protocol`.
+        """
         after, acts = await self._score_all_applications(act.points), self.case.example_case.acts
         later = [other.do for other in acts[acts.index(act) + 1 :]] if act in acts else []
         following = next((do for do in later if do in (SCORE_ACTION, "decide", "draw-protocol")), None)
         return after if following in (SCORE_ACTION, "decide") else await self.close_ranking(act)
 
     async def close_ranking(self, act: ScriptedCaseAction) -> str:
-        """Close the competition's ranking. If the example case has no points at this sitting, first give it the maximum."""
+        """Close the ranking of the competing applications, and store the result in `ranking`.
+
+        If no points were entered at this sitting, enter them first. The example's own application gets the maximum.
+        """
         case, path = self.case, f"/api/commission/v1/sittings/{self.case.sitting}/ranking"
         if self._scored_sitting != case.sitting:
             await self._score_all_applications(None)
@@ -44,11 +50,14 @@ class CompetitionActions:
         keys = ("number", "title", "points", "place", "sum", "outcome", "ground_title")
         rows = [{"name": names.get(row["application"]), **{key: row[key] for key in keys}} for row in ranking["rows"]]
         self.ranking = {"rows": rows, "left": ranking["left"]}
-        await case.wait_until_received_by("commission", after)
+        await case.wait_until_service_has_events("commission", after)
         return after
 
     async def _score_all_applications(self, own_points: Sequence[int] | None) -> str:
-        """Score every application on the sitting's agenda, except one that keeps the points of a cancelled case."""
+        """Enter points for the example's application and its competitors on the sitting's agenda.
+
+        An application that keeps its points from an earlier, cancelled case is skipped.
+        """
         case, after = self.case, ""
         assert case.procedure.scores
         totals = {application: rival.points for rival, application in case.running_rivals.items()}

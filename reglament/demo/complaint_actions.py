@@ -23,6 +23,7 @@ class ComplaintActions:
     _path: str = ""
 
     async def complain(self, act: ScriptedCaseAction) -> str:
+        """File the applicant's complaint about the case."""
         self._path = f"/api/intake/v1/applications/{self.case.application}/complaints"
         await self._fetch_latest_complaint(self.case.after)  # Intake must know how the case has ended.
         after = await self.case.send_applicant_request(self._path, COMPLAINT_TEXT)
@@ -65,7 +66,7 @@ class ComplaintActions:
         case.predecessors.append(ended)
         case.application = ended["succession"]["cancelled"]["successor"]["id"]
         case.sitting, case.announced_ground = "", None
-        await case.wait_until_received_by("commission", after)
+        await case.wait_until_service_has_events("commission", after)
 
     async def _fetch_latest_complaint(self, after: str) -> None:
         clerk = await self.case.stage.get_client("clerk")

@@ -72,7 +72,10 @@ class DemoEnvironment:
         return self
 
     async def prepare_for_case(self, example_case: ExampleCase) -> "DemoEnvironment":
-        """Prepare the demo data for the first day of an example case. A competition also gets an unused call for applications."""
+        """Move the demo clock to an example case's first day, and create the demo data that the case needs.
+
+        For a competition, also make sure that the open call for applications has no applications yet.
+        """
         first = example_case.acts[0]
         day = parse_local_time(first.receipt or first.at, self.time_zone)
         await self.prepare_demo_data(day)
@@ -84,7 +87,10 @@ class DemoEnvironment:
         return self
 
     async def find_deciding_body(self, members: Sequence[str], day: datetime) -> str:
-        """Return the id of the commission or council with these members. Create it if it is smaller than the usual one."""
+        """Return the id of the demo commission or council that has these members.
+
+        The full-size commission already exists. A commission with fewer members is created on first use.
+        """
         if len(members) == len(COMMISSION_MEMBER_USERNAMES):
             return self.body
         procedure = self.published.edition.procedure

@@ -26,10 +26,11 @@ HEARING_ACTIONS = ("intend-refusal", "object", "waive-hearing")
 COMPLAINT_ACTIONS = ("complain", "decide-complaint")
 COMPLAINT_OUTCOMES = ("cancelled", "dismissed", "unconsidered")
 SCORE_ACTION = "score"
-NON_STEP_ACTIONS = (*HEARING_ACTIONS, *COMPLAINT_ACTIONS, SCORE_ACTION)
+ACTIONS_OUTSIDE_PROCEDURE_STEPS = (*HEARING_ACTIONS, *COMPLAINT_ACTIONS, SCORE_ACTION)
 RUNNING_CASE_OUTCOME = "in-progress"
-"""The expected outcome of a script that stops before its case has ended."""
+"""The value of `expect.outcome` for an example case that is still open when its script ends."""
 BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
+"""The script actions that can be recorded with a time in the past, which is given in `stated`."""
 
 
 def _validate_action_kind(do: str) -> str:
@@ -37,7 +38,7 @@ def _validate_action_kind(do: str) -> str:
         *STEP_KINDS,
         *OUTCOME_BY_OPTIONAL_ACTION,
         *CORRECTION_ACTIONS,
-        *NON_STEP_ACTIONS,
+        *ACTIONS_OUTSIDE_PROCEDURE_STEPS,
         WAIT_FOR_ESCALATION_ACTION,
     )
     if do not in known:

@@ -40,7 +40,7 @@ class ExpertiseActions:
         )
 
     async def pass_on(self, act: ScriptedCaseAction) -> str:
-        """Forward the case's documents to whoever handles them next, as the demo user responsible for this step."""
+        """Forward the case's documents to the next participant, as the demo user responsible for this step."""
         step = self.case.find_step_for_action(act)
         path = f"/api/expertise/v1/applications/{self.case.application}/passed-papers"
         return await self.case.send_command(DEMO_USERNAME_BY_ROLE[step.role], path, {"step": step.code})

@@ -1,4 +1,4 @@
-"""The actions of an example case's script for the hearing before a refusal: announce it, object, or waive the hearing."""
+"""Demo script actions for the hearing before a refusal: announce the refusal, object, or waive the hearing."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -6,7 +6,7 @@ from typing import Any
 from reglament.demo.example_case import ScriptedCaseAction
 from reglament.demo.scripted_case import ScriptedCase
 
-ANNOUNCEMENT_REASONS = "Ұсынылған құжаттар бойынша қағидалардың талабы орындалмайды."
+INTENDED_REFUSAL_REASONS_TEXT = "Ұсынылған құжаттар бойынша қағидалардың талабы орындалмайды."
 OBJECTION_TEXT = "Келіспеймін: талапты орындаймын, оны растайтын құжатты көрсете аламын."
 ANSWER_TO_OBJECTION = "Қарсылық қаралды. Онда шешімді өзгертетін жаңа мәлімет жоқ."
 
@@ -25,7 +25,7 @@ class HearingActions:
             kind, path = "determine", f"/api/commission/v1/determinations/{case.application}/announcements"
         else:
             return await self._record_commission_refusal_ground(act.ground)
-        payload = {"ground": ground, "reasons": ANNOUNCEMENT_REASONS}
+        payload = {"ground": ground, "reasons": INTENDED_REFUSAL_REASONS_TEXT}
         after = await case.send_signed_command(case.find_username_for_step_kind(kind), path, payload)
         case.announced_ground = ground
         return after
@@ -41,23 +41,28 @@ class HearingActions:
         if case.state["hearing"] is None or ground in (None, earlier) or case.procedure.scores:
             return ""
         path = f"/api/commission/v1/sittings/{case.sitting}/corrections/{case.application}/reasons"
-        payload = {"ground": ground, "reasons": ANNOUNCEMENT_REASONS, "reason": "Бас тарту негізі нақтыланды."}
+        payload = {"ground": ground, "reasons": INTENDED_REFUSAL_REASONS_TEXT, "reason": "Бас тарту негізі нақтыланды."}
         return await case.send_command("secretary", path, payload)
 
     def _choose_refusal_ground(self, act: ScriptedCaseAction) -> str:
-        """Return the legal ground that the example case's script gives for its next refusal, or else one that fits any case."""
+        """Return the legal ground of the next refusal in the example's script, or else a default ground."""
         acts = self.case.example_case.acts
         later = acts[acts.index(act) :] if act in acts else ()
         scripted = (other.ground for other in later if other.outcome == "refused" and other.ground)
         return next(scripted, None) or self.choose_default_refusal_ground()
 
     def choose_default_refusal_ground(self, shown_by: str | None = None) -> str:
-        """Return a ground for refusal that a step of the kind `shown_by` establishes, or else one that applies to any case."""
+        """Choose a legal ground for refusal when the example's script names none.
+
+        Prefer a ground that follows from the outcome of a step of the kind `shown_by`, such as `decide`. The second
+        choice is a ground that depends on no step.
+        """
         procedure = self.case.procedure
         kinds = {g.code: g.shown_by and procedure.steps[g.shown_by.step][1].kind for g in procedure.refusal_grounds}
         return min(kinds, key=lambda code: (kinds[code] != shown_by, kinds[code] is not None))
 
     async def object(self, act: ScriptedCaseAction) -> str:
+        """Send the applicant's objection to the announced refusal."""
         return await self._send_applicant_reply("objections", OBJECTION_TEXT)
 
     async def waive_hearing(self, act: ScriptedCaseAction) -> str:
@@ -69,15 +74,18 @@ class HearingActions:
         First wait until intake has received the announcement of the refusal.
         """
         case = self.case
-        await case.wait_until_received_by("intake", case.after)
+        await case.wait_until_service_has_events("intake", case.after)
         after = await case.send_applicant_request(
             f"/api/intake/v1/applications/{case.application}/hearing/{route}", text
         )
-        await case.wait_until_received_by("commission", after)
+        await case.wait_until_service_has_events("commission", after)
         return after
 
     def build_refusal_fields(self, act: ScriptedCaseAction) -> dict[str, Any]:
-        """Return the request fields of a refusal: the ground, by default the announced one, and an answer to each objection."""
+        """Return the request fields for refusing an application: the legal ground and an answer to each objection.
+
+        The ground defaults to the one that was announced to the applicant.
+        """
         answers = self.build_objection_answers()
         return {"ground": act.ground or self.case.announced_ground, **({"answers": answers} if answers else {})}
 

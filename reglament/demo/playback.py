@@ -82,7 +82,7 @@ class ExampleCasePlayback:
 
     @property
     def applicant_handle(self) -> str:
-        """The name under which a visitor logs in as this run's applicant."""
+        """The username with which a demo visitor logs in as the applicant of this example case."""
         return DEMO_APPLICANT.handle if self.applicant == DEMO_APPLICANT.number else f"applicant-{self.id}"
 
     def start(self, operator: OperatorClientContextManager) -> None:

@@ -27,16 +27,19 @@ ANSWER_BY_QUESTION: dict[str, AnswerCode] = {
     "small-business": "yes",
     "tax-arrears": "yes",
 }
-"""Every applicant qualifies but owes taxes. This shows that an unfavourable answer does not by itself refuse a case."""
+"""The simulated state register's fixed answer to each question about an applicant.
+
+Every applicant qualifies but owes taxes. This shows that an unfavourable answer does not by itself refuse a case.
+"""
 
 
 async def add_demo_register(node: ServiceNode) -> None:
     """Add the simulated register to intake's agencies, unless an agency with the same name exists or once existed."""
     with suppress(RestoredBehind):
-        await node.execute_command(_add_register, SYSTEM_ACTOR)
+        await node.execute_command(_add_demo_register_agency, SYSTEM_ACTOR)
 
 
-async def _add_register(work: UnitOfWork) -> str:
+async def _add_demo_register_agency(work: UnitOfWork) -> str:
     if await find_agency(work, REGISTER_NAME) is None:
         editions = await load_regulation_edition_contents(work.store)
         procedures = sorted({edition.code for edition in editions if not edition.procedure.people})

@@ -76,7 +76,7 @@ class ResultActions:
     async def pay(self, act: ScriptedCaseAction) -> str:
         """Record that the benefit was paid to the people on the application's list, or else to the applicant."""
         if not self.case.procedure.people:
-            await self.case.wait_until_received_by("commission", self.case.after)
+            await self.case.wait_until_service_has_events("commission", self.case.after)
             return await self.case.send_command(
                 "executor", f"/api/commission/v1/entitlements/{self.case.application}/payments", {}
             )

@@ -148,7 +148,7 @@ class ExampleCasePlaybackResponse(BaseModel):
 
 
 def _list_users_who_can_take_over(play: ExampleCasePlayback) -> list[DemoUser]:
-    """Return the demo users as whom a visitor can continue the case by hand.
+    """Return the demo users whose accounts a visitor can use to continue an example case manually.
 
     These are the applicant, a commission member if the procedure has a commission, the head, and the next user in the
     script.

@@ -28,7 +28,7 @@ from shared.procedure.format import Procedure, ProcedureStep
 
 @dataclass
 class ScriptedCase:
-    """The state and the API requests that all actions of an example case's script share while it is played.
+    """An example case that the demo is playing: its current state, and helpers that send API requests about it.
 
     - `by_certificate`: if true, officials sign with digital certificates. If the application is filed online, everyone
       signs with certificates regardless of this flag.
@@ -59,7 +59,10 @@ class ScriptedCase:
 
     @property
     def running_rivals(self) -> dict[Rival, str]:
-        """The competing applications that go through the example case's steps. None do after its decision is cancelled."""
+        """The ids of the competing applications that the script processes together with the example case.
+
+        It is empty once a complaint has cancelled the example case's decision.
+        """
         return {} if self.predecessors else self.rivals
 
     @property
@@ -80,8 +83,8 @@ class ScriptedCase:
             await self.stage.move_demo_clock(self.parse_local_time(at))
         self._last_action_time = at
 
-    async def wait_until_received_by(self, service: str, after: str) -> None:
-        """Wait until a service has received the events of the command that returned `after`."""
+    async def wait_until_service_has_events(self, service: str, after: str) -> None:
+        """Wait until a service has received a command's events. `after` is that command's consistency token."""
         if after:
             clerk = await self.stage.get_client("clerk")
             await clerk.get(f"/api/{service}/v1/applications/{self.application}/commands", after=after)

@@ -1,4 +1,4 @@
-"""The actions of an example case's script at a commission's or council's sitting, from convening it to approving its protocol."""
+"""Demo script actions for a commission's or council's sitting, from convening it to approving its protocol."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -54,7 +54,10 @@ class SittingActions:
         return result
 
     async def decide(self, act: ScriptedCaseAction) -> str:
-        """Cast the votes that the example case states and record the commission's decision, or close a competition's ranking."""
+        """Cast the votes given in the example's script, and record the commission's decision.
+
+        In a competition nobody votes, so close the ranking instead.
+        """
         if self.case.procedure.scores:
             return await self.competition.close_ranking(act)
         voters = [member for member in VOTING_ORDER if member in self.case.present]

@@ -36,7 +36,9 @@ SELECT_FAILED_PROJECTIONS_SQL = "select distinct subject, error from held where 
 
 
 async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, Any]:
-    """Restore and check the backup in `folder`, or the newest of the series there, and return the report.
+    """Restore a backup into a temporary folder, check its data, and return a report.
+
+    If `folder` holds a series of backups, the newest complete one is checked.
 
     Raises BackupOrRestoreError if the backup cannot be restored.
     """
@@ -64,7 +66,10 @@ async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, 
 
 @contextmanager
 def _open_temporary_postgres(home: Path, prefix: str) -> Iterator[PostgresCluster]:
-    """Start a temporary PostgreSQL server with the backup's name prefix, because the dumps name their roles with it."""
+    """Start a temporary PostgreSQL server for a test restore, and yield its connection settings.
+
+    `prefix` must be the backup's POSTGRES_PREFIX, because the role names in the dumps contain it.
+    """
     write_postgres_passwords(home)
     with EmbeddedPostgres(home) as server:
         variables = {"POSTGRES_HOST": str(server.socket), "POSTGRES_PREFIX": prefix}

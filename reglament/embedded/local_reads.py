@@ -1,4 +1,7 @@
-"""Handles the portal's API reads in process, because sending them over a socket would cost a third of a page's CPU time."""
+"""Pass the portal's GET requests directly to the API in the same process, without a socket.
+
+Using a socket would cost a third of the CPU time of a page.
+"""
 
 import asyncio
 from contextvars import Context

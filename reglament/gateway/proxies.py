@@ -62,7 +62,10 @@ class ServiceProxies:
         return self._proxies[PORTAL_UPSTREAM_NAME]
 
     async def find_unready_services(self) -> dict[str, str]:
-        """Return a reason for each service that has no ready process, plus any full disk that such a service reports."""
+        """Return the services that have no process ready for requests, each with a reason code.
+
+        If such a service reports a full disk, that gets an entry of its own.
+        """
         reports = await asyncio.gather(*(proxy.find_failing_readiness_checks() for proxy in self._proxies.values()))
         problems: dict[str, str] = {}
         for service, failing in zip(self._proxies, reports, strict=True):

@@ -15,7 +15,7 @@ UPSTREAM_FILE_SETTING_PREFIX = "file:"
 PORTAL_UPSTREAM_NAME = "portal"
 UpstreamName = Literal[Service, "portal"]
 UPSTREAM_NAMES: tuple[str, ...] = get_args(UpstreamName)
-"""Everything behind the gateway: the services and the portal."""
+"""The names of the backends to which the gateway forwards requests: the services and the portal."""
 
 
 @cache

@@ -21,7 +21,7 @@ from shared.texts.languages import Language
 
 PROCEDURE_CODE_PATTERN = re.compile(r"[a-z0-9-]+/[a-z0-9-]+")
 NO_PORTAL_STEPS_MESSAGE = "{code} has no portal steps, so it has no interaction diagram; use --kind directory"
-OWN_PROCEDURE_HINT = "To draw your own procedure, give the path of its YAML file, or publish its act first."
+CUSTOM_PROCEDURE_HINT_MESSAGE = "To draw your own procedure, give the path of its YAML file, or publish its act first."
 
 
 def write_diagram(
@@ -67,7 +67,7 @@ def _print_bytes(content: bytes) -> None:
 
 
 def _replace_file(path: Path, content: bytes) -> None:
-    """Write the whole file or nothing, so that a full disk does not destroy the earlier one."""
+    """Write a file atomically, so that a failed write, as on a full disk, keeps the previous content."""
     if path.exists() and not (path.is_file() and os.access(path, os.W_OK)):
         path.write_bytes(content)  # A device or a pipe takes the bytes. A folder or a read-only file raises its error.
         return
@@ -105,7 +105,7 @@ def _render_diagram(code: str, kind: DiagramKind, extension: DiagramFormat, lang
         is_code = PROCEDURE_CODE_PATTERN.fullmatch(code)
         if is_code and (content := asyncio.run(_download_diagram(code, kind, extension, language))):
             return content
-        raise InvalidArgument(f"{unknown}\n{OWN_PROCEDURE_HINT}") from None
+        raise InvalidArgument(f"{unknown}\n{CUSTOM_PROCEDURE_HINT_MESSAGE}") from None
     if kind not in list_diagram_kinds(edition):
         raise InvalidArgument(NO_PORTAL_STEPS_MESSAGE.format(code=edition.code))
     return render_diagram_file(edition, kind, extension, language)

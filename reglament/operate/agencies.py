@@ -41,8 +41,13 @@ def _require_utf8_argument(text: str | None) -> str | None:
     return text
 
 
-def _require_known_right_or_question_codes(option: typer.CallbackParam, codes: list[str] | None) -> list[str] | None:
-    """Reject an unknown access right or question code and name it, because the API's error would not say which one is wrong."""
+def _require_known_permission_or_question_codes(
+    option: typer.CallbackParam, codes: list[str] | None
+) -> list[str] | None:
+    """Raise BadParameter if --right names an unknown permission, or --question an unknown question code.
+
+    The API checks this too, but its error does not say which code is wrong.
+    """
     from shared.identity.agencies import AgencyRight, RegisterQuestion
 
     known = list(map(str, AgencyRight if option.name == "right" else RegisterQuestion))
@@ -61,8 +66,8 @@ TitleOption = Annotated[
 LEGAL_GROUND_OPTION = typer.Option(
     callback=_require_utf8_argument, help="The law or agreement under which it receives data. Applicants see it."
 )
-ACCESS_RIGHT_OPTION = typer.Option(
-    callback=_require_known_right_or_question_codes,
+AGENCY_PERMISSION_OPTION = typer.Option(
+    callback=_require_known_permission_or_question_codes,
     help="cases, terms, money, people, lookup, pay, answers, evaluations, portal, applications or benefits. Repeatable.",
 )
 ProceduresOption = Annotated[
@@ -71,7 +76,7 @@ ProceduresOption = Annotated[
 QuestionsOption = Annotated[
     list[str] | None,
     typer.Option(
-        callback=_require_known_right_or_question_codes,
+        callback=_require_known_permission_or_question_codes,
         help="With the right answers: alive, resident, small-business, tax-arrears or fee-paid. Repeatable.",
     ),
 ]
@@ -93,7 +98,7 @@ KeysOption = Annotated[
 def add_agency(
     name: Annotated[str, typer.Argument(help="Its client id: lowercase Latin letters, digits and hyphens.")],
     ground: Annotated[str, LEGAL_GROUND_OPTION],
-    right: Annotated[list[str], ACCESS_RIGHT_OPTION],
+    right: Annotated[list[str], AGENCY_PERMISSION_OPTION],
     title: TitleOption = None,
     procedure: ProceduresOption = None,
     question: QuestionsOption = None,
@@ -135,7 +140,7 @@ def change_agency(
     name: NameArgument,
     title: TitleOption = None,
     ground: Annotated[str | None, LEGAL_GROUND_OPTION] = None,
-    right: Annotated[list[str] | None, ACCESS_RIGHT_OPTION] = None,
+    right: Annotated[list[str] | None, AGENCY_PERMISSION_OPTION] = None,
     procedure: ProceduresOption = None,
     question: QuestionsOption = None,
     hook: HookOption = None,

@@ -22,7 +22,7 @@ def build_kafka_variables(ports: Sequence[int]) -> dict[str, str]:
 
 
 def find_stack_kafka_variables(home: Path) -> dict[str, str]:
-    """Return the environment variables that a separate command needs to administer the Kafka of the stack running in `home`.
+    """Return the environment variables for administering the Kafka brokers that `reglament stack` runs in `home`.
 
     The result is empty if no stack runs there, or if KAFKA_BOOTSTRAP is set. It includes the path of the stack's
     agencies file, without which `reglament process topics` would revoke every agency's access.

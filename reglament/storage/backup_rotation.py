@@ -28,7 +28,8 @@ FOLDER_NAME_FORMAT = "reglament-%Y%m%dT%H%M%SZ"
 FOLDER_NAME_PATTERN = re.compile(r"reglament-\d{8}T\d{6}Z")
 BACKUP_OWNER_ID_FILE = "rotated-by"
 """The file in a backup that identifies the installation allowed to delete it. A backup without this file is never deleted."""
-SERIES_KEY_FILE = "backup-series"
+BACKUP_OWNER_KEY_FILE = "backup-series"
+"""The file with the random secret from which the id in `BACKUP_OWNER_ID_FILE` is derived."""
 MACHINE_ID_FILE = Path("/etc/machine-id")
 FOREIGN_BACKUPS_WARNING = """\
 warning: {folder} also holds backups of another installation, or of this one before it was restored or moved.
@@ -42,7 +43,7 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
     Raises BackupOrRestoreError.
     """
     require_installation(home)
-    owner = _compute_owner_id(home)
+    owner = _compute_backup_owner_id(home)
     with lock_backup_folder(folder):
         new = folder / datetime.now(UTC).strftime(FOLDER_NAME_FORMAT)
         new.mkdir(mode=0o700)
@@ -63,20 +64,22 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
     return files
 
 
-def _compute_owner_id(home: Path) -> str:
+def _compute_backup_owner_id(home: Path) -> str:
     """Return the id that marks this installation's backups as its own.
 
     A restored installation gets another id, because the key behind it is never backed up. So does a copy of the home at
     another path or on another machine. Such a clone therefore does not delete the backups of its original.
     """
-    if not (key := home / SERIES_KEY_FILE).exists():
+    if not (key := home / BACKUP_OWNER_KEY_FILE).exists():
         write_owner_only_file(key, secrets.token_hex(16))
     machine = MACHINE_ID_FILE.read_bytes() if MACHINE_ID_FILE.exists() else b""
     return hmac.digest(key.read_bytes(), machine + bytes(home.resolve()), "sha256").hex()
 
 
 def delete_old_backups(new: Path, keep: int) -> None:
-    """Delete this installation's interrupted backups next to `new`, and its oldest complete ones beyond `keep`.
+    """Delete this installation's old and interrupted backups, keeping the newest `keep` complete ones.
+
+    `new` is the backup that was just taken. Only its parent folder is cleaned.
 
     `new` is always kept, even if the clock was set back and its name is not the latest. A finished backup that has
     since lost files does not count as complete. It is still kept while it is among the newest `keep`, because the
@@ -89,7 +92,7 @@ def delete_old_backups(new: Path, keep: int) -> None:
         if backup != new and _read_owning_installation_id(backup) == owner
     ]
     complete = [backup for backup in earlier if _is_complete(backup)]
-    finished = [backup for backup in earlier if _was_finished(backup)]
+    finished = [backup for backup in earlier if _did_backup_run_to_end(backup)]
     kept = {*complete[: keep - 1], *finished[: keep - 1]}
     for backup in earlier:
         if backup not in kept:
@@ -108,11 +111,11 @@ def find_newest_backup(folder: Path) -> Path | None:
 
 
 def warn_about_skipped_backups(chosen: Path) -> None:
-    """Name each finished backup that is newer than the one chosen from a series. Such a backup has lost files."""
+    """Print a warning for each backup that is newer than `chosen` but was skipped because it has lost files."""
     sys.stderr.writelines(
         f"warning: the newer backup {backup} was skipped, because some of its files are missing or empty\n"
         for backup in _list_backups(chosen.parent)
-        if backup > chosen and _was_finished(backup)
+        if backup > chosen and _did_backup_run_to_end(backup)
     )
 
 
@@ -135,7 +138,7 @@ def _is_complete(backup: Path) -> bool:
     return all(_is_non_empty_file(file) or _is_non_empty_file(add_encrypted_suffix(file)) for file in required)
 
 
-def _was_finished(backup: Path) -> bool:
+def _did_backup_run_to_end(backup: Path) -> bool:
     """Return whether the backup ran to its end. An interrupted one has no `services` folder, or still has its staging folder."""
     return os.access(backup / "services", os.F_OK) and not os.access(backup / STAGING_FOLDER, os.F_OK)
 

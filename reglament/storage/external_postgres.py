@@ -27,15 +27,15 @@ SERVER_RECORD_FILE = "postgres-server"
 SELECT_DATABASE_OWNER_SQL = "select pg_get_userbyid(datdba)::text from pg_database where datname = $1"
 SELECT_DATABASE_COMMENT_SQL = "select shobj_description(oid, 'pg_database') from pg_database where datname = $1"
 WAS_LOGIN_AUTHENTICATED_SQL = "select coalesce(system_user ~ '^(scram-sha-256|md5|password):', false)"
-LOGIN_REFUSALS = (
+LOGIN_FAILURE_ERRORS = (
     asyncpg.InvalidAuthorizationSpecificationError,
     asyncpg.InvalidCatalogNameError,
     asyncpg.InsufficientPrivilegeError,
     ConfigurationError,
 )
 INSTALLATION_COMMENT_PREFIX = "Reglament installation "
-OTHER_INSTALLATION_REMEDY = "set REGLAMENT_HOME to that installation's folder, or choose another POSTGRES_PREFIX"
-BUNDLED_DATABASES_WARNING = """\
+DATABASES_ALREADY_CLAIMED_HINT = "set REGLAMENT_HOME to that installation's folder, or choose another POSTGRES_PREFIX"
+POSTGRES_HOST_IGNORED_WARNING = """\
 warning: POSTGRES_HOST is ignored, because {home} has its databases on the bundled PostgreSQL.
 To move them, take a backup and restore it into a new home folder (docs/operations/postgresql.md).
 """
@@ -51,15 +51,15 @@ async def find_external_postgres(home: Path, *, may_have_moved: bool = False) ->
     if not os.environ.get("POSTGRES_HOST"):
         require_bundled_postgres_in_use(home)
         return None
-    if EmbeddedPostgres(home).data.exists() and not (may_have_moved and await _may_use_postgres_host(home)):
-        sys.stderr.write(BUNDLED_DATABASES_WARNING.format(home=home))
+    if EmbeddedPostgres(home).data.exists() and not (may_have_moved and await _may_have_moved_to_external_server(home)):
+        sys.stderr.write(POSTGRES_HOST_IGNORED_WARNING.format(home=home))
         return None
     given = read_postgres_settings(home)
     return given.model_copy(update={"secrets": home / SECRETS_FOLDER, "postgres_admin_password": given.admin_password})
 
 
-async def _may_use_postgres_host(home: Path) -> bool:
-    """Return False if the server in POSTGRES_HOST certainly is not the one that a home with bundled databases uses.
+async def _may_have_moved_to_external_server(home: Path) -> bool:
+    """Return whether this installation may have moved from its bundled PostgreSQL to the server in POSTGRES_HOST.
 
     Raises RequirementsNotMet if that server cannot be asked, and the bundled one is not running.
     """
@@ -83,7 +83,7 @@ def read_postgres_settings(home: Path) -> Settings:
 
 
 def require_bundled_postgres_in_use(home: Path) -> None:
-    """Raise InstallationHomeUnusable if this installation's databases are on a server other than the bundled one."""
+    """Raise InstallationHomeUnusable if this installation uses an external PostgreSQL instead of the bundled one."""
     if recorded := _read_saved_server_address(home):
         raise InstallationHomeUnusable(f"{home} has its databases on your own PostgreSQL; set {recorded}")
 
@@ -141,7 +141,7 @@ async def require_own_databases(home: Path, server: Settings) -> None:
             f"the server at {current} has no database {name}; {home} last ran with {recorded}."
             " Correct the variables, or restore a backup into a new home folder"
         )
-    await _require_not_claimed_by_another(home, server)
+    await _require_databases_not_claimed_by_another_installation(home, server)
     if has_databases and recorded != current:
         await _require_stored_password_works(home, server)
 
@@ -154,7 +154,7 @@ async def require_no_foreign_databases(home: Path, server: Settings) -> None:
     if _read_saved_server_address(home):
         await require_own_databases(home, server.model_copy(update={"secrets": home / SECRETS_FOLDER}))
     else:
-        await _require_not_claimed_by_another(home, server)
+        await _require_databases_not_claimed_by_another_installation(home, server)
 
 
 async def _may_hold_this_installations_databases(home: Path, server: Settings) -> bool:
@@ -169,19 +169,22 @@ async def _is_claimed_by_another_installation(home: Path, server: Settings) -> b
     return comment.startswith(INSTALLATION_COMMENT_PREFIX) and comment != _build_installation_comment(home)
 
 
-async def _require_not_claimed_by_another(home: Path, server: Settings) -> None:
+async def _require_databases_not_claimed_by_another_installation(home: Path, server: Settings) -> None:
     if await _is_claimed_by_another_installation(home, server):
         raise InstallationHomeUnusable(
-            f"the server already has an installation, which is not the one in {home}; {OTHER_INSTALLATION_REMEDY}"
+            f"the server already has an installation, which is not the one in {home}; {DATABASES_ALREADY_CLAIMED_HINT}"
         )
 
 
 async def _require_stored_password_works(home: Path, server: Settings) -> None:
-    """Raise InstallationHomeUnusable unless the server requires a password for a service, and accepts this installation's."""
+    """Check that the server's databases belong to this installation, by logging in with a stored service password.
+
+    Raises InstallationHomeUnusable if the login fails, or if the server does not check passwords.
+    """
     if error := await _try_service_login(server):
         raise InstallationHomeUnusable(
             f"the server already has an installation, and the passwords in {home} do not open it ({error});"
-            f" {OTHER_INSTALLATION_REMEDY}"
+            f" {DATABASES_ALREADY_CLAIMED_HINT}"
         )
     async with open_session(server.build_database_dsn(get_database_name("intake"), "intake")) as service:
         if not await service.fetchval(WAS_LOGIN_AUTHENTICATED_SQL):
@@ -210,7 +213,7 @@ async def _try_service_login(server: Settings) -> Exception | None:
     try:
         async with open_session(server.build_database_dsn(get_database_name("intake"), "intake")):
             return None
-    except LOGIN_REFUSALS as error:
+    except LOGIN_FAILURE_ERRORS as error:
         return error
 
 

@@ -8,7 +8,10 @@ from uuid import UUID
 
 from services.commission.body.access import load_deciding_body
 from services.commission.contract.access import is_contract_visible
-from services.commission.contract.available_commands import offer_contract_commands, offer_contract_completion
+from services.commission.contract.available_commands import (
+    offer_contract_commands,
+    offer_to_enter_missing_contract_details,
+)
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.determination.available_commands import offer_grant_or_refuse_commands
 from services.commission.entitlement.domain import Entitlement
@@ -54,7 +57,7 @@ async def offer_application_commands(
         offers += await offer_sitting_commands(work, sitting, caller, language, sitting.items[case.application])
     contract = await work.find_aggregate(GrantContract, contract_stream_id(case.application))
     if contract and is_contract_visible(case, contract, to_applicant=can_act_for_applicant(case, caller, work.now)):
-        offers += await offer_contract_completion(work, case, contract, caller, language)
+        offers += await offer_to_enter_missing_contract_details(work, case, contract, caller, language)
         offers += offer_contract_commands(case, contract, caller)
     offers += [offer async for offer in offer_result_document_commands(work, case, language, is_specimen=is_specimen)]
     offers += await offer_recipient_list_commands(work, case)
@@ -133,10 +136,9 @@ async def _offer_add_protocol_scan_command(
 async def _load_benefit_choices(
     work: UnitOfWork, sitting: Sitting, docket: Mapping[UUID, CommissionCaseEntry], language: Language
 ) -> dict[UUID, dict[str, str]]:
-    """Return, for each application, the labels of the benefits that can be proposed, by code, in the order in which the act lists
-    them.
+    """Return the benefits that a commission can propose for each application, as labels by benefit code.
 
-    They are sorted here because the read model stores them as JSON, which does not keep the order of keys.
+    The benefits are sorted as in the legal act. The read model stores them as JSON, which loses the order of keys.
     """
     acts = [entry.summary["act"] for entry in docket.values() if entry.summary["gives"]]
     index_by_act = await load_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))

@@ -52,7 +52,7 @@ async def list_application_commands(
     commands = await filter_available_commands(request, offers, case)
     if has_prefilled_refusal_reasons(commands):
         await log_data_access(request, caller, [application])
-    await _log_cases_named_in_forms(request, caller, commands)
+    await _log_access_to_personal_data_in_forms(request, caller, commands)
     warned = [
         command for command in commands if command.name in COMMANDS_THAT_WARN_OF_NAME_MISMATCH and not command.blocked
     ]
@@ -115,11 +115,13 @@ async def list_sitting_commands(
     items = selected or loaded_sitting.current_agenda_items or loaded_sitting.active_agenda_items[:1]
     cases = await load_cases(work, [entry.application for entry in items])
     commands = await filter_available_commands(request, offers, *cases, zone=ZoneInfo(loaded_sitting.terms.zone))
-    await _log_cases_named_in_forms(request, caller, commands)
+    await _log_access_to_personal_data_in_forms(request, caller, commands)
     return commands
 
 
-async def _log_cases_named_in_forms(request: Request, caller: Caller, commands: list[AvailableCommandResponse]) -> None:
+async def _log_access_to_personal_data_in_forms(
+    request: Request, caller: Caller, commands: list[AvailableCommandResponse]
+) -> None:
     """Write an access log entry for each case whose personal data appears in the forms of the commands offered to the caller."""
     objected = {UUID(command.item) for command in commands if command.name == "answer-objections" and command.item}
     if applications := list_applications_named_in_forms(commands) | objected:

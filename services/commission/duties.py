@@ -1,4 +1,6 @@
-"""Enforces the policy `separate-duties`: a case's checker may not decide the case, and its decider may not pay it.
+"""Enforces separation of duties between officials (the policy `separate-duties`).
+
+An official who checked a case may not decide it. An official who decided a case may not pay it.
 
 Each function first looks for a conflict in the events that are already loaded. It reads the policy only if it finds
 one, so an ordinary case costs no query.
@@ -35,7 +37,7 @@ EVENT_TYPES_THAT_CHECK_A_CASE = (
     ReportCorrected,
     ExpertiseCorrected,
 )
-"""The events that belong to registering or checking a case but complete no step."""
+"""The event types whose author counts as having checked the case, although they complete no procedure step."""
 STEP_KINDS_THAT_DECIDE_A_CASE = ("determine", "approve-protocol")
 HAS_ACCOUNT_VOTED_ON_CASE_SQL = (
     "select exists(select from events where stream = 'sitting:' || $1"
@@ -114,12 +116,15 @@ async def _has_account_helped_decide_case(work: UnitOfWork, case: Case, account:
 
 
 def _get_account_that_decided(event: CaseEvent) -> UUID | None:
-    """Return the account that caused a deciding event, unless a secretary only recorded another person's approval on paper."""
+    """Return the account of the official who made the decision in this event.
+
+    This is the event's author, unless a secretary recorded an approval given on paper. Then it is the approver.
+    """
     return (event.body.approver if isinstance(event.body, ProtocolApproved) else None) or event.author
 
 
 async def _find_accountless_member_ids_of_official(work: UnitOfWork, case: Case, account: UUID) -> set[UUID]:
-    """Return the member ids under which this official was appointed by name, not by account, to the case's commission.
+    """Return the ids of the case's commission members who have no account but have the same IIN as this official.
 
     Such members sign only on paper, so the lookup is skipped unless the case's protocol has a scan.
     """

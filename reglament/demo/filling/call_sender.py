@@ -6,11 +6,11 @@ from typing import Any
 
 from reglament.client.client import Client
 from reglament.demo.competition_actions import split_score_among_criteria
-from reglament.demo.filling.example_office import CALL_ACTION_TIME, ExamplePlan, load_example_office
+from reglament.demo.filling.example_office import COMPETITION_ACTION_TIME_OF_DAY, ExampleOfficePlan, load_example_office
 from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import COMMISSION_PATH, INTAKE_PATH, ensure_commission_exists, sign_protocol
-from reglament.demo.filling.staff import Logins
+from reglament.demo.filling.staff import LoggedInDemoClients
 from shared.documents.sample_scan import make_scan_pdf
 from shared.identity.roles import Role
 from shared.procedure.act import RegulationEdition
@@ -18,16 +18,18 @@ from shared.procedure.editions import load_all_editions
 
 
 @dataclass
-class CompetitionSender:
-    """Sends the planned actions of calls for applications. Each kind of action has a method of the same name.
+class CompetitionActionSender:
+    """Sends the API commands that create the demo's sample competitions (calls for applications).
+
+    Each kind of planned action has a method of the same name.
 
     A call has at most one action a day. The commands carry no time of their own, so they take effect at the time of
     that day's last action in the office.
     """
 
     office: DemoOffice
-    logins: Logins
-    plan: ExamplePlan
+    logins: LoggedInDemoClients
+    plan: ExampleOfficePlan
     _body: str = ""
     _ids_by_day: dict[date, str] = field(default_factory=dict)
     _sittings_by_day: dict[date, str] = field(default_factory=dict)
@@ -88,8 +90,9 @@ class CompetitionSender:
         )
 
     async def convene(self, action: Action) -> None:
+        """Schedule a commission sitting with all of the competition's applications on its agenda."""
         day = self.plan.calls[action.step].days["score"]
-        starts_at = datetime.combine(day, CALL_ACTION_TIME, action.at.tzinfo).isoformat()
+        starts_at = datetime.combine(day, COMPETITION_ACTION_TIME_OF_DAY, action.at.tzinfo).isoformat()
         body = {"body": self._body, "starts_at": starts_at, "place": self.office.sitting_place}
         self._sittings_by_day[day] = await self._send(
             action,
@@ -124,7 +127,10 @@ class CompetitionSender:
         await sign_protocol(self.office, self.logins, f"{path}/protocol", {})
 
     async def approve(self, action: Action) -> None:
-        """Approve the sitting's protocol and notify every applicant of the result. The time for objections has passed."""
+        """Approve the sitting's protocol (minutes) and notify every applicant of the result.
+
+        This action is planned for a day after the deadline for objections.
+        """
         chair, path = await self._get_client(Role.CHAIR), f"{self._get_sitting_path(action)}/protocol"
         await self._send(action, chair, f"{path}/approval", {"digest": (await chair.get(path))["digest"]})
         for application in self._list_applications(action):

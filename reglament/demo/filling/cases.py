@@ -13,12 +13,18 @@ from reglament.demo.filling.office import CaseScenario, DemoOffice, HouseholdKin
 from reglament.demo.filling.residents import Person, Resident, ResidentGenerator
 
 CASE_COUNT_ASSUMED_BY_SCENARIOS = 300
-"""The total to which the `cases` counts in `office.yaml` refer. The counts are scaled for any other total."""
+"""The number of sample cases for which the scenarios' counts in `office.yaml` are written.
+
+A scenario with `cases: 30` gets 30 of every 300 cases, however many cases are created.
+"""
 SMALL_OFFICE_CASE_COUNT = 40
-"""With fewer cases than this, the office holds fewer sittings and no applicant applies twice."""
-SHARE_OF_FAMILIES = 0.68
+"""The number of sample cases below which the demo office counts as small.
+
+A small office holds fewer commission sittings, and no applicant applies twice.
+"""
+SHARE_OF_APPLICANTS_WITH_FAMILY = 0.68
 MIN_DAYS_BETWEEN_APPLICATIONS = 5
-MAX_ATTEMPTS_PER_TIMELINE = 10_000
+MAX_ATTEMPTS_TO_GENERATE_CASE_TIMELINE = 10_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +56,10 @@ class PlannedCase:
 
     @property
     def received_at(self) -> datetime:
-        """The time at which the application was received. It is unique, so it identifies the case after an interruption."""
+        """The time at which the sample application was received.
+
+        Each case has a different time, so a restarted job uses it to recognise the cases that already exist.
+        """
         return self.timeline.registered_at - timedelta(minutes=4, seconds=17)
 
     def make_seeded_random(self, purpose: str) -> Random:
@@ -103,7 +112,7 @@ class _TimelineGenerator:
 
     def generate_timeline(self, scenario: CaseScenario) -> Timeline:
         """Choose random days for a case's steps, and retry until they fit the period, the sittings and the time limits."""
-        for _ in range(MAX_ATTEMPTS_PER_TIMELINE):
+        for _ in range(MAX_ATTEMPTS_TO_GENERATE_CASE_TIMELINE):
             if timeline := self._try_generating_timeline(scenario):
                 self._taken_times.add(timeline.registered_at)
                 return timeline
@@ -146,7 +155,7 @@ class _TimelineGenerator:
 
     def _choose_first_day(self, scenario: CaseScenario, length: int, days_until_sitting: int | None) -> int:
         last_day = len(self.office.working_days) - 1
-        if scenario.is_running_at_end:
+        if scenario.is_case_left_open:
             return last_day - length
         if days_until_sitting is None:
             return self.rng.randrange(last_day - length)
@@ -167,7 +176,7 @@ def _choose_applicants(office: DemoOffice, rng: Random, timelines: list[Timeline
             continue
         scenario = timelines[position].scenario
         named = office.people[scenario.applicant] if scenario.applicant else None
-        household: HouseholdKind = "family" if named or rng.random() < SHARE_OF_FAMILIES else "elder"
+        household: HouseholdKind = "family" if named or rng.random() < SHARE_OF_APPLICANTS_WITH_FAMILY else "elder"
         unit = _choose_settlement(office, rng, scenario, unused_units)
         resident = generator.generate_resident(unit, household, Person(named.iin, named.name) if named else None)
         needs = [need for need in office.needs if need.household == household]
@@ -203,9 +212,9 @@ def _choose_reason_for_applying(rng: Random, needs: list[Need]) -> Need:
 
 
 def _can_serve_as_earlier_grant(earlier: Timeline, later: Timeline) -> bool:
-    """Return whether the case `earlier` can serve as the previous grant of the applicant in the case `later`.
+    """Return whether two sample cases can share an applicant, who gets a benefit in `earlier` and reapplies in `later`.
 
-    It must be an ordinary granted case, tied to no settlement, that ends several days before `later` begins.
+    `earlier` must be an ordinary granted case, tied to no settlement, that ends several days before `later` begins.
     """
     scenario = earlier.scenario
     if (

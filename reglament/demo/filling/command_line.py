@@ -7,7 +7,7 @@ from reglament.client.client import Answered, Client
 from reglament.client.connection import PATIENCE, NotServing, opened
 from shared.progress import track_progress
 
-FILLINGS_PATH = "/api/demonstration/v1/fillings"
+OFFICE_FILLING_API_PATH = "/api/demonstration/v1/fillings"
 POLL_SECONDS = 0.5
 
 
@@ -19,7 +19,7 @@ async def fill_office_and_wait(url: str, cases: int) -> dict[str, Any]:
     async with opened(url, PATIENCE) as http:
         client = Client(http)
         try:
-            filling = await client.command(FILLINGS_PATH, {"cases": cases})
+            filling = await client.command(OFFICE_FILLING_API_PATH, {"cases": cases})
         except Answered as error:
             if error.status in (404, 405):
                 raise NotServing(f"{url} is not a demo installation; start one with `reglament run --demo`") from None
@@ -27,7 +27,7 @@ async def fill_office_and_wait(url: str, cases: int) -> dict[str, Any]:
         with track_progress("Filling the office", cases, "cases") as progress:
             while filling["state"] == "filling":
                 await asyncio.sleep(POLL_SECONDS)
-                filling = await client.get(f"{FILLINGS_PATH}/{filling['id']}")
+                filling = await client.get(f"{OFFICE_FILLING_API_PATH}/{filling['id']}")
                 progress.title, progress.done = f"Filling the office: {filling['day']}", filling["done"]
     return filling
 

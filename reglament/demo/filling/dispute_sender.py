@@ -3,9 +3,9 @@
 from dataclasses import dataclass, field
 from typing import Any
 
-from reglament.demo.filling.call_sender import CompetitionSender
+from reglament.demo.filling.call_sender import CompetitionActionSender
 from reglament.demo.filling.cases import PlannedCase
-from reglament.demo.filling.example_office import ExamplePlan
+from reglament.demo.filling.example_office import ExampleOfficePlan
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
 from reglament.demo.policies import enable_provider_policies
@@ -15,17 +15,17 @@ from shared.identity.roles import Role
 
 
 @dataclass(kw_only=True)
-class DisputeSender(ActionSender):
+class ExampleOfficeActionSender(ActionSender):
     """An ActionSender that also sends hearings, complaints and competitions.
 
     Objections and complaints are submitted on paper, so the clerk enters them.
     """
 
-    plan: ExamplePlan
-    _calls: CompetitionSender = field(init=False)
+    plan: ExampleOfficePlan
+    _calls: CompetitionActionSender = field(init=False)
 
     def __post_init__(self) -> None:
-        self._calls = CompetitionSender(self.office, self.logins, self.plan)
+        self._calls = CompetitionActionSender(self.office, self.logins, self.plan)
 
     async def set_up_office(self, cases: int) -> None:
         await super().set_up_office(cases)
@@ -36,7 +36,7 @@ class DisputeSender(ActionSender):
         await self._calls.load_existing_records()
         for case in self.plan.cases:
             if case.index in self.plan.successors and case.received_at in self._ids_by_receipt:
-                await self._remember_successor_id(case)
+                await self._remember_id_of_replacing_case(case)
 
     async def send_action(self, action: Action) -> None:
         if action.step not in self.plan.calls:
@@ -45,19 +45,22 @@ class DisputeSender(ActionSender):
             async with self._abandon_cases_if_command_rejected(index):
                 await getattr(self._calls, action.kind)(action)
 
-    async def _read_after_last_command(self, case: PlannedCase, service: str, route: str = "") -> Any:
-        """GET a route of the case from this service, after the service has received the events of the case's last command."""
+    async def _fetch_case_data_after_last_command(self, case: PlannedCase, service: str, route: str = "") -> Any:
+        """Fetch data about a sample case from a service's API.
+
+        The request waits until that service has received the events of the last command sent for the case.
+        """
         token, clerk = self._tokens_by_case.get(case.index), self.office.find_official(Role.CHANCELLERY)
         path = f"/api/{service}/v1/applications/{self._get_application_id(case)}{route}"
         return await (await self.logins.get_official_client(clerk)).get(path, **({"after": token} if token else {}))
 
-    async def _send_with_scan(self, action: Action, route: str, body: dict[str, Any]) -> None:
+    async def _send_command_with_scanned_document(self, action: Action, route: str, body: dict[str, Any]) -> None:
         """Upload the scan of an applicant's objection or complaint as the clerk, and send the command that records it.
 
         It first waits until intake has received the notice of refusal or the decision to which the applicant responds.
         """
         case, handle = action.cases[0], self.office.find_official(Role.CHANCELLERY)
-        await self._read_after_last_command(case, "intake", "/complaints")
+        await self._fetch_case_data_after_last_command(case, "intake", "/complaints")
         file = {"file": ("scan.pdf", make_scan_pdf(f"{case.index} {action.kind}"), "application/pdf")}
         path = self._get_case_path(action)
         scan = await (await self.logins.get_official_client(handle)).command(f"{path}/documents", files=file)
@@ -77,15 +80,19 @@ class DisputeSender(ActionSender):
         await self._send(action, self.office.find_official(Role.HEAD), path, body)
 
     async def object(self, action: Action) -> None:
-        await self._send_with_scan(action, "hearing/objections", {"text": self._get_dispute_text(action, "objection")})
-        await self._read_after_last_command(action.cases[0], "commission", "/commands")
+        """Record the applicant's objection to the announced refusal."""
+        await self._send_command_with_scanned_document(
+            action, "hearing/objections", {"text": self._get_dispute_text(action, "objection")}
+        )
+        await self._fetch_case_data_after_last_command(action.cases[0], "commission", "/commands")
 
     async def waive(self, action: Action) -> None:
-        await self._send_with_scan(action, "hearing/waiver", {})
-        await self._read_after_last_command(action.cases[0], "commission", "/commands")
+        """Record that the applicant does not want a hearing before the refusal."""
+        await self._send_command_with_scanned_document(action, "hearing/waiver", {})
+        await self._fetch_case_data_after_last_command(action.cases[0], "commission", "/commands")
 
     async def _build_refusal(self, action: Action) -> dict[str, Any]:
-        hearing = (await self._read_after_last_command(action.cases[0], "notification"))["hearing"]
+        hearing = (await self._fetch_case_data_after_last_command(action.cases[0], "notification"))["hearing"]
         objections = hearing["objections"] if hearing else ()
         answers = {objection["id"]: self._get_dispute_text(action, "answer") for objection in objections}
         return await super()._build_refusal(action) | {"answers": answers}
@@ -93,28 +100,36 @@ class DisputeSender(ActionSender):
     # -- complaint
 
     async def complain(self, action: Action) -> None:
-        await self._send_with_scan(action, "complaints", {"text": self._get_dispute_text(action, "complaint")})
+        """Record the applicant's complaint."""
+        await self._send_command_with_scanned_document(
+            action, "complaints", {"text": self._get_dispute_text(action, "complaint")}
+        )
 
     async def _find_complaint_route(self, action: Action) -> str:
-        complaints = await self._read_after_last_command(action.cases[0], "intake", "/complaints")
+        complaints = await self._fetch_case_data_after_last_command(action.cases[0], "intake", "/complaints")
         return f"complaints/{complaints['items'][-1]['id']}"
 
     async def pass_complaint_on(self, action: Action) -> None:
+        """Forward the applicant's complaint to the higher authority."""
         path = f"{self._get_case_path(action)}/{await self._find_complaint_route(action)}/passing-on"
         await self._send(action, self.office.find_official(Role.CHANCELLERY), path, {})
 
     async def dismiss(self, action: Action) -> None:
+        """Record that the higher authority has dismissed the applicant's complaint."""
         body = {"outcome": "dismissed", "reasons": self._get_dispute_text(action, "verdict")}
-        await self._send_with_scan(action, f"{await self._find_complaint_route(action)}/decisions", body)
+        await self._send_command_with_scanned_document(
+            action, f"{await self._find_complaint_route(action)}/decisions", body
+        )
 
     async def satisfy(self, action: Action) -> None:
+        """Uphold the applicant's complaint, as the head of the office."""
         path = f"{self._get_case_path(action)}/{await self._find_complaint_route(action)}/satisfaction"
         body = {"reasons": self._get_dispute_text(action, "verdict")}
         await self._send(action, self.office.find_official(Role.HEAD), path, body)
-        await self._remember_successor_id(action.cases[0])
+        await self._remember_id_of_replacing_case(action.cases[0])
 
-    async def _remember_successor_id(self, case: PlannedCase) -> None:
+    async def _remember_id_of_replacing_case(self, case: PlannedCase) -> None:
         """If the case's decision was cancelled, remember the id of the new case that replaces it."""
-        succession = (await self._read_after_last_command(case, "notification"))["succession"]
+        succession = (await self._fetch_case_data_after_last_command(case, "notification"))["succession"]
         if cancelled := succession and succession["cancelled"]:
             self._ids_by_receipt[self.plan.successors[case.index].received_at] = cancelled["successor"]["id"]

@@ -18,16 +18,25 @@ from pydantic import Field
 from reglament.demo.filling.cases import PlannedCase, Timeline
 from reglament.demo.filling.office import BilingualText, CaseScenario, DemoOffice, OfficeFileModel
 from reglament.demo.filling.residents import Person, Resident, ResidentGenerator
-from reglament.demo.filling.schedule import PAY_LIST_TIME, Action, group_by_day, list_case_actions
+from reglament.demo.filling.schedule import PAY_LIST_CREATION_TIME_OF_DAY, Action, group_by_day, list_case_actions
 from shared.texts.bundled_yaml import load_bundled_yaml
 
-MAIN_CASES_PER_EXAMPLE_CASE = 12
-"""Limits the number of cases in the example office, so that creating them takes under a tenth of the whole run."""
+MAIN_OFFICE_CASES_PER_EXAMPLE_OFFICE_CASE = 12
+"""The small example office gets at most one sample case for this many cases in the main demo office.
+
+This keeps the example office under a tenth of the time needed to create all sample cases.
+"""
 MIN_MAIN_CASES_FOR_EXAMPLE_OFFICE = 100
-"""With fewer cases in the main office, the example office stays empty: its sittings would take over a tenth of the run."""
+"""The minimum number of sample cases in the main demo office at which the small example office is filled too.
+
+With fewer cases, the example office's sittings would take over a tenth of the total time.
+"""
 FIRST_CASE_INDEX = 100_000
-"""The index of the example office's first case. Both offices share one list of abandoned indexes, so they must not overlap."""
-CALL_ACTION_TIME = time(10, 0)
+"""The index from which the example office's sample cases are numbered.
+
+It is above every index of the main demo office, because both offices record their abandoned cases in one list.
+"""
+COMPETITION_ACTION_TIME_OF_DAY = time(10, 0)
 
 
 class Dispute(OfficeFileModel):
@@ -43,7 +52,10 @@ class Dispute(OfficeFileModel):
 
 
 class CaseActionDates(OfficeFileModel):
-    """The dates of one case's actions. The dates of the steps that lead up to the sitting are derived from `sitting`."""
+    """The planned dates of one sample case's actions.
+
+    `sitting` is the date of the commission's sitting. The dates of earlier steps are counted back from it.
+    """
 
     sitting: date | None = None
     days: dict[str, date]
@@ -107,7 +119,7 @@ def load_example_office() -> ExampleOffice:
 
 
 @dataclass
-class ExamplePlan:
+class ExampleOfficePlan:
     """The planned cases, calls for applications and daily actions of the example office.
 
     A case that replaces a cancelled one (see `successors`) has the same `index` as the cancelled case.
@@ -123,19 +135,31 @@ class ExamplePlan:
 
 
 def choose_example_office_cases_and_calls(main_cases: int) -> list[CaseStory | CallStory]:
-    """Return the cases and calls of `example_office.yaml` to create when the main office gets this many cases."""
+    """Choose the sample cases and calls for applications to create from `example_office.yaml`.
+
+    Their number grows with `main_cases`, the number of cases in the main demo office.
+    """
     stories = load_example_office().stories if main_cases >= MIN_MAIN_CASES_FOR_EXAMPLE_OFFICE else ()
     totals = accumulate(len(story.projects) if isinstance(story, CallStory) else 1 for story in stories)
-    return [s for s, total in zip(stories, totals, strict=True) if total * MAIN_CASES_PER_EXAMPLE_CASE <= main_cases]
+    return [
+        s
+        for s, total in zip(stories, totals, strict=True)
+        if total * MAIN_OFFICE_CASES_PER_EXAMPLE_OFFICE_CASE <= main_cases
+    ]
 
 
-def plan_example_office(main_cases: int) -> ExamplePlan:
-    """Plan the example office's work for a main office with this many cases. The same number gives the same plan."""
+def plan_example_office(main_cases: int) -> ExampleOfficePlan:
+    """Plan the sample cases and daily actions of the small example office.
+
+    The plan depends only on `main_cases`, the number of cases in the main demo office.
+    """
     example, stories = load_example_office(), choose_example_office_cases_and_calls(main_cases)
     if not stories:
-        return ExamplePlan()
+        return ExampleOfficePlan()
     planner = _ExampleOfficePlanner(example, ResidentGenerator(example.office, Random(0)))  # noqa: S311 - demo data, not secrets
-    actions = [Action(planner.to_instant(day, PAY_LIST_TIME), "pay", "pay", ()) for day in example.pay_lists]
+    actions = [
+        Action(planner.to_instant(day, PAY_LIST_CREATION_TIME_OF_DAY), "pay", "pay", ()) for day in example.pay_lists
+    ]
     for index, story in enumerate(stories, FIRST_CASE_INDEX):
         actions += planner.plan_call(index, story) if isinstance(story, CallStory) else planner.plan_case(index, story)
     planner.plan.schedule = group_by_day(example.office, actions)
@@ -146,7 +170,7 @@ def plan_example_office(main_cases: int) -> ExamplePlan:
 class _ExampleOfficePlanner:
     example: ExampleOffice
     generator: ResidentGenerator
-    plan: ExamplePlan = field(default_factory=ExamplePlan)
+    plan: ExampleOfficePlan = field(default_factory=ExampleOfficePlan)
     _named_residents: dict[str, Resident] = field(default_factory=dict)
 
     def to_instant(self, day: date, at: time) -> datetime:
@@ -158,7 +182,7 @@ class _ExampleOfficePlanner:
         for project in story.projects:
             self.plan.entrants[project] = self.generator.generate_resident(self._settlement_code, "family")
         for kind, day in (*(("enter", project.day) for project in story.projects), *story.days.items()):
-            yield Action(self.to_instant(day, CALL_ACTION_TIME), kind, story.call, ())
+            yield Action(self.to_instant(day, COMPETITION_ACTION_TIME_OF_DAY), kind, story.call, ())
 
     def plan_case(self, index: int, story: CaseStory) -> Iterator[Action]:
         office, dispute = self.example.office, self.example.disputes[story.dispute] if story.dispute else Dispute()

@@ -38,13 +38,18 @@ class OfficePerson(OfficeFileModel):
 
 
 class Settlement(OfficeFileModel):
+    """A town or village where sample applicants live. `weight` sets how often it is chosen."""
+
     weight: int
     executor: str
     name: BilingualText
 
 
 class StepTiming(OfficeFileModel):
-    """The time of day at which the demo office does a step, and the possible numbers of working days that it waits first."""
+    """When the demo office performs one procedure step.
+
+    `at` is the time of day. `days` lists the possible delays after the previous step, in working days.
+    """
 
     at: time
     days: tuple[int, ...]
@@ -80,7 +85,7 @@ class CaseScenario(OfficeFileModel):
     note: BilingualText = {}
 
     @property
-    def is_running_at_end(self) -> bool:
+    def is_case_left_open(self) -> bool:
         return self.stops_at is not None and not self.withdrawn
 
 
@@ -154,7 +159,10 @@ class DemoOffice(OfficeFileModel):
         return self.to_instant(len(self.working_days) - 1, self.ends_at)
 
     def is_usable_at(self, now: datetime) -> bool:
-        """Return whether users can work in this office at `now`: its sample period is over, and its act is still in force."""
+        """Return whether visitors can work in this demo office when the simulated clock shows `now`.
+
+        The period of the sample cases must be over, and the office's legal act must still be in force.
+        """
         return now >= self.end_time and not self.edition.act.has_expired(now)
 
     def get_person_name(self, handle: str) -> str:

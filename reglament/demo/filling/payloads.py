@@ -1,4 +1,7 @@
-"""Build the request bodies of a planned case. The same case always gets the same bodies, so they can be sent again."""
+"""Build the API request bodies for the demo's sample cases.
+
+The same case always gets the same bodies, so a request can be repeated safely.
+"""
 
 from datetime import timedelta
 from typing import Any

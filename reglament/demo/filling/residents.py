@@ -20,6 +20,8 @@ SHARE_PAID_IN_CASH = 0.12
 
 
 class NamingTradition(OfficeFileModel):
+    """The surnames, given names and patronymic endings of one culture, such as Kazakh or Russian."""
+
     weight: int
     languages: tuple[SpokenLanguage, ...]
     surnames: tuple[str, ...]
@@ -28,13 +30,15 @@ class NamingTradition(OfficeFileModel):
     stems: dict[str, str] = Field(default_factory=dict)
     endings: dict[Sex, str]
 
-    def join_name(self, surname: str, given_name: str, father: str, sex: Sex) -> str:
+    def build_full_name(self, surname: str, given_name: str, father: str, sex: Sex) -> str:
         return (
             f"{surname}{'а' if sex == 'women' else ''} {given_name} {self.stems.get(father, father)}{self.endings[sex]}"
         )
 
 
 class NameParts(OfficeFileModel):
+    """The contents of `names.yaml`: the parts of fictional names, addresses and phone numbers."""
+
     traditions: tuple[NamingTradition, ...]
     streets: tuple[BilingualText, ...]
     address: BilingualText
@@ -115,7 +119,8 @@ class ResidentGenerator:
         ages = sorted(rng.sample(range(1, min(age - 19, 18)), rng.randint(1, 4)), reverse=True)
         children = [
             Person(
-                self._generate_iin(sexes[given], child_age), tradition.join_name(surname, given, father, sexes[given])
+                self._generate_iin(sexes[given], child_age),
+                tradition.build_full_name(surname, given, father, sexes[given]),
             )
             for given, child_age in zip(
                 rng.sample([name for name in sexes if name != father], len(ages)), ages, strict=True
@@ -125,7 +130,7 @@ class ResidentGenerator:
 
     def _generate_adult(self, tradition: NamingTradition, surname: str, sex: Sex, age: int) -> Person:
         while True:
-            name = tradition.join_name(
+            name = tradition.build_full_name(
                 surname, self.rng.choice(getattr(tradition, sex)), self.rng.choice(tradition.men), sex
             )
             if name not in self._taken:

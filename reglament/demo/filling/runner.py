@@ -11,7 +11,7 @@ from typing import Literal
 
 from reglament.client.client import Client
 from reglament.demo.filling.cases import plan_cases
-from reglament.demo.filling.dispute_sender import DisputeSender
+from reglament.demo.filling.dispute_sender import ExampleOfficeActionSender
 from reglament.demo.filling.example_office import (
     choose_example_office_cases_and_calls,
     load_example_office,
@@ -20,7 +20,7 @@ from reglament.demo.filling.example_office import (
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action, build_schedule
 from reglament.demo.filling.sender import ActionSender
-from reglament.demo.filling.staff import Logins
+from reglament.demo.filling.staff import LoggedInDemoClients
 from reglament.demo.playback import OperatorClientContextManager, describe_api_error
 from reglament.storage.filling_checkpoint import FillingCheckpoint, load_filling_checkpoint, save_filling_checkpoint
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
@@ -47,7 +47,7 @@ class OfficeAlreadyFilled(Refused):
 
 
 @dataclass(frozen=True, slots=True)
-class Filling:
+class OfficeFillingStatus:
     """The status of the job that fills the demo offices with sample cases."""
 
     checkpoint: FillingCheckpoint
@@ -56,21 +56,30 @@ class Filling:
 
     @property
     def has_example_office(self) -> bool:
-        """Whether the example office has sample cases or will get them. It gets none if an earlier release began the job."""
+        """Whether this job also creates sample cases in the second, small demo office (the example office).
+
+        It does not if too few cases were requested, or if an earlier release of Reglament began the job.
+        """
         checkpoint = self.checkpoint
         return bool(
             checkpoint.example_office_time
-            or (choose_example_office_cases_and_calls(checkpoint.cases) and not _has_main_office_started(checkpoint))
+            or (
+                choose_example_office_cases_and_calls(checkpoint.cases)
+                and not _has_filling_of_main_office_started(checkpoint)
+            )
         )
 
 
-def _has_main_office_started(checkpoint: FillingCheckpoint) -> bool:
+def _has_filling_of_main_office_started(checkpoint: FillingCheckpoint) -> bool:
     return checkpoint.done_until is not None and checkpoint.done_until <= load_demo_office().end_time
 
 
 @dataclass
 class OfficeFiller:
-    """Starts, resumes and reports on the filling: the job that creates sample cases, once per installation."""
+    """Starts, resumes and reports on the background job that creates the demo's sample cases.
+
+    The cases are created only once per installation.
+    """
 
     clock: DemonstrationClock
     _task: asyncio.Task[None] | None = None
@@ -88,7 +97,7 @@ class OfficeFiller:
         if self._is_filling:
             raise FillingUnderWay
 
-    async def load_filling(self) -> Filling | None:
+    async def load_filling(self) -> OfficeFillingStatus | None:
         """Return the status of the job that creates sample cases, or None if it was never started.
 
         A job that was interrupted by a restart is reported as failed.
@@ -97,12 +106,12 @@ class OfficeFiller:
         if checkpoint is None:
             return None
         if was_filling or self._is_filling:
-            return Filling(checkpoint, "filling", None)
-        return Filling(checkpoint, "ended" if checkpoint.office_time else "failed", self._problem)
+            return OfficeFillingStatus(checkpoint, "filling", None)
+        return OfficeFillingStatus(checkpoint, "ended" if checkpoint.office_time else "failed", self._problem)
 
     async def start_filling(
         self, cases: int, operator: OperatorClientContextManager, wants_example_office: bool = False
-    ) -> Filling:
+    ) -> OfficeFillingStatus:
         """Start or resume creating the sample cases.
 
         If they are all created already, only move the clock back to the period of the main office, or of the example
@@ -116,27 +125,27 @@ class OfficeFiller:
                 raise OfficeAlreadyFilled(cases=checkpoint.cases)
             self._wants_example_office = wants_example_office
             if checkpoint.office_time:
-                await self._save_time_reached_by_office(checkpoint)
+                await self._save_demo_clock_time_in_checkpoint(checkpoint)
                 await self._move_clock_to_chosen_office_period(checkpoint)
-                return Filling(checkpoint, "ended", None)
+                return OfficeFillingStatus(checkpoint, "ended", None)
             if not (filling and filling.state == "filling"):
                 await save_filling_checkpoint(self.clock.pool, checkpoint)
                 self._problem, self._task = None, asyncio.create_task(self._fill_office(checkpoint, operator))
-            return Filling(checkpoint, "filling", None)
+            return OfficeFillingStatus(checkpoint, "filling", None)
 
     async def prepare_for_clock_change(self) -> None:
-        """Save the time that the office with the sample cases has reached, before the caller moves the demo's clock.
+        """Save the current simulated time before the caller moves the demo clock, so that the clock can be moved back.
 
-        Work in that office can later continue only from the saved time. Raises FillingUnderWay if sample cases are
+        Work on the sample cases can later continue only from the saved time. Raises FillingUnderWay if sample cases are
         being created.
         """
         if self._has_clock:
             raise FillingUnderWay
         self._clock_set_at = monotonic()
         if checkpoint := await load_filling_checkpoint(self.clock.pool):
-            await self._save_time_reached_by_office(checkpoint)
+            await self._save_demo_clock_time_in_checkpoint(checkpoint)
 
-    async def _save_time_reached_by_office(self, checkpoint: FillingCheckpoint) -> None:
+    async def _save_demo_clock_time_in_checkpoint(self, checkpoint: FillingCheckpoint) -> None:
         now = await self.clock.now()
         if checkpoint.office_time and load_demo_office().is_usable_at(now):
             checkpoint.office_time = max(checkpoint.office_time, now)
@@ -172,25 +181,27 @@ class OfficeFiller:
         The example office works in a later year. If it came second, the main office's open cases would miss their
         deadlines.
         """
-        office, logins = load_demo_office(), Logins(operator)
-        if not (checkpoint.example_office_time or _has_main_office_started(checkpoint)):
+        office, logins = load_demo_office(), LoggedInDemoClients(operator)
+        if not (checkpoint.example_office_time or _has_filling_of_main_office_started(checkpoint)):
             await self._fill_example_office(checkpoint, logins)
         schedule = build_schedule(office, await asyncio.to_thread(plan_cases, office, checkpoint.cases))
-        await self._send_office_schedule(checkpoint, ActionSender(office, logins, checkpoint.abandoned), schedule)
+        await self._send_scheduled_actions_day_by_day(
+            checkpoint, ActionSender(office, logins, checkpoint.abandoned), schedule
+        )
         checkpoint.office_time = office.end_time
         await self._move_clock_to_chosen_office_period(checkpoint)
         await save_filling_checkpoint(self.clock.pool, checkpoint)
 
-    async def _fill_example_office(self, checkpoint: FillingCheckpoint, logins: Logins) -> None:
+    async def _fill_example_office(self, checkpoint: FillingCheckpoint, logins: LoggedInDemoClients) -> None:
         office, plan = load_example_office().office, plan_example_office(checkpoint.cases)
         if plan.schedule:
-            await self._send_office_schedule(
-                checkpoint, DisputeSender(office, logins, checkpoint.abandoned, plan=plan), plan.schedule
+            await self._send_scheduled_actions_day_by_day(
+                checkpoint, ExampleOfficeActionSender(office, logins, checkpoint.abandoned, plan=plan), plan.schedule
             )
             checkpoint.example_office_time, checkpoint.done_until = office.end_time, None
             await save_filling_checkpoint(self.clock.pool, checkpoint)
 
-    async def _send_office_schedule(
+    async def _send_scheduled_actions_day_by_day(
         self, checkpoint: FillingCheckpoint, sender: ActionSender, schedule: list[list[Action]]
     ) -> None:
         """Send one office's planned actions day by day, skipping finished days. Then set the clock to the office's `end_time`."""
@@ -203,7 +214,7 @@ class OfficeFiller:
                 await self.clock.set_time(actions[-1].at)
                 await _send_actions_of_one_day(sender, actions)
                 checkpoint.done_until = actions[-1].at
-                if _has_main_office_started(checkpoint):
+                if _has_filling_of_main_office_started(checkpoint):
                     checkpoint.registered += sum(action.kind == "register" for action in actions)
                 await save_filling_checkpoint(self.clock.pool, checkpoint)
         await self.clock.set_time(sender.office.end_time)

@@ -1,4 +1,7 @@
-"""Sort the actions of all planned sample cases by time, because all cases of an installation share one legal clock."""
+"""Merge the planned actions of all sample cases into one schedule, sorted by time.
+
+One schedule is needed because all cases share the demo's simulated clock.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -14,13 +17,15 @@ SITTING_STEP_KINDS = ("convene", "sit", "decide", "draw-protocol", "sign-protoco
 EXECUTOR_ASSIGNMENT_TIME = time(17, 0)
 APPLICANT_QUESTION_TIME = time(18, 5)
 OFFICE_ANSWER_TIME = time(9, 20)
-PAY_LIST_TIME = time(17, 40)
+PAY_LIST_CREATION_TIME_OF_DAY = time(17, 40)
 DAYS_BETWEEN_PAY_LISTS = 10
 
 
 @dataclass(frozen=True, slots=True)
 class Action:
-    """One planned action on a case, on all cases of a sitting, or for the office as a whole.
+    """One scheduled action that creates demo data, such as registering an application or holding a sitting.
+
+    It concerns one case, all cases of a sitting, or the whole office.
 
     `step` is the code of the procedure step that the action performs. For an action that is not a step, it equals
     `kind`. A command that has no time field, such as a message, takes effect at the time of the day's last action.
@@ -50,7 +55,10 @@ def list_case_actions(office: DemoOffice, case: PlannedCase) -> list[Action]:
 
 
 def group_by_day(office: DemoOffice, actions: Iterable[Action]) -> list[list[Action]]:
-    """Return the actions as one list per day, sorted by time. A step that a sitting's cases share becomes one action."""
+    """Return the planned actions as one list per day, sorted by time.
+
+    Actions that do the same step of one commission sitting for different cases are merged into one action.
+    """
     joined, agendas = [], defaultdict[tuple[datetime, str, str], list[PlannedCase]](list)
     for action in actions:
         if action.cases and action.kind in SITTING_STEP_KINDS:
@@ -64,7 +72,7 @@ def group_by_day(office: DemoOffice, actions: Iterable[Action]) -> list[list[Act
 
 def _iter_payment_actions(office: DemoOffice) -> Iterator[Action]:
     for day in range(DAYS_BETWEEN_PAY_LISTS + 4, len(office.working_days), DAYS_BETWEEN_PAY_LISTS):
-        yield Action(office.to_instant(day, PAY_LIST_TIME), "pay", "pay", ())
+        yield Action(office.to_instant(day, PAY_LIST_CREATION_TIME_OF_DAY), "pay", "pay", ())
 
 
 def _iter_non_step_actions(office: DemoOffice, case: PlannedCase) -> Iterator[tuple[str, datetime]]:

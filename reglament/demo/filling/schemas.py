@@ -1,4 +1,4 @@
-"""The request and the responses of the demo API's routes for filling an office."""
+"""Request and response schemas of the API routes that fill the demo office with sample cases."""
 
 from datetime import date
 from typing import Any
@@ -8,7 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from reglament.demo.filling.example_office import choose_example_office_cases_and_calls, load_example_office
 from reglament.demo.filling.office import DemoOffice, load_demo_office
-from reglament.demo.filling.runner import Filling, FillingState
+from reglament.demo.filling.runner import FillingState, OfficeFillingStatus
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 
@@ -42,7 +42,7 @@ class FillingResponse(BaseModel):
     problem: str | None = Field(description="Why the filling failed, if the API gave a reason")
 
     @classmethod
-    def from_filling(cls, filling: Filling) -> "FillingResponse":
+    def from_filling(cls, filling: OfficeFillingStatus) -> "FillingResponse":
         office, checkpoint = load_demo_office(), filling.checkpoint
         reached = checkpoint.done_until and office.edition.provider_calendar.to_local_date(checkpoint.done_until)
         return cls(
@@ -86,7 +86,7 @@ class DemoOfficeResponse(BaseModel):
     example_office: ExampleOfficeResponse | None = Field(description="Null if the filling is too small to have one")
 
     @classmethod
-    def from_filling(cls, filling: Filling | None, language: Language) -> "DemoOfficeResponse":
+    def from_filling(cls, filling: OfficeFillingStatus | None, language: Language) -> "DemoOfficeResponse":
         cases = filling.checkpoint.cases if filling else DEFAULT_FILLING_CASES
         has_example_office = (
             filling.has_example_office if filling else bool(choose_example_office_cases_and_calls(cases))

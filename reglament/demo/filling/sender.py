@@ -12,7 +12,7 @@ from reglament.demo.filling import payloads
 from reglament.demo.filling.cases import PlannedCase
 from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
-from reglament.demo.filling.staff import Logins
+from reglament.demo.filling.staff import LoggedInDemoClients
 from reglament.demo.seed_data import ensure_commission_or_council_exists
 from shared.documents.sample_scan import make_scan_pdf
 from shared.identity.roles import Role
@@ -21,7 +21,7 @@ from shared.telemetry.log import log
 
 INTAKE_PATH = "/api/intake/v1"
 COMMISSION_PATH = "/api/commission/v1"
-SCANS_PER_RUNNING_CASE = 2
+SCANNED_DOCUMENTS_PER_OPEN_CASE = 2
 """How many documents are uploaded for a sample case that stays open. Finished cases get no scans, to save requests."""
 ALREADY_DONE_ERROR_CODES = ("already-done", "item-decided", "roll-call-held", "signed-already")
 """Error codes which mean that the step is already done, either before an interruption or by a user of the demo."""
@@ -30,7 +30,7 @@ CASE_CHANGED_HTTP_STATUSES = (403, 409, 422)
 """The HTTP statuses which mean that a user has changed the case, so that its planned command no longer applies."""
 
 
-async def ensure_commission_exists(office: DemoOffice, logins: Logins, procedure: Procedure) -> str:
+async def ensure_commission_exists(office: DemoOffice, logins: LoggedInDemoClients, procedure: Procedure) -> str:
     """Return the id of the procedure's commission whose members are the office's people. Create it if it is missing."""
     accounts = {seat: await logins.get_account_id(handle) for seat, handle in office.commission.items()}
     names = {seat: office.get_person_name(handle) for seat, handle in office.commission.items()}
@@ -38,7 +38,9 @@ async def ensure_commission_exists(office: DemoOffice, logins: Logins, procedure
     return await ensure_commission_or_council_exists(logins.operator, accounts, procedure, day, members, names)
 
 
-async def sign_protocol(office: DemoOffice, logins: Logins, path: str, stated_time: dict[str, str]) -> None:
+async def sign_protocol(
+    office: DemoOffice, logins: LoggedInDemoClients, path: str, stated_time: dict[str, str]
+) -> None:
     """Sign a protocol as each signer who has not done so yet."""
     protocol = await (await logins.get_official_client(office.secretary_username)).get(path)
     awaited = {signer["member"] for signer in protocol["signers"] if not signer["signed"]}
@@ -57,7 +59,7 @@ class ActionSender:
     """
 
     office: DemoOffice
-    logins: Logins
+    logins: LoggedInDemoClients
     abandoned: list[int]
     _body: str = ""
     _tokens_by_case: dict[int, str] = field(default_factory=dict)
@@ -118,8 +120,10 @@ class ActionSender:
         self._tokens_by_case |= {case.index: done["after"] for case in action.cases}
         return str(done["id"])
 
-    async def _send_step(self, action: Action, service: str, route: str, body: dict[str, Any]) -> None:
-        """Send the command that does a step of one case, as the official to whom the procedure gives the step."""
+    async def _send_procedure_step_command(
+        self, action: Action, service: str, route: str, body: dict[str, Any]
+    ) -> None:
+        """Send the API command that completes one procedure step of a sample case, as the responsible official."""
         case, step = action.cases[0], self.office.edition.procedure.steps[action.step][1]
         if step.office:
             handle = self._find_local_official(case, step.role, None if step.office == "receiver" else str(step.office))
@@ -149,11 +153,12 @@ class ActionSender:
     # -- intake
 
     async def register(self, action: Action) -> None:
+        """Register the sample application, unless it is already registered."""
         case, scans = action.cases[0], {}
         if case.received_at in self._ids_by_receipt:
             return
         handle, number = self._find_local_official(case, Role.CHANCELLERY), case.resident.person.number
-        for code in self.office.documents[:SCANS_PER_RUNNING_CASE] if case.scenario.is_running_at_end else ():
+        for code in self.office.documents[:SCANNED_DOCUMENTS_PER_OPEN_CASE] if case.scenario.is_case_left_open else ():
             file = {"file": ("scan.pdf", make_scan_pdf(f"{case.index} {code}"), "application/pdf")}
             clerk = await self.logins.get_official_client(handle)
             scans[code] = (await clerk.command(f"{INTAKE_PATH}/documents", data={"number": number}, files=file))["id"]
@@ -161,6 +166,7 @@ class ActionSender:
         self._ids_by_receipt[case.received_at] = await self._send(action, handle, f"{INTAKE_PATH}/applications", body)
 
     async def assign(self, action: Action) -> None:
+        """Assign the case to the executor who is responsible for the applicant's settlement."""
         body = {"executor": await self.logins.get_account_id(self._find_executor(action.cases[0]))}
         await self._send(action, self.office.find_official(Role.HEAD), f"{self._get_case_path(action)}/executor", body)
 
@@ -169,17 +175,20 @@ class ActionSender:
         await self._send(action, clerk, f"{self._get_case_path(action)}/withdrawal", {})
 
     async def ask(self, action: Action) -> None:
+        """Send the applicant's question to the office."""
         case = action.cases[0]
         applicant = await self.logins.get_client(case.resident.person.number)
         text = payloads.choose_applicant_question(self.office, case).question[case.resident.language]
         await applicant.command(f"{self._get_case_path(action)}/messages", {"text": text}, key="filling-question")
 
     async def answer(self, action: Action) -> None:
+        """Send the executor's answer to the applicant's question."""
         case = action.cases[0]
         text = payloads.choose_applicant_question(self.office, case).answer[case.resident.language]
         await self._send(action, self._find_executor(case), f"{self._get_case_path(action)}/messages", {"text": text})
 
     async def note(self, action: Action) -> None:
+        """Add the executor's note to the case."""
         case = action.cases[0]
         text = case.scenario.note[case.resident.language]
         await self._send(action, self._find_executor(case), f"{self._get_case_path(action)}/notes", {"text": text})
@@ -187,26 +196,34 @@ class ActionSender:
     # -- expertise
 
     async def pass_on(self, action: Action) -> None:
-        await self._send_step(action, "expertise", "applications/{}/passed-papers", {"step": action.step})
+        """Forward the case's documents to the next participant."""
+        await self._send_procedure_step_command(
+            action, "expertise", "applications/{}/passed-papers", {"step": action.step}
+        )
 
     async def report(self, action: Action) -> None:
+        """Submit an official's report on the application, with the planned outcome."""
         body = payloads.build_report(self.office, action.cases[0], action.step)
-        await self._send_step(action, "expertise", "applications/{}/reports", body)
+        await self._send_procedure_step_command(action, "expertise", "applications/{}/reports", body)
 
     async def inquire(self, action: Action) -> None:
+        """Record that a missing document was requested, or that no request was needed."""
         case = action.cases[0]
         outcome = case.scenario.outcomes.get(action.step)
         body = {"asked": payloads.choose_report_findings(self.office, case, action.step, outcome)} if outcome else {}
-        await self._send_step(action, "expertise", "applications/{}/inquiries", body)
+        await self._send_procedure_step_command(action, "expertise", "applications/{}/inquiries", body)
 
     async def compute_income(self, action: Action) -> None:
         body = payloads.build_income_report(self.office, action.cases[0], action.step)
-        await self._send_step(action, "expertise", "applications/{}/income", body)
+        await self._send_procedure_step_command(action, "expertise", "applications/{}/income", body)
 
     # -- commission
 
     async def convene(self, action: Action) -> None:
-        """Convene a commission sitting for the first planned case. Each further case is added by its own executor."""
+        """Put the action's cases on the agenda of a commission sitting, creating the sitting if needed.
+
+        Each case is added by its own executor.
+        """
         code = next(code for code, (_, step) in self.office.edition.procedure.steps.items() if step.kind == "sit")
         starts_at = self.office.to_instant(action.cases[0].timeline.step_days[code], self.office.steps[code].at)
         sitting = {"body": self._body, "starts_at": starts_at.isoformat(), "place": self.office.sitting_place}
@@ -231,6 +248,7 @@ class ActionSender:
         return self.office.member_usernames[: -1 if is_somebody_absent else None]
 
     async def sit(self, action: Action) -> None:
+        """Record which members attend the commission's sitting."""
         present = [await self.logins.get_account_id(member) for member in self._list_present_members(action)]
         await self._send(
             action, self.office.secretary_username, f"{self._get_sitting_path(action)}/roll-call", {"present": present}
@@ -256,6 +274,7 @@ class ActionSender:
             )
 
     async def draw_protocol(self, action: Action) -> None:
+        """Draw up the sitting's protocol (minutes), as the secretary."""
         await self._send(action, self.office.secretary_username, f"{self._get_sitting_path(action)}/protocol", {})
 
     async def sign_protocol(self, action: Action) -> None:
@@ -263,10 +282,13 @@ class ActionSender:
         await sign_protocol(self.office, self.logins, path, {"at": action.at.isoformat()})
 
     async def determine(self, action: Action) -> None:
+        """Record the official's decision to grant or refuse the application."""
         if action.cases[0].scenario.ground:
-            await self._send_step(action, "commission", "determinations/{}/refusal", await self._build_refusal(action))
+            await self._send_procedure_step_command(
+                action, "commission", "determinations/{}/refusal", await self._build_refusal(action)
+            )
         else:
-            await self._send_step(action, "commission", "determinations/{}/grant", {})
+            await self._send_procedure_step_command(action, "commission", "determinations/{}/grant", {})
 
     async def _build_refusal(self, action: Action) -> dict[str, Any]:
         case = action.cases[0]
@@ -280,4 +302,4 @@ class ActionSender:
     # -- notification
 
     async def notify(self, action: Action) -> None:
-        await self._send_step(action, "notification", "applications/{}/notices", {"channel": "paper"})
+        await self._send_procedure_step_command(action, "notification", "applications/{}/notices", {"channel": "paper"})

@@ -36,7 +36,7 @@ async def create_office_accounts(operator: Client, office: DemoOffice) -> None:
 
 
 @dataclass
-class Logins:
+class LoggedInDemoClients:
     """Logged-in API clients for the demo offices' people. All share the operator's HTTP connection and language."""
 
     operator: Client

@@ -57,7 +57,10 @@ async def _record_granted_sums_in_budgets(work: UnitOfWork, shares: Mapping[Case
 
 
 async def _record_granted_sum_in_yearly_budget(work: UnitOfWork, case: Case, share: GrantShare) -> None:
-    """Record the case's granted sum in the budget of the year of its latest vote, and clear it in earlier votes' years."""
+    """Record the sum granted to a case in the budget for the year in which the commission last voted on it.
+
+    If the commission also voted on the case in another year, remove the sum from that year's budget.
+    """
     if not case.procedure.awards_sum:
         return
     events = sorted(case.events.values(), key=lambda event: event.version)

@@ -58,7 +58,9 @@ class CallBudget(Aggregate):
         shares = (share for application, share in self.shares.items() if application not in without)
         return sum((share.sum for share in shares if is_final in (None, share.is_final)), Decimal(0))
 
-    def set_shares(self, shares: Mapping[UUID, GrantShare], money: Decimal | None, kept: Container[UUID] = ()) -> None:
+    def set_granted_sums(
+        self, shares: Mapping[UUID, GrantShare], money: Decimal | None, kept: Container[UUID] = ()
+    ) -> None:
         """Set the sum that each application takes from the call's budget. Raises CallMoneyExceeded if the total would exceed
         `money`.
 

@@ -104,12 +104,16 @@ async def load_call_budget(work: UnitOfWork, current: CurrentCall, changing: Con
     budget = CallBudget(*current.key, current.edition.procedure.provider.code)
     if current.has_budget and not current.edition.procedure.scores:
         shares = await load_grant_shares(work, await load_cases_of_call(work, current))
-        budget.set_shares({c.application: share for c, share in shares.items() if c.application not in changing}, None)
+        budget.set_granted_sums(
+            {c.application: share for c, share in shares.items() if c.application not in changing}, None
+        )
     return budget
 
 
 def calculate_call_money_left(current: CurrentCall, budget: CallBudget, without: Iterable[UUID] = ()) -> Decimal | None:
-    """Return the call's money that is neither reserved nor earmarked, or None if the call has no money limit.
+    """Return how much money a call for applications can still grant, or None if the call has no money limit.
+
+    Both reserved sums and earmarked sums (voted for, but not final yet) are subtracted.
 
     Sums granted to the applications in `without` count as free.
     """
@@ -132,7 +136,7 @@ async def record_granted_sums_in_call_budgets(work: UnitOfWork, shares: Mapping[
         if not current.has_budget:
             continue
         budget = await load_call_budget(work, current, call_shares)
-        budget.set_shares(call_shares, current.call.tenge, find_applications_with_reserved_sums(shares))
+        budget.set_granted_sums(call_shares, current.call.tenge, find_applications_with_reserved_sums(shares))
         if budget.shares:
             await work.load_person_keys([budget.key_id])
             work.save_aggregate(budget)

@@ -11,7 +11,10 @@ class SumAboveRequest(Refused):
 
 
 class SumNotDecidedHere(Refused):
-    """A sum cannot be proposed for the vote, because the procedure grants a benefit, whose sum comes from `what` and `count`."""
+    """A sum of money cannot be proposed for the commission's vote, because this procedure grants a benefit.
+
+    A benefit's sum is calculated from its code (`what`) and quantity (`count`).
+    """
 
     status = 422
     field = "/sum"

@@ -1,4 +1,7 @@
-"""Calculates the sum (share) that each case takes from the yearly budget and from the budget of its call for applications."""
+"""Calculates how much money each granted case takes from the budgets. This sum is called the case's share.
+
+It counts in the provider's yearly budget and in the budget of the case's call for applications.
+"""
 
 from collections.abc import Iterable, Mapping
 from decimal import Decimal
@@ -13,7 +16,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 async def load_grant_shares(work: UnitOfWork, cases: Iterable[Case]) -> dict[Case, GrantShare]:
-    """Return the sum that each case takes from the budgets, and the sum still held for the cancelled case that it replaces.
+    """Return how much budget money each case takes. The result also covers the cancelled cases that they replace.
 
     When a complaint cancels a decision, the case is closed and a successor case decides again. The closed case keeps
     its sum until the successor is granted or ends, so that the money goes to nobody else meanwhile.

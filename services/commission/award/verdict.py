@@ -1,4 +1,4 @@
-"""Describes a commission's verdict for the official who acts on it, with the sum in tenge."""
+"""Builds the API response that shows a commission's decision on an application, with the granted sum in tenge."""
 
 from contextlib import suppress
 from decimal import Decimal

@@ -50,7 +50,7 @@ async def seat_member_without_account(
 async def require_not_member_without_account(
     work: UnitOfWork, body: DecidingBody, account: UUID, name: str, since: date
 ) -> None:
-    """Raise MemberSeatedByName if the account's owner is already a member without an account.
+    """Raise MemberSeatedByName if this user was already appointed to the commission by name, without an account.
 
     A second appointment would make that person count twice in a quorum.
     """
@@ -67,7 +67,10 @@ def _get_accounts_with_seat_on_or_after(body: DecidingBody, since: date) -> set[
 def _find_member_by_iin_or_name(
     body: DecidingBody, members: Collection[UUID], numbers: Mapping[UUID, str], name: str, number: str | None
 ) -> UUID | None:
-    """Return the commission member who has this IIN (`number`), or else one who has this name and no different IIN on record."""
+    """Find a commission member by IIN (`number`), or else by name. Return the member's id, or None.
+
+    A member with the same name but a different IIN does not match.
+    """
     if number and (found := next((member for member in members if numbers.get(member) == number), None)):
         return found
     for member in members:

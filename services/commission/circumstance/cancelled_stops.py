@@ -32,7 +32,10 @@ The case then shows that an executor must resume the benefit. The executor sees 
 
 
 async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: EventRow) -> None:
-    """Resume a benefit whose reason to stop was cancelled. Under the policy `four-eyes`, queue this for a second official."""
+    """Resume a benefit's payments after a successful complaint against the decision to stop them.
+
+    Under the policy `four-eyes`, the command is queued for a second official's confirmation instead.
+    """
     decided = ComplaintDecided.model_validate_json(row.data)
     if (decided.about, decided.outcome) != ("stop", "cancelled"):
         return

@@ -24,7 +24,7 @@ APPLICATIONS_BY_PSEUDONYM_SQL = (
     "select subject, data::jsonb #>> '{applicant,mark}' as mark from events"
     " where type = 'ApplicationRegistered' and data::jsonb #>> '{applicant,mark}' = any($1::text[])"
 )
-UNGRANTED_LIST_BATCHES_SQL = """
+RECIPIENT_BATCHES_WITHOUT_GRANT_SQL = """
 select subject from events listed where type = 'PeopleListed'
   and not exists(select from events where subject = listed.subject and type = 'PeopleGranted')"""
 
@@ -37,11 +37,13 @@ class KnownRecipientNameLookup:
         self._pending_names_by_mark: dict[str, list[str]] = defaultdict(list)
 
     async def find_batches_of_undecided_lists(self, work: UnitOfWork) -> list[str]:
-        """Return the event subject of each batch of people on the provider's lists of benefit recipients that await a decision.
+        """Find the provider's lists of benefit recipients that await a decision, and return the ids of their batches.
+
+        A list is stored in batches of people. A batch's id is the subject of its events.
 
         No index finds a person on such a list, so the caller must load every batch with `load_recipient_list_batch`.
         """
-        subjects = [row["subject"] for row in await work.store.pool.fetch(UNGRANTED_LIST_BATCHES_SQL)]
+        subjects = [row["subject"] for row in await work.store.pool.fetch(RECIPIENT_BATCHES_WITHOUT_GRANT_SQL)]
         lists = {subject.partition(":")[0] for subject in subjects}
         pending = {list_id for list_id in lists if await self._load_pending_case(work, list_id)}
         return [subject for subject in subjects if subject.partition(":")[0] in pending]
@@ -54,7 +56,10 @@ class KnownRecipientNameLookup:
     async def find_rows_with_differing_names(
         self, work: UnitOfWork, entries: Sequence[BenefitStopTableEntry]
     ) -> list[BenefitStopTableEntry]:
-        """Return the table rows whose name contradicts a name known for the same IIN from a benefit or an open case."""
+        """Return the uploaded rows in which the person's name does not match a name on record for the same IIN.
+
+        The names on record come from granted benefits and open cases.
+        """
         marks = [compute_person_pseudonym(self._secret, entry.iin) for entry in entries]
         names = {mark: [*self._pending_names_by_mark.get(mark, ())] for mark in marks}
         for row in await work.store.pool.fetch(APPLICATIONS_BY_PSEUDONYM_SQL, marks):

@@ -1,4 +1,4 @@
-"""Builds the warning that a person in a case was reported as dead or moved away under a different name.
+"""Builds the warning that a person's IIN appears with a different name in a report of deaths or moves.
 
 When an uploaded table reports an unknown IIN, there is no name to compare the row with. The row still stops benefits
 that are granted later. The official who decides or pays the case is therefore warned, and must find out which name

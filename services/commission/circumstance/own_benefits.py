@@ -1,4 +1,7 @@
-"""Keeps an executor from recording or cancelling a reason to stop benefits in which the executor has an interest."""
+"""Conflict-of-interest check for stopping and resuming benefits.
+
+An executor may not record or cancel a reason to stop a benefit in which they have a personal interest.
+"""
 
 from collections.abc import Sequence
 

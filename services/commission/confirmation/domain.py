@@ -113,11 +113,12 @@ class ConfirmationRequest(Aggregate):
     def list_applications(self) -> list[UUID]:
         return [self.proposal.application] if self.proposal.application else []
 
-    def repeats(self, older: "ConfirmationRequest") -> bool:
-        """Return whether this queued command replaces `older`, a queued command that changes the same thing."""
+    def is_duplicate_of(self, older: "ConfirmationRequest") -> bool:
+        """Return whether this queued command duplicates `older`, and so replaces it. Both must have the same target."""
         return self.proposal.kind not in COMMAND_KINDS_DEDUPLICATED_BY_BODY or self.command == older.command
 
     def require_waiting(self) -> None:
+        """Raise ConfirmationAlreadyClosed if the command was already confirmed, rejected or replaced."""
         if self.state != "waiting":
             raise ConfirmationAlreadyClosed
 

@@ -1,4 +1,4 @@
-"""Puts a command about money into the queue for a second official, and takes it out again."""
+"""Manages the queue of payment-related commands that wait for a second official's confirmation."""
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
@@ -81,7 +81,7 @@ async def close_duplicate_confirmation_requests(work: UnitOfWork, newer: Confirm
     """
     queue = await load_confirmation_queue(work, newer.proposal.provider)
     for entry in [entry for entry in queue.waiting.values() if entry.target == newer.proposal.target]:
-        if newer.repeats(older := await load_confirmation_request(work, entry.request)):
+        if newer.is_duplicate_of(older := await load_confirmation_request(work, entry.request)):
             await close_confirmation_request(work, older, "replaced", None, newer.requested_by)
 
 

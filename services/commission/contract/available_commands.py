@@ -25,7 +25,7 @@ PAPER_SIGNATURE_SCHEMA: dict[str, dict[str, Any]] = {
 }
 
 
-async def offer_contract_completion(
+async def offer_to_enter_missing_contract_details(
     work: UnitOfWork, case: Case, contract: GrantContract, caller: Caller, language: Language
 ) -> list[CandidateCommand]:
     """Return the command that enters a contract's missing requisites (party details such as address and bank account).

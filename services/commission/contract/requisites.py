@@ -62,7 +62,10 @@ class ContractPartyDetails:
         )
 
     def build_extra_party_details(self) -> ContractDetailsByParty:
-        """Return the details of each party that the contract prints in addition to those in the operator's settings."""
+        """Return the contract parties' details, such as bank accounts, that do not come from the operator's settings.
+
+        They were entered by hand, come from the application, or are placeholders in a demo.
+        """
         additions = {}
         for party in self.parties:
             values = {**(DEMO_PARTY_DETAILS if self.is_specimen else {}), **self.entered.get(party, {})}

@@ -14,7 +14,7 @@ from services.commission.determination.handlers import (
     OFFICIAL_DECISION_STEP_KIND,
     get_benefit_proposed_by_commission,
 )
-from services.commission.determination.referral import find_sitting_that_advised_official
+from services.commission.determination.referral import find_advisory_commission_sitting
 from services.commission.entitlement import api as entitlements
 from services.commission.entitlement.available_commands import EXAMPLE_BUDGET_FOR_DRY_RUN
 from services.commission.entitlement.budget import YearlyBudget
@@ -90,7 +90,7 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
         "refuse-service", api.refuse_application, path_params, choices=grounds, step_kind=OFFICIAL_DECISION_STEP_KIND
     )
     offers = [_add_benefit_renewal_choice(grant, rights, language), refuse]
-    if find_sitting_that_advised_official(case):
+    if find_advisory_commission_sitting(case):
         offers.append(CandidateCommand("send-back", api.send_application_back, path_params, step_kind=grant.step_kind))
     return _add_set_budget_command(offers, case, day.year, summary) if gives and gives.budget else offers
 
@@ -147,7 +147,10 @@ def _add_benefit_renewal_choice(
 
 
 def _build_benefit_fields_of_grant_form(procedure: Procedure, language: Language) -> dict[str, Any]:
-    """Return the prefilled values, choices, required fields and dry-run values for the benefit in the form that grants it."""
+    """Configure the form fields in which an official chooses the benefit to grant and its quantity.
+
+    Return arguments for `CandidateCommand`: preset values, choices, required fields and values for the dry run.
+    """
     gives = procedure.gives
     preset_fields: dict[str, Any] = {} if gives and gives.in_kind else {"in_kind": None}
     if gives is None or procedure.body or procedure.people:

@@ -1,4 +1,4 @@
-"""Sends an application back to the commission or council, instead of deciding on its conclusion.
+"""Lets the deciding official send an application back to the commission or council for a new vote.
 
 The deciding official may neither change the commission's sum nor grant against its advice. Without this command, a
 mistake in a final protocol would force the official either to grant wrongly or to refuse for an untrue reason.
@@ -28,7 +28,7 @@ async def send_application_back(
     case.require_open_step(step.code, acting.caller, work.now, work.now)
     await acting.set_event_actor_for_procedure_step(work, case, step, work.now)
     await require_may_decide(work, case, acting.account)
-    if (sitting_id := find_sitting_that_advised_official(case)) is None:
+    if (sitting_id := find_advisory_commission_sitting(case)) is None:
         raise NoConclusionToSendBack
     require_no_later_step_done(case, "convene")
     sitting = await load_sitting(work, sitting_id, only=[application])
@@ -38,8 +38,11 @@ async def send_application_back(
     return case.subject
 
 
-def find_sitting_that_advised_official(case: Case) -> UUID | None:
-    """Return the sitting whose vote advises the official who decides the case, or None if no commission advises them."""
+def find_advisory_commission_sitting(case: Case) -> UUID | None:
+    """Return the id of the sitting at which a commission voted on the case before an official's final decision.
+
+    Return None if there was no such advisory vote.
+    """
     earlier = case.procedure.preceding_steps[case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code]
     is_advised = any(done.step.kind == "decide" and done.step.code in earlier for done in case.progress.done)
     return get_scheduled_sitting(case) if is_advised else None

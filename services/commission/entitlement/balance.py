@@ -1,4 +1,4 @@
-"""Calculates from an entitlement's state what is paid, due, owed and reserved. Nothing here changes that state."""
+"""Read-only calculations for an entitlement (a granted benefit): the sums paid, due, owed and reserved."""
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date, datetime, tzinfo
@@ -89,7 +89,10 @@ class EntitlementBalance:
 
     @property
     def received_sums(self) -> dict[date, Decimal]:
-        """What the recipient has received for each month under this and earlier decisions, and has not repaid."""
+        """The sum that the benefit's recipient has received for each month, minus the recipient's repayments.
+
+        Payments under earlier, cancelled decisions on the same application are included.
+        """
         paid, repaid, sums = self.paid_sums, self.repaid_amount, {}
         for month in reversed(self.months):
             repaid -= (taken := min(repaid, paid.get(month, Decimal(0))))
@@ -107,7 +110,10 @@ class EntitlementBalance:
         )
 
     def list_unreturned_payments(self, ordinal: int) -> tuple[SentPayment, ...]:
-        """Return each month's part of the benefit payment with this sequence number, except parts that the bank returned."""
+        """Return the parts of the payment with the sequence number `ordinal` that the bank has not returned.
+
+        A payment has one part for each month that it pays.
+        """
         return tuple(payment for payment in self.unreturned_payments if payment.ordinal == ordinal)
 
     def find_unreturned_payment(self, month: date, ordinal: int | None = None) -> SentPayment | None:

@@ -47,7 +47,7 @@ def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition) -> li
 async def load_active_yearly_claims(
     work: UnitOfWork, case: Case, definition: BenefitDefinition, years: Iterable[int]
 ) -> list[YearlyBenefitClaim]:
-    """Return the once-a-year claims on this benefit that the case's beneficiaries hold for these years.
+    """Return the records (claims) which show that the case's beneficiaries got this once-a-year benefit in `years`.
 
     Only earlier releases recorded such claims. A claim made by a predecessor (a case whose cancelled decision this case
     makes again) is left out, because it must not block this case.
@@ -128,7 +128,9 @@ async def calculate_benefit_of_case(
     day: date,
     people: int | None = None,
 ) -> Giving:
-    """Calculate the benefit as decided on `day`, for months that no other grant covers.
+    """Calculate the sums and months of the case's benefit, for a decision made on `day`.
+
+    Months that another grant of the same benefit covers are left out.
 
     A successor case, which makes a cancelled decision again, pays what the first decision should have paid. Its
     payments start in the month of the application. They end with the first decision's year, or where a grant made in
