@@ -24,7 +24,10 @@ from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
 COMMAND_NAMES_WITH_APPLICANT_DATA = ("correct-registration", "register-again")
-"""Commands whose forms are prefilled with the applicant's name and contacts. Listing one is written to the access log."""
+"""The commands whose forms are prefilled with the applicant's name and contact details.
+
+A response that includes such a form reveals personal data, so it is recorded in the access log.
+"""
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 

@@ -64,7 +64,10 @@ class LoginChallengeResponse(BaseModel):
 
 
 class CertificationAuthorityResponse(BaseModel):
-    """What a client must know about the trusted certification authorities before it asks NCALayer to sign."""
+    """Says whether the installation trusts only production certification authorities.
+
+    A client needs this before it asks NCALayer, the desktop signing application, to sign.
+    """
 
     production: bool = Field(
         description="Whether only the production authorities are trusted. If not, pass `chain: []` to NCALayer."
@@ -112,7 +115,10 @@ class AccountSelectOption(BaseModel):
 
 
 class CounterRequestListItem(BaseModel):
-    """A clerk's request to change an account that is also used outside their office. The caller can confirm or decline it."""
+    """A clerk's request to change an account's password or name, which the caller can confirm or decline.
+
+    The change needs confirmation because the account is also used outside the clerk's office.
+    """
 
     id: UUID
     change: Literal["password", "name"]
@@ -133,7 +139,7 @@ class AccountNoticeListItem(BaseModel):
 
 
 class AccountSecurityResponse(BaseModel):
-    """Which offices' cases the caller's login can open, and the recent security notices about the caller's account."""
+    """The security status of the caller's account: any limit on the cases that they can open, and recent notices."""
 
     limited_to: list[str] | None = Field(
         description="If the password came from a counter: the titles of the offices whose cases it opens"
@@ -170,6 +176,9 @@ def build_account_select_options(accounts: Iterable[Account]) -> list[AccountSel
 
 
 class DisclosuresPage(Page[DisclosureItem]):
-    """A page of intake's records of who read the caller's data, with links to the same records in the other services."""
+    """One page of the intake service's log of who read the caller's personal data.
+
+    It links to the same log in the other services.
+    """
 
     elsewhere: list[str] = Field(description="The same list in each other service that holds cases")

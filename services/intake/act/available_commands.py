@@ -18,7 +18,13 @@ from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.form import get_request_body_schema
 from shared.web.available_commands.offer import CandidateCommand
 
-OPTIONAL_FIELD_DEFAULTS: dict[str, Any] = {"also": [], "units": None, "offices": {}, "values": None, "also_values": {}}
+ACT_COPY_FORM_FIELD_DEFAULTS: dict[str, Any] = {
+    "also": [],
+    "units": None,
+    "offices": {},
+    "values": None,
+    "also_values": {},
+}
 
 
 def list_available_commands(
@@ -87,12 +93,12 @@ def _build_copy_act_for_region_command(
 ) -> CandidateCommand:
     act, _, procedure = edition.code.partition("/")
     others = {other.procedure.code: getattr(get_display_names(other).short, language) for other in sibling_editions}
-    schemas = _build_optional_fields_for_copy_form(edition.act, bool(others), language)
+    schemas = _build_optional_fields_of_act_copy_form(edition.act, bool(others), language)
     return CandidateCommand(
         "take-over-act",
         api.publish_regional_copy_of_act,
         {"act": act, "procedure": procedure},
-        preset_fields={name: default for name, default in OPTIONAL_FIELD_DEFAULTS.items() if name not in schemas},
+        preset_fields={name: default for name, default in ACT_COPY_FORM_FIELD_DEFAULTS.items() if name not in schemas},
         choices={
             "also": others,
             "policies": {policy: get_display_name_for_code("policies", policy, language) for policy in Policy},
@@ -102,7 +108,7 @@ def _build_copy_act_for_region_command(
     )
 
 
-def _build_optional_fields_for_copy_form(act: LegalAct, has_others: bool, language: Language) -> dict[str, Any]:
+def _build_optional_fields_of_act_copy_form(act: LegalAct, has_others: bool, language: Language) -> dict[str, Any]:
     """Return the JSON Schemas of the optional fields that the form for copying this legal act to another region needs.
 
     These are the fields of the `CopyLegalActForRegion` request that apply only to some acts.

@@ -1,4 +1,4 @@
-"""The example acts, which an operator can copy for a region even where they are not published."""
+"""Load the example legal acts. An operator can copy one for a region, even if it has not been published."""
 
 from services.intake.edition.editions import load_regulation_editions
 from shared.kernel.store.event_store import EventStore
@@ -10,7 +10,7 @@ def list_example_editions() -> list[PublishedEdition]:
     return [published for published in load_all_editions().values() if published.edition.act.example]
 
 
-async def load_editions_to_copy(store: EventStore, procedure: str) -> list[PublishedEdition]:
+async def load_published_or_example_editions(store: EventStore, procedure: str) -> list[PublishedEdition]:
     """Return the published editions of `act/procedure`. For an unpublished example, return the edition from its files."""
     published = await load_regulation_editions(store, procedure)
     return published or [example for example in list_example_editions() if example.edition.code == procedure]

@@ -158,7 +158,7 @@ def _parse_in_subprocess(act: Path, send: SendMessage) -> None:
 
 
 def _load_valid_procedures(act: Path) -> Sequence[ProcedureLintInput]:
-    """Load the procedures in the act's folder. Raise InvalidRegulation if the act could not run."""
+    """Load the procedures in a legal act's folder. Raise InvalidRegulation if its files have a fatal error."""
     procedure_texts = load_procedures_for_lint(act)
     if not procedure_texts:
         message = translate_message("there is no procedure beside act.yaml; add its file")

@@ -1,4 +1,4 @@
-"""The query that lists all acts, each with the lint remarks on its last published archive."""
+"""List all legal acts, each with the linter's warnings about its most recently published files."""
 
 from collections.abc import Collection
 from datetime import datetime

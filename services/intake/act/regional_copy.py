@@ -62,7 +62,7 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
         raise NotFound
     act, copied = load_yaml_file(source / ACT_FILE_NAME), [procedures_by_code[code][1] for code in codes]
     offices = {
-        c: _prefix_code_with_new_provider(c, copied[0], command)
+        c: _prefix_office_code_with_new_provider(c, copied[0], command)
         for c, o in act.get("offices", {}).items()
         if not o.get("per_unit")
     }
@@ -82,7 +82,7 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
         )
     words = wording.select_used_display_names(load_legal_act_display_names(source), *copied)
     if "repealed_by" in act:
-        words = _replace_official_service_names(words)
+        words = _replace_official_service_names_with_short_names(words)
     if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
         _write_yaml_with_review_marks(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
     _copy_document_templates(source, target, codes)
@@ -95,7 +95,7 @@ def _copy_document_templates(source: Path, target: Path, codes: list[str]) -> No
             shutil.copy(template, target / folder)
 
 
-def _replace_official_service_names(words: wording.DisplayNamesFile) -> wording.DisplayNamesFile:
+def _replace_official_service_names_with_short_names(words: wording.DisplayNamesFile) -> wording.DisplayNamesFile:
     """Replace each service's official name with its short name.
 
     The official names in a repealed act mention state programmes that have ended, so a copy must not keep them.
@@ -104,7 +104,7 @@ def _replace_official_service_names(words: wording.DisplayNamesFile) -> wording.
     return words.model_copy(update={"services": names}) if names else words
 
 
-def _prefix_code_with_new_provider(code: str, copied: Procedure, command: CopyLegalActForRegion) -> str:
+def _prefix_office_code_with_new_provider(code: str, copied: Procedure, command: CopyLegalActForRegion) -> str:
     """Return an office or settlement code, prefixed with the code of the new service provider.
 
     Roles are granted by these codes. Without the prefix, two districts would share one akimat (local government), which
@@ -131,7 +131,8 @@ def _adapt_act_for_region(
         for code, names in parse_towns_and_villages(command.units or "").items()
     }
     source_units = {
-        _prefix_code_with_new_provider(code, copied[0], command): names for code, names in act.get("units", {}).items()
+        _prefix_office_code_with_new_provider(code, copied[0], command): names
+        for code, names in act.get("units", {}).items()
     }
     office_titles = {code: {"title": names.model_dump()} for code, names in command.offices.items() if code in offices}
     overrides = {
@@ -188,16 +189,17 @@ def _adapt_procedure_for_region(
     }
     if "calls" in procedure:
         procedure["calls"]["announced"] = []
-    switch_to_local_reference_amounts(procedure)
+    base_income_limit_on_new_regions_amount(procedure)
     return procedure | {
         "demonstration": {"starts_on": find_first_working_day(command.since, command.zone, calendar_name)}
     }
 
 
-def switch_to_local_reference_amounts(procedure: dict[str, Any]) -> None:
-    """Make a copied procedure's income limit refer to an amount that the new region enters, such as its subsistence minimum.
+def base_income_limit_on_new_regions_amount(procedure: dict[str, Any]) -> None:
+    """Make a copied procedure calculate its income limit from the new region's own reference amount.
 
-    The procedure's data is changed in place, and only if the limit refers to an amount of the original region.
+    An example of such an amount is the region's subsistence minimum. The procedure's data is changed in place, and only
+    if the limit refers to an amount of the original region.
     """
     if limit := (procedure.get("means") or {}).get("at_most"):
         limit["of"] = load_reference_amounts()[limit["of"]].elsewhere or limit["of"]

@@ -19,9 +19,9 @@ AgencyCaller = Annotated[Caller, Depends(allow_roles(Role.AGENCY))]
 
 
 async def load_calling_agency(request: Request, caller: AgencyCaller) -> Agency:
-    """Load the agency that the request's access token belongs to. Raise TokenRevoked if the operator has ended its access.
+    """Load the agency that the request's access token belongs to. Raise TokenRevoked if its access was ended.
 
-    The agency is loaded for every request, so a change of its rights takes effect before its token expires.
+    The agency is loaded for every request, so a change of its permissions takes effect before its token expires.
     """
     work = await get_service_node(request).begin_unit_of_work()
     agency = await find_agency(work, caller.agency.name) if caller.agency else None
@@ -34,6 +34,6 @@ CurrentAgency = Annotated[Agency, Depends(load_calling_agency)]
 
 
 def require_agency_right(agency: Agency, *rights: AgencyRight) -> None:
-    """Raise AgencyLacksRight unless the agency has at least one of these rights."""
+    """Raise AgencyLacksRight unless the agency has at least one of these permissions."""
     if not agency.has_right(*rights):
         raise AgencyLacksRight(rights=[right.value for right in rights])

@@ -1,4 +1,4 @@
-"""REST routes with which the operator manages agencies."""
+"""REST routes with which the operator manages agencies: outside organisations that connect to Reglament."""
 
 from datetime import UTC, datetime
 

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 import httpx
 from pydantic import AfterValidator, Field, StringConstraints
 
-from services.intake.agency.domain import PORTAL_SETTING_NAMES, AgencySettings
+from services.intake.agency.domain import PORTAL_ID_TOKEN_SETTING_NAMES, AgencySettings
 from services.intake.agency.portal_keys import extract_public_signing_keys
 from services.intake.agency.queries import AGENCY_NAME_PATTERN
 from services.intake.agency.refusals import InvalidAgencyName, InvalidAgencyUrl
@@ -19,7 +19,10 @@ from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 RESERVED_AGENCY_NAMES = ("admin", *SERVICES)
 """The names of Reglament's own Kafka users. An agency cannot have one of them, because its name is its Kafka user name."""
 MAX_PROCEDURES_PER_AGENCY = 50
-"""The most procedures that one agency can have. Its access token lists them all, and must fit into an HTTP header."""
+"""The maximum number of procedures to which one agency can have access.
+
+The agency's access token lists them all, and must fit into an HTTP header.
+"""
 EXAMPLE_PROCEDURE = "karaganda-2019/new-business-ideas"
 MAX_PORT = 65535
 HOST_PATTERN = re.compile(rb"(?!https?$)(\w[\w-]{0,62}\.)*\w[\w-]{0,62}\.?|[0-9a-fA-F.]*:[0-9a-fA-F:.]+")
@@ -90,6 +93,8 @@ PortalKeys = Annotated[dict[str, Any], AfterValidator(extract_public_signing_key
 
 
 class _AgencyConnection(Command):
+    """An agency's webhook URL and, for a portal, the settings that verify its users' ID tokens."""
+
     hook: Url | None = Field(None, description="Where its events are posted: https, or http on the loopback")
     issuer: Url | None = Field(None, description="With the right `portal`: the `iss` of its users' ID tokens")
     audience: Audience | None = Field(None, description="With the right `portal`: the `aud` of those tokens")
@@ -116,8 +121,8 @@ class AddAgency(_AgencyConnection):
 class ChangeAgency(_AgencyConnection):
     """Change an agency's settings. An omitted field keeps its value, and a list replaces the whole list.
 
-    Null removes `hook`, `issuer`, `audience` or `keys`. Removing the right `answers` also removes `questions`. Removing
-    the right `portal` also removes `issuer`, `audience` and `keys`.
+    Null removes `hook`, `issuer`, `audience` or `keys`. Removing the permission `answers` also removes `questions`.
+    Removing the permission `portal` also removes `issuer`, `audience` and `keys`.
     """
 
     title: Title | None = None
@@ -131,6 +136,6 @@ class ChangeAgency(_AgencyConnection):
         removable = _AgencyConnection.model_fields
         changes = {k: v for k, v in self.model_dump(exclude_unset=True).items() if v is not None or k in removable}
         rights = self.rights or current.rights
-        unused: dict[str, object] = {} if AgencyRight.PORTAL in rights else dict.fromkeys(PORTAL_SETTING_NAMES)
+        unused: dict[str, object] = {} if AgencyRight.PORTAL in rights else dict.fromkeys(PORTAL_ID_TOKEN_SETTING_NAMES)
         unused |= {} if AgencyRight.ANSWERS in rights else {"questions": ()}
         return AgencySettings(**current.model_dump() | unused | changes)

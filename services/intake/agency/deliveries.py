@@ -10,7 +10,7 @@ SELECT_DELIVERIES_SQL = "select * from agency_deliveries where name = any($1::te
 
 
 async def describe_agencies_with_delivery_status(store: EventStore, agencies: Sequence[Agency]) -> list[AgencyResponse]:
-    """Return the agencies with the state of their deliveries."""
+    """Build the API response for each agency, with the status of sending events to its webhook and Kafka topic."""
     names = [f"{transport}:{agency.name}" for agency in agencies for transport in _list_delivery_transports(agency)]
     rows = {row["name"]: row for row in await store.pool.fetch(SELECT_DELIVERIES_SQL, names)}
     return [

@@ -1,4 +1,7 @@
-"""The aggregate of an agency: an outside organisation that reads events, answers questions, pays or acts for applicants."""
+"""The agency aggregate. An agency is an outside organisation whose software connects to Reglament.
+
+It may read events, answer questions about applicants, make payments or act for applicants.
+"""
 
 from datetime import datetime, timedelta
 from uuid import UUID, uuid5
@@ -13,10 +16,13 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 FORMER_SECRETS_LIFETIME = timedelta(days=1)
 """How long an agency's old secrets stay valid after a renewal, so that it can switch to the new ones without an outage."""
 SECRETS_RESEND_PERIOD = timedelta(minutes=5)
-"""How long after issuing an agency's secrets a retry of the same command returns them, in case the response was lost."""
-RIGHTS_THAT_NEED_NO_PROCEDURE = frozenset({AgencyRight.EVALUATIONS, AgencyRight.PORTAL})
-"""The rights that an agency can hold without a list of procedures. A portal that has a list may act only in those."""
-PORTAL_SETTING_NAMES = ("issuer", "audience", "keys")
+"""How long a retried request can still get an agency's newly issued secrets, in case the first response was lost."""
+PERMISSIONS_VALID_WITHOUT_PROCEDURE_LIST = frozenset({AgencyRight.EVALUATIONS, AgencyRight.PORTAL})
+"""The permissions that an agency can have even if its list of procedures is empty.
+
+If a portal's list is not empty, the portal may act only in the listed procedures.
+"""
+PORTAL_ID_TOKEN_SETTING_NAMES = ("issuer", "audience", "keys")
 _ACCOUNT_ID_NAMESPACE = UUID("0b9f6d0c-5a41-4d7e-8f0b-3c2a7e1d9a64")
 
 KeySet = dict[str, list[dict[str, str]]]
@@ -24,7 +30,7 @@ KeySet = dict[str, list[dict[str, str]]]
 
 
 class AgencySettings(BaseModel):
-    """What the operator has entered about an agency.
+    """An outside agency's permissions and connection settings, as the operator entered them.
 
     - `ground`: the law or agreement under which it receives data. Applicants see it next to the title.
     - `hook`: the URL to which its events are posted.
@@ -95,7 +101,7 @@ class Agency(Aggregate):
 
     @property
     def account(self) -> UUID:
-        """The id that identifies the agency in tokens, events and logs, in the place where a user has an account id."""
+        """The agency's UUID. Tokens, events and logs use it in the same way as a user's account id."""
         return uuid5(_ACCOUNT_ID_NAMESPACE, self.name)
 
     @property
@@ -118,7 +124,7 @@ class Agency(Aggregate):
         return self.renewed_at + FORMER_SECRETS_LIFETIME if self.renewed_at else None
 
     def has_right(self, *rights: AgencyRight) -> bool:
-        """Return whether the agency has at least one of these rights."""
+        """Return whether the agency has at least one of these permissions."""
         return any(right in self.settings.rights for right in rights)
 
     def covers_procedure(self, procedure: str) -> bool:
@@ -137,7 +143,7 @@ class Agency(Aggregate):
     # -- rules
 
     def change_settings(self, settings: AgencySettings) -> None:
-        """Replace the agency's settings. A new webhook URL also resumes a webhook that the old URL had paused."""
+        """Replace the agency's settings. If its webhook is paused, changing the webhook's URL also resumes it."""
         self._require_not_ended()
         validate_agency_settings(settings)
         if settings.hook != self.settings.hook and self.is_hook_paused:
@@ -170,7 +176,10 @@ class Agency(Aggregate):
             self._apply_ended(now)
 
     def require_secrets_just_issued(self, generation: int, now: datetime) -> None:
-        """Raise AgencySecretsAlreadyIssued unless the secrets of this generation are current and were issued minutes ago."""
+        """Raise AgencySecretsAlreadyIssued if it is too late to return the agency's secrets to the caller.
+
+        It is too late after `SECRETS_RESEND_PERIOD`, or if newer secrets have replaced this `generation`.
+        """
         if generation != self.generation or now > (self.renewed_at or self.added_at) + SECRETS_RESEND_PERIOD:
             raise refusals.AgencySecretsAlreadyIssued
 
@@ -203,7 +212,7 @@ class Agency(Aggregate):
         self.ended_at = at
 
     def _replace_session_id_of_portal_tokens(self) -> None:
-        """Replace the session id that all tokens issued to a portal's users share, so that the earlier tokens can be revoked.
+        """Give the portal a new session id, so that all tokens issued to its users under the old id can be revoked.
 
         Otherwise those tokens would keep working after the agency was changed or ended.
         """
@@ -212,16 +221,17 @@ class Agency(Aggregate):
 
 
 def validate_agency_settings(settings: AgencySettings) -> None:
-    """Check that an agency's rights and its other settings agree.
+    """Check that an agency's permissions and its other settings agree.
 
-    Most rights need a procedure. The right `answers` needs questions, and the right `portal` needs an issuer, an
-    audience and keys. A setting that only one right uses is refused if the agency lacks that right.
+    Most permissions need a procedure. The permission `answers` needs questions, and the permission `portal` needs an
+    issuer, an audience and keys. A setting that only one permission uses is refused if the agency lacks that
+    permission.
     """
-    if not settings.procedures and not RIGHTS_THAT_NEED_NO_PROCEDURE.issuperset(settings.rights):
+    if not settings.procedures and not PERMISSIONS_VALID_WITHOUT_PROCEDURE_LIST.issuperset(settings.rights):
         raise refusals.AgencyNeedsProcedure
     if (AgencyRight.ANSWERS in settings.rights) != bool(settings.questions):
         raise refusals.AnswersRightAndQuestionsGoTogether
-    for name in PORTAL_SETTING_NAMES:
+    for name in PORTAL_ID_TOKEN_SETTING_NAMES:
         if (AgencyRight.PORTAL in settings.rights) != bool(getattr(settings, name)):
             raise refusals.PortalRightAndSettingsGoTogether().attach_to_field(f"/{name}")
 

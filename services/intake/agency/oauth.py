@@ -32,7 +32,7 @@ class OAuthError(Exception):
         self.error, self.description, self.status, self.headers = error, description, status, headers or {}
 
 
-def read_token_form(request: Request) -> dict[str, str]:
+def parse_oauth_token_request_form(request: Request) -> dict[str, str]:
     """Return the form parameters of an OAuth token request, without the empty ones. Raise OAuthError for a malformed form."""
     body = request.state.body
     if body and request.headers.get("content-type", "").partition(";")[0].strip().lower() != FORM_MEDIA_TYPE:

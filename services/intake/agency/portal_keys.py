@@ -13,7 +13,7 @@ MAX_SIGNING_KEYS_PER_PORTAL = 20
 MIN_RSA_KEY_BITS = 2048
 PUBLIC_KEY_FIELDS = ("kty", "kid", "use", "alg", "crv", "n", "e", "x", "y")
 SECRET_KEY_FIELDS = frozenset({"d", "k"})
-KEY_FIELD_VALUE_PATTERN = re.compile(r"[ -~]{1,3000}")
+JSON_WEB_KEY_FIELD_VALUE_PATTERN = re.compile(r"[ -~]{1,3000}")
 
 
 def extract_public_signing_keys(key_set: dict[str, Any]) -> KeySet:
@@ -37,7 +37,9 @@ def extract_public_signing_keys(key_set: dict[str, Any]) -> KeySet:
 
 
 def _is_usable_signing_key(members: dict[str, Any]) -> bool:
-    if not all(isinstance(value, str) and KEY_FIELD_VALUE_PATTERN.fullmatch(value) for value in members.values()):
+    if not all(
+        isinstance(value, str) and JSON_WEB_KEY_FIELD_VALUE_PATTERN.fullmatch(value) for value in members.values()
+    ):
         return False
     try:
         key = jwt.PyJWK(members).key

@@ -13,12 +13,12 @@ SELECT_AGENCY_STREAMS_SQL = "select stream from events where type = 'agency.adde
 
 
 async def find_agency(work: UnitOfWork, name: str) -> Agency | None:
-    """Return the agency with this name, even if it is ended. The name may be any text that a caller has sent."""
+    """Return the agency with this name, even if its access was ended. Return None for an unknown or invalid name."""
     return await work.find_aggregate(Agency, Agency.create_id(name)) if AGENCY_NAME_PATTERN.fullmatch(name) else None
 
 
 async def load_agency(work: UnitOfWork, name: str) -> Agency:
-    """Return the agency with this name, even if it is ended. Raise UnknownAgency."""
+    """Return the agency with this name, even if its access was ended. Raise UnknownAgency if there is none."""
     if (agency := await find_agency(work, name)) is None:
         raise UnknownAgency
     return agency

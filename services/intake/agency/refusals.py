@@ -1,4 +1,4 @@
-"""Errors raised when an agency cannot be added or changed, or lacks a right.
+"""Errors raised when an agency cannot be added or changed, or lacks a permission.
 
 Those that are a ValueError are raised by a field's validator, so that the response names the field.
 """
@@ -31,7 +31,7 @@ class AgencySecretsAlreadyIssued(Refused):
 
 
 class AgencyLacksRight(Forbidden):
-    """The operator has not given the agency a right that this request needs."""
+    """The operator has not given the agency a permission that this request needs."""
 
     param_names = ("rights",)
 
@@ -64,21 +64,24 @@ class UnknownAgencyProcedure(Refused):
 
 
 class AgencyNeedsProcedure(Refused):
-    """The agency's settings are refused, because they give a right that applies to specific procedures but name none."""
+    """The agency's settings list no procedure, although one of its permissions applies only to listed procedures."""
 
     status = 422
     field = "/procedures"
 
 
 class AnswersRightAndQuestionsGoTogether(Refused):
-    """The agency's settings are refused, because they give the right `answers` without questions to answer, or the reverse."""
+    """An agency's settings must have both the permission `answers` and a list of questions to answer, or neither."""
 
     status = 422
     field = "/questions"
 
 
 class PortalRightAndSettingsGoTogether(Refused):
-    """An agency with the right `portal` needs an issuer, an audience and keys. An agency without it must have none of them."""
+    """The agency's settings for verifying ID tokens do not match its permissions.
+
+    `issuer`, `audience` and `keys` are required with the permission `portal`, and forbidden without it.
+    """
 
     status = 422
     field = "/issuer"

@@ -17,7 +17,7 @@ from shared.kernel.store.security_log import (
 
 MIN_INTERVAL_BETWEEN_LOGGED_LOGINS = timedelta(hours=1)
 MAX_RECENT_LOGINS_TO_CHECK = 50
-ENTRY_KIND_BY_EVENT_CLASS: dict[type[DomainEvent], SecurityEntryKind] = {
+SECURITY_LOG_ENTRY_KIND_BY_EVENT_CLASS: dict[type[DomainEvent], SecurityEntryKind] = {
     Agency.Added: SecurityEntryKind.AGENCY_ADDED,
     Agency.Changed: SecurityEntryKind.AGENCY_CHANGED,
     Agency.SecretsRenewed: SecurityEntryKind.AGENCY_RENEWED,
@@ -27,13 +27,16 @@ ENTRY_KIND_BY_EVENT_CLASS: dict[type[DomainEvent], SecurityEntryKind] = {
 
 
 def record_agency_security_entry(event: DomainEvent, agency: Agency, work: UnitOfWork) -> None:
-    """Record a change to an agency in the security log. For new settings, the entry lists the rights and procedures."""
+    """Record a change to an agency in the security log.
+
+    New settings are logged with their permissions and procedures.
+    """
     details = {"agency": agency.name}
     if isinstance(event, Agency.Added | Agency.Changed):
         details |= {"rights": " ".join(event.settings.rights), "procedures": " ".join(event.settings.procedures)}
     if isinstance(event, Agency.Changed | Agency.Ended) and agency.ended_portal_session:
         details["session"] = str(agency.ended_portal_session)  # a database trigger then revokes its tokens
-    if kind := ENTRY_KIND_BY_EVENT_CLASS.get(type(event)):
+    if kind := SECURITY_LOG_ENTRY_KIND_BY_EVENT_CLASS.get(type(event)):
         work.record_security_entry(kind, subject=agency.account, way=None, **details)
 
 

@@ -10,7 +10,12 @@ from fastapi.responses import JSONResponse
 from services.intake.account.login import get_authenticator
 from services.intake.agency.access import AGENCIES_API_PREFIX
 from services.intake.agency.domain import Agency
-from services.intake.agency.oauth import FORM_MEDIA_TYPE, OAuthError, authenticate_client, read_token_form
+from services.intake.agency.oauth import (
+    FORM_MEDIA_TYPE,
+    OAuthError,
+    authenticate_client,
+    parse_oauth_token_request_form,
+)
 from services.intake.agency.schemas import OAuthErrorResponse, OAuthTokenResponse
 from services.intake.agency.security_entries import record_agency_login
 from shared.case.loading import load_regulation_edition_contents
@@ -27,7 +32,8 @@ from shared.web.problem import PROBLEM_MEDIA_TYPE
 AGENCY_TOKEN_LIFETIME = timedelta(minutes=5)
 """How long an agency's access token is valid.
 
-It is short, because only intake checks an agency's current rights. The other services trust the token until it expires.
+It is short, because only intake checks an agency's current permissions. The other services trust the token until it
+expires.
 """
 MAX_TOKEN_REQUEST_BYTES = 32_000
 NO_CACHE_HEADERS = {"Cache-Control": "no-store", "Pragma": "no-cache"}
@@ -66,7 +72,7 @@ def build_token_router(handlers_by_grant_type: Mapping[str, GrantHandler]) -> AP
     async def create_token(request: Request) -> JSONResponse:
         """OAuth 2.0's token endpoint. Send the client id and secret by Basic authentication or in the form."""
         try:
-            form = read_token_form(request)
+            form = parse_oauth_token_request_form(request)
             agency = await authenticate_client(request, form)
             if (handler := handlers_by_grant_type.get(form.get("grant_type", ""))) is None:
                 error = "unsupported_grant_type" if "grant_type" in form else "invalid_request"
@@ -93,7 +99,10 @@ def _describe_token_form_for_openapi(grant_types: list[str]) -> dict[str, Any]:
 
 
 async def issue_agency_token(request: Request, agency: Agency, _: Mapping[str, str]) -> OAuthTokenResponse:
-    """Issue the agency's own access token. A requested scope is ignored, because the operator sets the rights."""
+    """Issue the agency's own access token.
+
+    A requested scope is ignored, because the operator sets the permissions.
+    """
     store = get_service_node(request).store
     token = issue_token(
         get_authenticator(request).key,

@@ -15,7 +15,7 @@ from services.intake.application.counter import (
     list_role_scopes_for_office,
 )
 from services.intake.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
-from services.intake.application.fee import describe_unconfirmed_fee
+from services.intake.application.fee import build_warning_if_fee_payment_unconfirmed
 from services.intake.application.household import needs_household_data
 from services.intake.application.refusals import SameDocumentsAlreadyFiled
 from services.intake.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
@@ -78,7 +78,7 @@ def list_available_commands(
     yield CandidateCommand(
         "withdraw", api.request_application_withdrawal, path_params, forbid_backdating_for_applicant(caller)
     )
-    yield from _iter_commands_on_registered_details(case, language)
+    yield from _iter_correction_password_and_representative_commands(case, language)
     yield from list_recipient_list_commands(case, language)
     yield from list_time_limit_commands(case, language)
 
@@ -88,7 +88,7 @@ def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetim
 
     Only the admission form requires an answer to every checklist question, because a refusal can stop the check early.
     """
-    path_params, fee = {"application": case.application}, describe_unconfirmed_fee(case, language)
+    path_params, fee = {"application": case.application}, build_warning_if_fee_payment_unconfirmed(case, language)
     choices = {"ground": get_refusal_ground_titles(case, language, now)}
     admit = CandidateCommand("admit", api.admit_application, path_params, step_kind="check", summary_values=fee)
     refuse = CandidateCommand("refuse", api.refuse_application, path_params, choices=choices, step_kind="check")
@@ -104,8 +104,8 @@ def _build_field_for_scans_of_paper_documents(case: Case, language: Language) ->
     return {"scans": {**build_documents_schema(case.edition, language, paper_only, paper_only, case), "type": "object"}}
 
 
-def _iter_commands_on_registered_details(case: Case, language: Language) -> Iterator[CandidateCommand]:
-    """Yield the commands that correct the registration, issue a one-time code and name a representative."""
+def _iter_correction_password_and_representative_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
+    """Yield three commands: correct the registration, issue a password setup code, and name a representative."""
     path_params = {"application": case.application}
     yield _build_registration_correction_command(case, language)
     representative = get_representative(case)
@@ -206,7 +206,7 @@ def build_register_application_command(
     optional_choices = {
         "unit": unit,
         "counter": counter,
-        "what": _get_titles_of_benefits_granted_to_lists(edition, language),
+        "what": _get_benefit_titles_for_recipient_lists(edition, language),
     }
     asked_choices = {name: choices for name, choices in optional_choices.items() if choices and name != "counter"}
     return CandidateCommand(
@@ -261,7 +261,7 @@ def _build_values_for_fields_not_on_form(
     }
 
 
-def _get_titles_of_benefits_granted_to_lists(edition: RegulationEdition, language: Language) -> dict[str, str]:
+def _get_benefit_titles_for_recipient_lists(edition: RegulationEdition, language: Language) -> dict[str, str]:
     """Return the title of each benefit that the procedure can grant to a whole list of recipients, by benefit code."""
     procedure = edition.procedure
     benefits = procedure.gives.what if procedure.people and procedure.gives else ()

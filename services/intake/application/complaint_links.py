@@ -1,4 +1,4 @@
-"""The links to the documents of a case's complaints."""
+"""Build the download links for the receipts and decision notices of a case's complaints."""
 
 from datetime import datetime
 
@@ -11,8 +11,8 @@ from shared.identity.tokens import Caller
 from shared.texts.languages import Language
 from shared.web.documents import PrintableDocumentListItem, build_document_link
 
-COMPLAINT_RECEIPT_KIND = "complaint-receipt"
-COMPLAINT_ANSWER_KIND = "complaint-answer"
+COMPLAINT_RECEIPT_DOCUMENT_KIND = "complaint-receipt"
+COMPLAINT_ANSWER_DOCUMENT_KIND = "complaint-answer"
 
 
 def list_complaint_documents(
@@ -29,12 +29,17 @@ def list_complaint_documents(
     for complaint in complaints:
         number = complaint.number if len(complaints) > 1 else ""
         links.append(
-            build_document_link(COMPLAINT_RECEIPT_KIND, build_complaint_receipt_url(case, complaint), language, number)
+            build_document_link(
+                COMPLAINT_RECEIPT_DOCUMENT_KIND, build_complaint_receipt_url(case, complaint), language, number
+            )
         )
         for ordinal in complaint.decisions_by_ordinal:
             links.append(
                 build_document_link(
-                    COMPLAINT_ANSWER_KIND, build_complaint_answer_url(case, complaint, ordinal), language, number
+                    COMPLAINT_ANSWER_DOCUMENT_KIND,
+                    build_complaint_answer_url(case, complaint, ordinal),
+                    language,
+                    number,
                 )
             )
     return links

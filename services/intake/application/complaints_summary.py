@@ -1,4 +1,4 @@
-"""The part of an application's response that says whether it has complaints, and until when one can complain."""
+"""Summarise a case's complaints for the API: how many were filed, and the applicant's deadlines for complaining."""
 
 from datetime import date
 

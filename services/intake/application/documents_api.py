@@ -181,7 +181,7 @@ async def _load_receipt(request: Request, case: Case, code: OneTimeCodeOnReceipt
 
 
 async def load_mailed_documents(work: UnitOfWork, case: Case, _: bytes, specimen: bool) -> dict[str, PdfDocument]:
-    """Return the refusal issued at the document check, keyed by its storage location, to be e-mailed to the applicant."""
+    """Return the PDF to e-mail to an applicant who was refused at the document check, keyed by its storage location."""
     return {build_document_location("refusal", case.application): await _load_refusal_document(work, case, specimen)}
 
 
@@ -203,22 +203,20 @@ async def _load_refusal_document(work: UnitOfWork, case: Case, specimen: bool) -
     return replace(document, values=values)
 
 
-async def _load_form_for_verification_code(
+async def _load_application_form_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str
 ) -> PdfDocument:
     return await load_application_form(request, await load_case_anonymously(request, work, application))
 
 
-async def _load_receipt_for_verification_code(
-    request: Request, work: UnitOfWork, _: int | None, application: str
-) -> PdfDocument:
+async def _load_receipt_to_verify(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
     """Return the application's receipt without the one-time code that activates the applicant's cabinet (personal
     account page).
     """
     return await _load_receipt(request, await load_case_anonymously(request, work, application), None)
 
 
-async def _load_refusal_for_verification_code(
+async def _load_refusal_document_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
@@ -226,8 +224,8 @@ async def _load_refusal_for_verification_code(
 
 
 VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {
-    "application": _load_form_for_verification_code,
-    "receipt": _load_receipt_for_verification_code,
-    "refusal": _load_refusal_for_verification_code,
+    "application": _load_application_form_to_verify,
+    "receipt": _load_receipt_to_verify,
+    "refusal": _load_refusal_document_to_verify,
     "preliminary-decision": find_preliminary_decision_by_code,
 }

@@ -14,7 +14,7 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
 
-FILING_COMMAND_NAMES = ("register", "file-application")
+APPLICATION_FILING_COMMAND_NAMES = ("register", "file-application")
 
 
 async def load_fee_in_tenge(work: UnitOfWork, edition: RegulationEdition, at: datetime) -> str | None:
@@ -37,13 +37,13 @@ async def add_fee_to_filing_forms(
     fee = await load_fee_in_tenge(work, edition, work.now)
     return [
         replace(offer, summary_values={**offer.summary_values, "fee": fee})
-        if fee and offer.name in FILING_COMMAND_NAMES
+        if fee and offer.name in APPLICATION_FILING_COMMAND_NAMES
         else offer
         for offer in offers
     ]
 
 
-def describe_unconfirmed_fee(case: Case, language: Language) -> dict[str, str]:
+def build_warning_if_fee_payment_unconfirmed(case: Case, language: Language) -> dict[str, str]:
     """Return the warning for the admission form if the fee is not confirmed as paid, or else an empty dict."""
     status = find_fee_status(case)
     if status is None or status.state == "paid":
@@ -52,7 +52,10 @@ def describe_unconfirmed_fee(case: Case, language: Language) -> dict[str, str]:
 
 
 async def build_fee_payment_question(work: UnitOfWork, case: Case) -> QuestionAsked:
-    """Build the event that asks the payment gateway whether the fee is paid. The fee is that of the day of receipt."""
+    """Build the event that asks the payment gateway whether the applicant has paid the fee.
+
+    The amount is the fee that applied on the day when the application was received.
+    """
     amount = await load_fee_in_tenge(work, case.edition, case.registered.moments["receipt"])
     return QuestionAsked(happened_at=work.now, question=FEE_QUESTION, amount=amount)
 

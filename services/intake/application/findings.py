@@ -1,4 +1,4 @@
-"""The parts of an application's response that say what officials found, and what a refused applicant can do."""
+"""Response schemas for officials' reports on an application, and for the ways to contest a refusal."""
 
 from datetime import date
 
@@ -29,7 +29,7 @@ class FiledReportResponse(BaseModel):
 
 
 class RemediesResponse(BaseModel):
-    """What a refused applicant can do, as sentences in the caller's language."""
+    """Explains how a refused applicant can complain or apply again, in the caller's language."""
 
     basis: str = Field(description="The act and the paragraph under which the application was refused")
     complaint: str = Field(description="Where and how to complain")
@@ -60,7 +60,7 @@ def build_report_responses(case: Case, language: Language) -> list[FiledReportRe
     ]
 
 
-async def load_remedies_response(work: UnitOfWork, case: Case, language: Language) -> RemediesResponse | None:
+async def load_appeal_options_response(work: UnitOfWork, case: Case, language: Language) -> RemediesResponse | None:
     """Return how a refused applicant can complain or apply again.
 
     Return None if the case has not ended in a refusal, or if the refusal was cancelled.

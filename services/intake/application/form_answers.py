@@ -8,9 +8,10 @@ from shared.texts.pasted import normalize_pasted_text, remove_invisible_characte
 
 
 def normalize_form_answers(answers: dict[str, str]) -> dict[str, str]:
-    """Remove invisible characters, and write the amount with a point and no spaces.
+    """Clean up the answers typed into an application form.
 
-    An unreadable amount is left as it is, so that the check of the form reports it together with the other mistakes.
+    Remove invisible characters, and write the requested amount with a decimal point and no spaces. An unreadable amount
+    is left as it is, so that the check of the form reports it together with the other mistakes.
     """
     normalized = {name: remove_invisible_characters(text) for name, text in answers.items()}
     if LIFE_EVENT_DATE_FIELD in answers:

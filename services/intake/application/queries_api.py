@@ -12,7 +12,7 @@ from services.intake.account import accounts
 from services.intake.account.counter import get_account_holder_name_in_case
 from services.intake.account.login import get_installation_secret
 from services.intake.account.redeeming import is_code_on_registration_receipt_usable, list_issued_password_codes
-from services.intake.application.findings import load_remedies_response
+from services.intake.application.findings import load_appeal_options_response
 from services.intake.application.receipt import ApplicationReceiptResponse, OneTimeCodeOnReceipt, build_receipt_response
 from services.intake.application.refusals import ScanRemoved
 from services.intake.application.schemas import ApplicationResponse, build_application_response
@@ -68,7 +68,7 @@ async def get_application(
     request: Request, response: Response, application: UUID, caller: CallerAllowedToReadCases, language: RequestLanguage
 ) -> ApplicationResponse:
     case = await load_case_with_access_check(request, application, caller)
-    remedies = await load_remedies_response(await get_service_node(request).begin_unit_of_work(), case, language)
+    remedies = await load_appeal_options_response(await get_service_node(request).begin_unit_of_work(), case, language)
     body = build_application_response(case, language, remedies)
     response.headers["ETag"] = format_etag(body.version)
     return body

@@ -20,7 +20,7 @@ class ScannedDocument(Protocol):
 
 
 def group_scan_digests_by_document_code(documents: Iterable[ScannedDocument]) -> DigestsByCode:
-    """Return the files of each scanned document. Entries with the same code are parts of one document.
+    """Return the digests of the scanned files by document code. Entries with the same code are merged.
 
     Raise TooManyFiles.
     """

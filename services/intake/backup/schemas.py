@@ -15,6 +15,6 @@ class BackupResponse(BaseModel):
 
 
 class BackupStatusResponse(BaseModel):
-    """What the installation knows about its backups. It does not know of backups that other tools have taken."""
+    """The installation's most recent backup. Backups made with tools other than `reglament backup` are not known."""
 
     last: BackupResponse | None = Field(description="Null if no backup is recorded")

@@ -23,7 +23,7 @@ from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
 HeadCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.HEAD)]
-ComplaintReader = Annotated[
+CallerAllowedToReadComplaints = Annotated[
     Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))
 ]
 
@@ -68,7 +68,10 @@ async def satisfy_complaint(
 async def record_complaint_decision(
     application: UUID, complaint: UUID, by: ChancelleryCommandRequest, command: commands.RecordComplaintDecision
 ) -> CommandAcceptedResponse:
-    """Record an outside decision on the complaint. The outcome `cancelled` has the same effects as satisfying the complaint."""
+    """Record the decision of the higher body or a court on the complaint.
+
+    The outcome `cancelled` upholds the complaint, with the same effects as when the provider upholds it.
+    """
     return await by.execute(handlers.record_complaint_decision, application, complaint, command, by.document_issuer)
 
 
@@ -80,7 +83,10 @@ async def retract_complaint_decision(
     by: ChancelleryCommandRequest,
     command: commands.RetractComplaintDecision,
 ) -> CommandAcceptedResponse:
-    """Return the complaint to its state and deadlines before the mistaken decision. The right decision can then be recorded."""
+    """Undo a decision on a complaint that was recorded by mistake.
+
+    The complaint gets back its earlier state and deadlines, and the correct decision can then be recorded.
+    """
     return await by.execute(handlers.retract_complaint_decision, application, complaint, ordinal, command)
 
 
@@ -93,16 +99,18 @@ async def withdraw_complaint(
 
 @router.get("", summary="List the case's complaints", dependencies=[Depends(ReadYourWrites())])
 async def list_case_complaints(
-    request: Request, application: UUID, caller: ComplaintReader, language: RequestLanguage
+    request: Request, application: UUID, caller: CallerAllowedToReadComplaints, language: RequestLanguage
 ) -> ComplaintsResponse:
-    return build_complaints_response(await _load_case_for_reader(request, application, caller), language)
+    return build_complaints_response(
+        await _load_case_if_caller_may_read_complaints(request, application, caller), language
+    )
 
 
 @router.get("/{complaint}/receipt/paper", summary="The complaint's receipt to print", **PDF_ROUTE_OPTIONS)
 async def download_complaint_receipt(
-    request: Request, application: UUID, complaint: UUID, caller: ComplaintReader
+    request: Request, application: UUID, complaint: UUID, caller: CallerAllowedToReadComplaints
 ) -> Response:
-    case = await _load_case_for_reader(request, application, caller)
+    case = await _load_case_if_caller_may_read_complaints(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
     receipt = await documents.load_complaint_receipt(work, case, complaint, is_demo_installation(request))
     return await issue_and_serve_pdf(request, receipt.document, receipt.location)
@@ -112,16 +120,16 @@ async def download_complaint_receipt(
     "/{complaint}/decisions/{ordinal}/paper", summary="The notice of how the complaint ended", **PDF_ROUTE_OPTIONS
 )
 async def download_complaint_answer(
-    request: Request, application: UUID, complaint: UUID, ordinal: int, caller: ComplaintReader
+    request: Request, application: UUID, complaint: UUID, ordinal: int, caller: CallerAllowedToReadComplaints
 ) -> Response:
     """Return the notice of one decision on the complaint as a PDF. `ordinal` numbers the complaint's decisions from 1."""
-    case = await _load_case_for_reader(request, application, caller)
+    case = await _load_case_if_caller_may_read_complaints(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
     answer = await documents.load_decision_notice(work, case, complaint, ordinal, is_demo_installation(request))
     return await issue_and_serve_pdf(request, answer.document, answer.location)
 
 
-async def _load_case_for_reader(request: Request, application: UUID, caller: Caller) -> Case:
+async def _load_case_if_caller_may_read_complaints(request: Request, application: UUID, caller: Caller) -> Case:
     """Load the case if the caller may read its complaints, and write an official's access to the access log."""
     case = await load_case_without_access_check(request, application)
     if not can_act_for_applicant(case, caller, await get_service_node(request).clock.now()):

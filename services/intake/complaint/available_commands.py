@@ -6,7 +6,7 @@ from typing import Any, get_args
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.complaint import api
-from services.intake.complaint.subjects import list_available_grievances
+from services.intake.complaint.subjects import list_allowed_complaint_subjects
 from shared.case.case import Case
 from shared.case.complaints import CaseComplaint, list_complaints
 from shared.case.representation import can_act_for_applicant
@@ -46,7 +46,7 @@ def _iter_file_complaint_command(
     case: Case, now: datetime, language: Language, is_online: bool
 ) -> Iterator[CandidateCommand]:
     """Yield the command to complain. Its form asks what the complaint is about only if there is a choice."""
-    grievances = list_available_grievances(case, now, is_online=is_online)
+    grievances = list_allowed_complaint_subjects(case, now, is_online=is_online)
     titles: dict[str, str] = {g.about: _get_complaint_form_label(f"about-{g.about}", language) for g in grievances}
     if not titles:
         return

@@ -46,7 +46,7 @@ class ExtendComplaint(BackdatableCommand):
 
 
 class SatisfyComplaint(Command):
-    """Satisfy the complaint in full."""
+    """Request to uphold a complaint in full: the provider agrees that the applicant is right."""
 
     reasons: PrintedText
 
@@ -67,6 +67,6 @@ class RetractComplaintDecision(Command):
 
 
 class WithdrawComplaint(BackdatableCommand):
-    """Take the complaint back. A clerk may attach the applicant's written request."""
+    """Request to withdraw a complaint. A clerk may attach scans of the applicant's written request."""
 
     scans: ScanDigests = ()

@@ -10,7 +10,7 @@ from uuid import UUID
 from fastapi import Request
 
 from services.intake.account.accounts import find_account_holder_name
-from services.intake.application.complaint_links import COMPLAINT_ANSWER_KIND, COMPLAINT_RECEIPT_KIND
+from services.intake.application.complaint_links import COMPLAINT_ANSWER_DOCUMENT_KIND, COMPLAINT_RECEIPT_DOCUMENT_KIND
 from services.intake.complaint.refusals import ComplaintNoticeRetracted, UnknownComplaint
 from shared.case.case import Case
 from shared.case.complaints import CaseComplaint, describe_complaint_decision, find_complaint
@@ -49,9 +49,9 @@ async def load_complaint_receipt(work: UnitOfWork, case: Case, complaint_id: UUI
         "signers": [] if is_online else [await _load_event_author_as_signer(work, case, registered, Role.CHANCELLERY)],
     }
     day = case.calendar.to_local_date(registered.happened_at)
-    location = build_document_location(COMPLAINT_RECEIPT_KIND, case.application, complaint_id)
+    location = build_document_location(COMPLAINT_RECEIPT_DOCUMENT_KIND, case.application, complaint_id)
     return DocumentToStore(
-        case.person, PdfDocument(COMPLAINT_RECEIPT_KIND, case.edition, day, values, specimen), location
+        case.person, PdfDocument(COMPLAINT_RECEIPT_DOCUMENT_KIND, case.edition, day, values, specimen), location
     )
 
 
@@ -71,9 +71,9 @@ async def load_decision_notice(
         "signers": [] if is_withdrawal else [await _load_event_author_as_signer(work, case, decision, role)],
     }
     day = case.calendar.to_local_date(decision.happened_at)
-    location = build_document_location(COMPLAINT_ANSWER_KIND, case.application, complaint_id, ordinal)
+    location = build_document_location(COMPLAINT_ANSWER_DOCUMENT_KIND, case.application, complaint_id, ordinal)
     return DocumentToStore(
-        case.person, PdfDocument(COMPLAINT_ANSWER_KIND, case.edition, day, values, specimen), location
+        case.person, PdfDocument(COMPLAINT_ANSWER_DOCUMENT_KIND, case.edition, day, values, specimen), location
     )
 
 
@@ -99,7 +99,7 @@ def _build_common_template_values(case: Case, complaint: CaseComplaint) -> dict[
 def _find_representative_who_filed_complaint(
     work: UnitOfWork, case: Case, registered: ComplaintRegistered
 ) -> str | None:
-    """Return the name of the representative who sent the complaint from their own cabinet, if one did."""
+    """Return the name of the applicant's representative if they filed the complaint online, or else None."""
     representative = get_representative(case)
     if representative is None or registered.handed_in_through != "cabinet":
         return None
@@ -139,6 +139,6 @@ async def _find_decision_notice_by_verification_code(
 
 
 VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {
-    COMPLAINT_RECEIPT_KIND: _find_receipt_by_verification_code,
-    COMPLAINT_ANSWER_KIND: _find_decision_notice_by_verification_code,
+    COMPLAINT_RECEIPT_DOCUMENT_KIND: _find_receipt_by_verification_code,
+    COMPLAINT_ANSWER_DOCUMENT_KIND: _find_decision_notice_by_verification_code,
 }

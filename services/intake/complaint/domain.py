@@ -56,8 +56,11 @@ class ComplaintDecision(BaseModel):
     scans: tuple[str, ...] = ()
 
 
-class StandingDecision(NamedTuple):
-    """A decision on a complaint that was not retracted. `ordinal` numbers all its decisions from 1, retracted ones included."""
+class UnretractedComplaintDecision(NamedTuple):
+    """A decision on a complaint that has not been retracted as a mistake.
+
+    `ordinal` is its number among the complaint's decisions, counted from 1 and including the retracted ones.
+    """
 
     ordinal: int
     decision: ComplaintDecision
@@ -93,9 +96,10 @@ def calculate_extended_deadline(
 
 
 class Complaint(Aggregate):
-    """A complaint in a case. It accepts commands whichever service is responsible for the case, even after the case ends.
+    """The aggregate of an applicant's complaint about a decision, a stopped benefit or a delay.
 
-    Methods use their `calendar` argument to calculate an extended deadline and to put local times into errors.
+    A complaint can be handled while another service is responsible for the case, and after the case has ended. Methods
+    use their `calendar` argument to calculate an extended deadline and to put local times into errors.
     """
 
     class ComplaintFiled(Aggregate.Created):
@@ -137,13 +141,14 @@ class Complaint(Aggregate):
         self.extended_until: datetime | None = None
         self.is_passed_on = False
         self.recorded_decisions = 0
-        self.standing_decisions: list[StandingDecision] = []
+        self.standing_decisions: list[UnretractedComplaintDecision] = []
 
     @property
     def decision(self) -> ComplaintDecision | None:
         return self.standing_decisions[-1].decision if self.standing_decisions else None
 
     def pass_on(self, to: Personal | None, at: datetime, calendar: Calendar) -> None:
+        """Record that the complaint was forwarded to the higher body that will decide it."""
         self.require_open()
         if self.is_passed_on:
             raise refusals.ComplaintAlreadyPassedOn
@@ -175,7 +180,10 @@ class Complaint(Aggregate):
         self._apply_decision_recorded(decision, at)
 
     def retract_decision(self, ordinal: int, reason: Personal, at: datetime) -> None:
-        """Retract the latest decision as recorded by mistake. A decision that satisfied the complaint cannot be retracted."""
+        """Undo the complaint's latest decision, because it was recorded by mistake.
+
+        A decision that upheld the complaint cannot be undone.
+        """
         latest = self.standing_decisions[-1] if self.standing_decisions else None
         if latest is None or latest.ordinal != ordinal or latest.decision.outcome == "cancelled":
             raise refusals.ComplaintDecisionNotRetractable
@@ -204,7 +212,7 @@ class Complaint(Aggregate):
     @event(DecisionRecorded)
     def _apply_decision_recorded(self, decision: ComplaintDecision, at: datetime) -> None:
         self.recorded_decisions += 1
-        self.standing_decisions.append(StandingDecision(self.recorded_decisions, decision, at))
+        self.standing_decisions.append(UnretractedComplaintDecision(self.recorded_decisions, decision, at))
 
     @event(DecisionRetracted)
     def _apply_decision_retracted(self, ordinal: int, reason: Personal, at: datetime) -> None:

@@ -13,7 +13,7 @@ from services.intake.complaint.domain import (
     ComplaintFiling,
     calculate_complaint_deadlines,
 )
-from services.intake.complaint.subjects import choose_grievance, require_retractable_decision
+from services.intake.complaint.subjects import choose_complaint_subject, require_retractable_decision
 from services.intake.successor.handlers import cancel_decision
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
@@ -45,7 +45,7 @@ async def file_complaint(
     _require_case_accepts_complaints(case)
     case.require_time_not_in_future(received_at, work.now)
     rule = _get_complaint_law_in_force(case, received_at)
-    grievance = choose_grievance(case, command.about, received_at, is_online=channel == "cabinet")
+    grievance = choose_complaint_subject(case, command.about, received_at, is_online=channel == "cabinet")
     if not (command.text or command.scans):
         raise refusals.EmptyComplaint
     ordinal = len(list_complaints(case)) + 1
@@ -226,7 +226,10 @@ def _get_complaint_law_in_force(case: Case, received_at: datetime) -> ComplaintR
 
 
 async def _require_uploaded_scans(work: UnitOfWork, case: Case, scans: Sequence[str]) -> tuple[str, ...]:
-    """Return the digests, each once. Raise ComplaintScanNotUploaded unless all are the applicant's stored files."""
+    """Check that each scan was uploaded for the applicant, and return the scans' digests without duplicates.
+
+    Raise ComplaintScanNotUploaded if a scan is missing.
+    """
     digests = list(dict.fromkeys(scans))
     if len(await find_stored_documents(work.store.pool, case.person, digests)) < len(digests):
         raise refusals.ComplaintScanNotUploaded

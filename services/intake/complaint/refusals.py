@@ -16,7 +16,7 @@ class ComplaintInErasedCase(Refused):
 
 
 class NothingToComplainOf(Refused):
-    """The complaint cannot be filed, because the case has nothing to complain about, or not the thing that the request names.
+    """The complaint cannot be filed, because the case has no matching decision or delay to complain about.
 
     A complaint can be about a decision in force, a stopped benefit or an overdue decision.
     """
@@ -57,11 +57,17 @@ class ComplainAtCounter(Refused):
 
 
 class ComplaintAlreadyDecided(Refused):
-    """The complaint has ended and cannot be changed. Only a court's decision can follow, and only if it was not satisfied."""
+    """The complaint cannot be changed, because it has already been decided or withdrawn.
+
+    A court's decision can still be recorded, unless the complaint was upheld.
+    """
 
 
 class ComplaintDecisionNotRetractable(Refused):
-    """Only the latest decision can be retracted, and only if a clerk recorded it and it did not satisfy the complaint."""
+    """This decision on the complaint cannot be retracted as a mistake.
+
+    Only the latest decision can be retracted. A clerk must have recorded it, and it must not uphold the complaint.
+    """
 
 
 class ComplaintNoticeRetracted(Refused):

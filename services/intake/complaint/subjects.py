@@ -16,27 +16,39 @@ from shared.contracts.complaints import ComplaintSubject
 from shared.identity.roles import Role
 
 MAX_ONLINE_COMPLAINTS_PER_CASE = 10
-"""Limits the complaints filed online in one case. Each adds events that every service must read with the case."""
+"""The maximum number of complaints in a case, after which more can be filed only at the counter.
+
+Each complaint adds events, which make the case slower to load in every service.
+"""
 
 
-def list_grievances(case: Case, at: datetime) -> list[Grievance]:
-    """Return what a complaint that was received at this time can be about."""
+def list_possible_complaint_subjects(case: Case, at: datetime) -> list[Grievance]:
+    """Return the decisions, or else the delay, that the applicant can complain about at the time `at`."""
     acts = [act for act in list_contestable_decisions(case) if act.contested and case.events[act.contested].at <= at]
     return acts or ([Grievance("silence")] if _is_decision_on_application_overdue(case, at) else [])
 
 
-def list_available_grievances(case: Case, at: datetime, *, is_online: bool) -> list[Grievance]:
-    """Return the things that the applicant can complain about at this time, except those for which a complaint is refused."""
-    return [g for g in list_grievances(case, at) if not _find_reason_to_refuse_complaint(case, g, is_online)]
+def list_allowed_complaint_subjects(case: Case, at: datetime, *, is_online: bool) -> list[Grievance]:
+    """Return the decisions or the delay about which a new complaint would be accepted at the time `at`.
+
+    For example, a decision that already has an open complaint is left out.
+    """
+    return [
+        g
+        for g in list_possible_complaint_subjects(case, at)
+        if not _find_reason_to_refuse_complaint(case, g, is_online)
+    ]
 
 
-def choose_grievance(case: Case, about: ComplaintSubject | None, at: datetime, *, is_online: bool) -> Grievance:
-    """Return what a new complaint is about: the thing named in `about`, or else the only thing that can be complained about.
+def choose_complaint_subject(case: Case, about: ComplaintSubject | None, at: datetime, *, is_online: bool) -> Grievance:
+    """Return the decision or delay that a new complaint is about. `about` may be None if there is only one candidate.
 
-    A thing that already has an open complaint is still matched, and then refused. If it were skipped, a command that is
+    A candidate with an open complaint is still matched, and then refused. If it were skipped, a command that is
     sent twice could become a complaint about something else.
     """
-    matching = [grievance for grievance in list_grievances(case, at) if about in (None, grievance.about)]
+    matching = [
+        grievance for grievance in list_possible_complaint_subjects(case, at) if about in (None, grievance.about)
+    ]
     if not matching:
         raise refusals.NothingToComplainOf
     if len(matching) > 1:

@@ -1,4 +1,4 @@
-"""The requests that read the register of complaints."""
+"""Query parameters for filtering and paging the list of complaints."""
 
 from typing import Literal
 

@@ -58,7 +58,7 @@ left join (
     select * from views.complaints where {{matches}} and {{after}} order by received_at desc, id desc limit {{limit}}
   ) r {JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL}
 ) page on true order by received_at desc, id desc"""
-COUNT_SQL = """select edition, provider, procedure, count(*) as all, count(*) filter (where {late}) as late,
+COUNT_COMPLAINTS_SQL = """select edition, provider, procedure, count(*) as all, count(*) filter (where {late}) as late,
   count(*) filter (where state = 'open') as open, count(*) filter (where state = 'satisfied') as satisfied,
   count(*) filter (where state = 'dismissed') as dismissed, count(*) filter (where state = 'unconsidered') as unconsidered
 from views.complaints where {matches} group by edition, provider, procedure"""
@@ -148,7 +148,7 @@ async def fetch_complaints(work: UnitOfWork, caller: Caller, asked: ComplaintReg
 async def count_complaints(work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters) -> list[EventRow]:
     """Count the matching complaints of each edition by their state."""
     predicate = await _build_complaint_filter_predicate(work, caller, filters)
-    statement = COUNT_SQL.format(
+    statement = COUNT_COMPLAINTS_SQL.format(
         late=format_case_missed_time_limit_sql(predicate.bind(work.now)), matches=predicate.sql
     )
     return await work.store.pool.fetch(statement, *predicate.params)

@@ -1,4 +1,4 @@
-"""Who may write in a case's conversation, and in which role the events record them."""
+"""Check who may write messages and notes in a case, and set the author and role that are recorded in the events."""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -17,9 +17,10 @@ from shared.web.command_execution import build_event_actor
 
 
 def authorize_message_sender(work: UnitOfWork, caller: Caller, case: Case, roles: Collection[Role]) -> MessageSender:
-    """Check that the caller may send messages in the case, make them the event's author, and return `applicant` or `office`.
+    """Check that the caller may send messages in the case, and return the sender's side: `applicant` or `office`.
 
-    An official needs one of `roles`. Raise UnknownApplication if an applicant writes in another person's case.
+    Also set the caller as the author of the command's events. An official needs one of `roles`. Raise
+    UnknownApplication if an applicant writes in another person's case.
     """
     if can_act_for_applicant(case, caller, work.now):
         applicant = case.registered.applicant.account

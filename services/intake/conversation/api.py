@@ -36,10 +36,10 @@ from shared.web.language import RequestLanguage
 ApplicantOrOfficialCommandRequest = Annotated[
     CommandRequest, command_request_for_roles(*OFFICIAL_ROLES, Role.APPLICANT)
 ]
-MessageReader = Annotated[
+CallerAllowedToReadMessages = Annotated[
     Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))
 ]
-NoteReader = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))]
+CallerAllowedToReadNotes = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))]
 CONVERSATION_EVENT_TYPES = (MessagePosted, DocumentReplaced, DocumentRemoved)
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["conversation"])
@@ -67,7 +67,7 @@ async def add_note(application: UUID, by: OfficialCommandRequest, command: comma
 
 @router.get("/{application}/messages", summary="List the messages between the applicant and the office")
 async def list_case_messages(
-    request: Request, application: UUID, caller: MessageReader, language: RequestLanguage
+    request: Request, application: UUID, caller: CallerAllowedToReadMessages, language: RequestLanguage
 ) -> ConversationResponse:
     case, work = (
         await load_case_without_access_check(request, application),
@@ -84,7 +84,7 @@ async def list_case_messages(
 
 
 @router.get("/{application}/notes", summary="List the officials' notes on the case")
-async def list_case_notes(request: Request, application: UUID, caller: NoteReader) -> CaseNotesResponse:
+async def list_case_notes(request: Request, application: UUID, caller: CallerAllowedToReadNotes) -> CaseNotesResponse:
     """List the officials' private notes on a case. An official who is a party to the case is refused."""
     case, work = (
         await load_case_without_access_check(request, application),

@@ -31,7 +31,7 @@ class PostMessage(Command):
 
 
 class ReplaceDocuments(Command):
-    """Send again some or all of the documents that the office has asked for."""
+    """Request to resubmit some or all of the documents that the office asked the applicant to send again."""
 
     documents: tuple[SubmittedDocumentInput, ...] = Field(min_length=1, max_length=100)
 

@@ -21,7 +21,10 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 MAX_UNANSWERED_MESSAGES = 20
-"""Limits an applicant's messages in a row. Each adds an event that every service must read with the case."""
+"""The maximum number of messages that an applicant can send before the office replies.
+
+Each message adds an event, which makes the case slower to load in every service.
+"""
 
 
 class Note(NamedTuple):
@@ -79,7 +82,7 @@ class Conversation(Aggregate):
 
     @staticmethod
     def require_documents_requested(codes: Collection[str], requested: Collection[str]) -> None:
-        """Raise DocumentNotRequested unless the office waits for each of these documents."""
+        """Raise DocumentNotRequested unless the office has asked the applicant to resubmit each of these documents."""
         if not set(codes) <= set(requested):
             raise DocumentNotRequested
 

@@ -16,7 +16,7 @@ class DocumentNotRequested(Refused):
 
 
 class TooManyUnansweredMessages(Refused):
-    """The applicant cannot send another message until the office answers, having sent `messages` in a row."""
+    """The applicant has reached the limit of unanswered messages (`messages`), and must wait for the office's reply."""
 
     param_names = ("messages",)
     is_temporary = True

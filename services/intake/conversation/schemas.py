@@ -17,7 +17,7 @@ from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 
 AuthorNames = Mapping[UUID | None, str]
-"""The names of the officials who wrote in a case, by account. It is empty for a reader who is not shown them."""
+"""The names of the officials who wrote in a case's conversation, by account id."""
 
 
 class ConversationEntry(BaseModel):
@@ -39,7 +39,10 @@ class CaseMessageResponse(ConversationEntry):
 
 
 class DocumentChangeResponse(ConversationEntry):
-    """A document was replaced, or one of its files was removed. Both lists of digests hold only files that can be opened."""
+    """An entry in a case's conversation, which says that a document was replaced or one of its files was removed.
+
+    `digests` and `earlier_digests` list only the files that can still be downloaded.
+    """
 
     document: str
     document_title: str
@@ -69,7 +72,10 @@ class CaseNotesResponse(BaseModel):
 
 
 class ConversationPresenter:
-    """Builds the conversation of a case for one reader. `authors` is None if the reader is the applicant."""
+    """Builds the API response with a case's messages and document changes.
+
+    `authors` holds the officials' names. It is None for the applicant, who must not see them.
+    """
 
     def __init__(self, case: Case, authors: AuthorNames | None, language: Language) -> None:
         self._case, self._authors, self._language = case, authors, language
@@ -108,8 +114,8 @@ class ConversationPresenter:
             "document_title": self._get_document_title(after.code),
             "removed": removal is not None,
             "reason": removal.reason.text if removal and self._authors is not None else None,
-            "digests": self._list_openable_files(None if removal else after),
-            "earlier_digests": self._list_openable_files(None if removal else before),
+            "digests": self._list_digests_of_downloadable_files(None if removal else after),
+            "earlier_digests": self._list_digests_of_downloadable_files(None if removal else before),
         }
         entry = self._describe_sender_and_time(event, "applicant" if is_online else "office")
         return DocumentChangeResponse.model_validate(entry | content)
@@ -119,7 +125,7 @@ class ConversationPresenter:
         at = event.at.astimezone(self._case.calendar.zone)
         return {"id": event.id, "sender": sender, "author": author, "at": at, "position": event.version}
 
-    def _list_openable_files(self, document: Document | None) -> list[str]:
+    def _list_digests_of_downloadable_files(self, document: Document | None) -> list[str]:
         digests = document.digests if document and not self._case.is_erased else ()
         return [digest for digest in digests if digest not in self._removed_digests]
 

@@ -10,7 +10,7 @@ from uuid import UUID
 from opentelemetry.trace import SpanKind
 
 from services.intake.agency.domain import Agency
-from services.intake.delivery.feed_tail import FeedTail
+from services.intake.delivery.feed_tail import SharedAgencyFeedReader
 from services.intake.delivery.progress import DeliveryProgress
 from services.intake.delivery.sender import DeliveryFailed, Sender, Transport
 from services.intake.feed.access import list_feed_channels_of_agency
@@ -24,8 +24,8 @@ from shared.telemetry.log import log, log_failure
 from shared.telemetry.metrics import AGENCY_DELIVERY_ATTEMPTS, AGENCY_DELIVERY_FAILING_SINCE
 from shared.telemetry.spans import is_recording_spans, mark_span_failed, start_span
 
-INTERNAL_ERROR_REASON = "internal-error"
-CHECKPOINT_SAVED_POLL_SECONDS = 0.05
+INTERNAL_ERROR_FAILURE_REASON = "internal-error"
+CHECKPOINT_SAVE_CHECK_INTERVAL_SECONDS = 0.05
 
 
 class AgencyEventDelivery:
@@ -40,7 +40,7 @@ class AgencyEventDelivery:
         agency: Agency,
         transport: Transport,
         progress: DeliveryProgress,
-        tail: FeedTail,
+        tail: SharedAgencyFeedReader,
         needs_saving: asyncio.Event,
         is_saved: Callable[[DeliveryProgress], bool],
     ) -> None:
@@ -112,7 +112,7 @@ class AgencyEventDelivery:
         except Exception as error:
             raise_if_cancelled()
             log_failure("agency-delivery-error", error, agency=self.agency.name, transport=self.transport.name)
-            self._record_failure(DeliveryFailed(INTERNAL_ERROR_REASON))
+            self._record_failure(DeliveryFailed(INTERNAL_ERROR_FAILURE_REASON))
 
     async def _start_from_first_event(self) -> None:
         """Reset the delivery's checkpoint to the first event, and wait until the new checkpoint is stored.
@@ -120,14 +120,14 @@ class AgencyEventDelivery:
         Without the wait, a crash after the first page would resume from the old checkpoint and skip the events in
         between.
         """
-        self.progress.rewind()
+        self.progress.reset_checkpoint_to_start()
         self._needs_saving.set()
         while not self._is_progress_saved(self.progress):  # noqa: ASYNC110 - this happens once per topic
-            await asyncio.sleep(CHECKPOINT_SAVED_POLL_SECONDS)
+            await asyncio.sleep(CHECKPOINT_SAVE_CHECK_INTERVAL_SECONDS)
 
     async def _send_page(self, sender: Sender, page: FeedPage) -> None:
         progress, batch_size = self.progress, self.transport.max_batch_size
-        pending = _drop_confirmed_events(page.events, progress.last_event)
+        pending = _drop_already_delivered_events(page.events, progress.last_event)
         for start in range(0, len(pending), batch_size):
             batch, following = pending[start : start + batch_size], pending[start + batch_size : start + batch_size + 1]
             await self._send_batch(sender, [placed.event for placed in batch])
@@ -140,7 +140,7 @@ class AgencyEventDelivery:
             self._clear_failure()
             self._needs_saving.set()
         progress.checkpoint, progress.last_event = page.end, None
-        self._clear_failure()  # the agency may have lost the right to the event that was failing
+        self._clear_failure()  # the agency may have lost permission to read the event that was failing
 
     async def _send_batch(self, sender: Sender, events: Sequence[AgencyEvent]) -> None:
         self._sent_version = self.agency.version
@@ -186,7 +186,9 @@ class AgencyEventDelivery:
         self._reported_reason = reason
 
 
-def _drop_confirmed_events(events: list[EventAtFeedPosition], last_event: UUID | None) -> list[EventAtFeedPosition]:
+def _drop_already_delivered_events(
+    events: list[EventAtFeedPosition], last_event: UUID | None
+) -> list[EventAtFeedPosition]:
     """Return a page's events without those that the receiver has already confirmed.
 
     Several events can share the page's first position in the event store. `last_event` is the last of them that was

@@ -11,14 +11,17 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStorePosition
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 
-PAGE_SIZE = 500
+FEED_ROWS_PER_PAGE = 500
 MAX_AGE_OF_CACHED_FEED_ROWS_SECONDS = 2.0
-"""How long deliveries may share rows that were read once. Older rows could show the sums of a person who was erased since."""
+"""How long cached rows of the event feed may be reused for deliveries to agencies.
+
+The time is short, because old rows could reveal the sums of a person whose data has since been erased.
+"""
 NEW_EVENTS_TIMEOUT_SECONDS = 60.0
 FEED_REBUILD_POLL_SECONDS = 1.0
 
 
-class FeedTail:
+class SharedAgencyFeedReader:
     """Reads new rows of the agencies' event feed as they appear, and shares them among all deliveries.
 
     The owner must set `channels` to all channels (event types per procedure) that any of the agencies reads.
@@ -39,7 +42,7 @@ class FeedTail:
             advanced.set()
             if not is_full:
                 await get_agency_feed(self._node).wait_for_events(end, NEW_EVENTS_TIMEOUT_SECONDS)
-            self._newest = await read_feed_rows(self._node, self.channels, end, PAGE_SIZE, with_sums=True)
+            self._newest = await read_feed_rows(self._node, self.channels, end, FEED_ROWS_PER_PAGE, with_sums=True)
             end, is_full, self._read_at = self._newest.end, self._newest.is_full, monotonic()
 
     async def is_end_of_feed(self, position: EventStorePosition) -> bool:
@@ -57,6 +60,6 @@ class FeedTail:
         rows, is_fresh = self._newest, monotonic() - self._read_at < MAX_AGE_OF_CACHED_FEED_ROWS_SECONDS
         if rows and is_fresh and rows.start <= after and channels.issubset(rows.channels):
             return rows.build_page(agency, channels, after)
-        while (page := await read_feed_page(self._node, agency, after, PAGE_SIZE)).end == after:
+        while (page := await read_feed_page(self._node, agency, after, FEED_ROWS_PER_PAGE)).end == after:
             await wait_for_wakeup(self._advanced, FEED_REBUILD_POLL_SECONDS)
         return page

@@ -32,7 +32,7 @@ class ConnectionClosed(Exception):
     """The server closed the connection before it had sent a response's headers."""
 
 
-class KeepAliveClient:
+class KeepAliveHttpClient:
     """Posts to one URL, one request at a time. The owner must call `close`."""
 
     def __init__(self, url: str) -> None:
@@ -52,7 +52,7 @@ class KeepAliveClient:
         deadline = asyncio.get_running_loop().time() + timeout_seconds
         if self._connection and self._connection.is_reusable():
             with suppress(ConnectionClosed):  # a server may close an idle connection while the request is on its way
-                return await self._connection.exchange(request, deadline)
+                return await self._connection.send_request(request, deadline)
         self.close()
         async with asyncio.timeout_at(deadline):
             _, self._connection = await asyncio.get_running_loop().create_connection(
@@ -61,7 +61,7 @@ class KeepAliveClient:
                 self.port,
                 ssl=load_ssl_context() if self.url.scheme == "https" else None,
             )
-        return await self._connection.exchange(request, deadline)
+        return await self._connection.send_request(request, deadline)
 
     def close(self) -> None:
         if self._connection:
@@ -85,7 +85,7 @@ class _Connection(asyncio.Protocol):
     def is_reusable(self) -> bool:
         return not self.transport.is_closing() and monotonic() - self._used_at < MAX_CONNECTION_IDLE_SECONDS
 
-    async def exchange(self, request: bytes, deadline: float) -> int:
+    async def send_request(self, request: bytes, deadline: float) -> int:
         """Send the request and return the status. Close the connection unless the response ended properly."""
         if self.transport.is_closing():
             raise ConnectionClosed

@@ -13,7 +13,10 @@ from shared.transport.cluster import KafkaCluster
 from shared.transport.feed_topic import FeedTopic, open_feed_topic
 
 KAFKA_UNAVAILABLE_RETRY_SECONDS = 1.0
-"""An outage ends without the operator's help, and the feed must then resume as soon as the cases do."""
+"""How long to wait before retrying a delivery while Kafka is unavailable.
+
+The wait is short, so that agencies get their events as soon as the outage ends.
+"""
 
 
 @dataclass
@@ -28,7 +31,7 @@ class KafkaTransport:
     name: str = "kafka"
     max_batch_size: int = 500
     max_retry_delay_seconds: float = 30
-    """The delay is short, because frequent retries do not harm our own Kafka, and the operator is waiting for the events."""
+    """The longest wait between delivery attempts. It is short, because frequent retries do not harm our own Kafka."""
 
     def find_address(self, agency: Agency) -> str | None:
         return agency.name if agency.settings.kafka else None

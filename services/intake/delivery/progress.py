@@ -57,10 +57,10 @@ class DeliveryProgress:
         If one of them is new, start again from the first event, because that channel's earlier events were never sent.
         """
         if not channels.issubset(self.channels):
-            self.rewind()
+            self.reset_checkpoint_to_start()
         self.channels = sorted(channels)
 
-    def rewind(self) -> None:
+    def reset_checkpoint_to_start(self) -> None:
         self.checkpoint, self.last_event = START_POSITION, None
 
     def record_failure(self, reason: str, agency_version: int, now: datetime, max_delay_seconds: float) -> None:

@@ -9,7 +9,7 @@ from shared.contracts.agency_events import AgencyEvent
 
 
 class DeliveryFailed(Exception):
-    """The receiver has not confirmed the events, so they are sent again later.
+    """Raised when an agency's webhook or Kafka topic has not acknowledged the events. They are sent again later.
 
     `reason` is a short code such as `timeout`. It is shown to the operator, logged and used as a metric's label.
     `is_paused` says that the sender has recorded a pause for the agency, so there is no retry until the agency changes.

@@ -13,7 +13,7 @@ from dataclasses import replace
 from services.intake.agency.domain import Agency
 from services.intake.agency.queries import list_agencies
 from services.intake.delivery.delivery import AgencyEventDelivery
-from services.intake.delivery.feed_tail import FeedTail
+from services.intake.delivery.feed_tail import SharedAgencyFeedReader
 from services.intake.delivery.progress import DeliveryProgress, load_delivery_progress, save_delivery_progress
 from services.intake.delivery.sender import Transport
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -27,8 +27,11 @@ from shared.telemetry.log import log_failure
 
 TRY_DELIVERY_LOCK_SQL = "select pg_try_advisory_lock(7162020)"
 LOCK_RETRY_SECONDS = 1.0
-LOCK_SESSION_TIMEOUT = "30s"
-"""PostgreSQL frees the lock of a worker that has been frozen or cut off for this long."""
+LOCK_CONNECTION_IDLE_TIMEOUT = "30s"
+"""How long the connection that holds the delivery lock may be idle before PostgreSQL closes it.
+
+This releases the lock of a worker that hangs or has lost its network connection.
+"""
 HEARTBEAT_SECONDS = 10.0
 MIN_SECONDS_BETWEEN_PROGRESS_SAVES = 1.0
 """Delivery progress is saved at most this often. After a crash, the events confirmed since the last save are sent again."""
@@ -36,7 +39,7 @@ FINAL_PROGRESS_SAVE_TIMEOUT_SECONDS = 2.0
 AGENCY_POLL_SECONDS = 30.0
 """How often the agencies are reloaded without a change notification, because a notification can be lost."""
 
-Destinations = dict[str, tuple[Agency, Transport]]
+AgencyAndTransportByDeliveryName = dict[str, tuple[Agency, Transport]]
 """The agency and the transport of each delivery, by the name of the delivery's checkpoint."""
 
 
@@ -49,7 +52,7 @@ async def run_deliveries(node: ServiceNode, transports: Sequence[Transport]) -> 
             await wait_for_wakeup(changed, AGENCY_POLL_SECONDS)
             continue
         connection = await connections.connect(
-            node.store.dsn, application_name="intake-deliveries", idle_session_timeout=LOCK_SESSION_TIMEOUT
+            node.store.dsn, application_name="intake-deliveries", idle_session_timeout=LOCK_CONNECTION_IDLE_TIMEOUT
         )
         try:
             while not await connection.fetchval(TRY_DELIVERY_LOCK_SQL):  # noqa: ASYNC110 - a waiting statement would time out
@@ -59,7 +62,9 @@ async def run_deliveries(node: ServiceNode, transports: Sequence[Transport]) -> 
             connection.terminate()
 
 
-async def _find_agencies_and_their_transports(node: ServiceNode, transports: Sequence[Transport]) -> Destinations:
+async def _find_agencies_and_their_transports(
+    node: ServiceNode, transports: Sequence[Transport]
+) -> AgencyAndTransportByDeliveryName:
     # Not `begin_unit_of_work`, which refuses to start while an incomplete restore blocks all commands.
     agencies = await list_agencies(UnitOfWork(node.store, node.service, node.vault, await node.clock.now()))
     return {
@@ -75,7 +80,7 @@ class _DeliverySupervisor:
 
     def __init__(self, node: ServiceNode, transports: Sequence[Transport], connection: DbConnection) -> None:
         self._node, self._transports, self._connection = node, transports, connection
-        self._tail, self._needs_saving = FeedTail(node), asyncio.Event()
+        self._tail, self._needs_saving = SharedAgencyFeedReader(node), asyncio.Event()
         self._running: dict[str, tuple[AgencyEventDelivery, asyncio.Task[None]]] = {}
         self._progress: dict[str, DeliveryProgress] = {}
         self._saved: dict[str, DeliveryProgress] = {}
@@ -116,7 +121,7 @@ class _DeliverySupervisor:
             self._tail.channels = frozenset().union(*(delivery.channels for delivery, _ in self._running.values()))
             await wait_for_wakeup(changed, AGENCY_POLL_SECONDS)
 
-    async def _stop_outdated_deliveries(self, destinations: Destinations) -> None:
+    async def _stop_outdated_deliveries(self, destinations: AgencyAndTransportByDeliveryName) -> None:
         outdated = [
             name
             for name, (delivery, task) in self._running.items()

@@ -14,7 +14,7 @@ from standardwebhooks import Webhook
 from services.intake.agency.credentials import derive_webhook_secret
 from services.intake.agency.domain import Agency
 from services.intake.agency.handlers import pause_hook
-from services.intake.delivery.http_client import ConnectionClosed, InvalidResponse, KeepAliveClient
+from services.intake.delivery.http_client import ConnectionClosed, InvalidResponse, KeepAliveHttpClient
 from services.intake.delivery.sender import DeliveryFailed
 from shared.contracts.agency_events import CLOUD_EVENT_MEDIA_TYPE, AgencyEvent
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
@@ -56,7 +56,7 @@ class WebhookTransport:
 class WebhookSender:
     def __init__(self, node: ServiceNode, secret: bytes, address: str) -> None:
         self._node, self._secret, self._address = node, secret, address
-        self._client = KeepAliveClient(address)
+        self._client = KeepAliveHttpClient(address)
         self._signers_by_generation: dict[int, Webhook] = {}
 
     async def connect(self) -> bool:

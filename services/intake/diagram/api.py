@@ -34,7 +34,10 @@ async def load_requested_edition(
     edition: Annotated[FilterText | None, Query(description="An edition's digest, such as that of a case")] = None,
     on: DateQueryParameter = None,
 ) -> PublishedEdition:
-    """Return the edition with this digest, or else the one that applies on the day. Raise NotFound."""
+    """Return the procedure's edition with the digest `edition`, or else the edition that applies on the date `on`.
+
+    Raise NotFound if the procedure or the digest is unknown.
+    """
     node = get_service_node(request)
     editions = await load_regulation_editions(node.store, f"{act}/{procedure}")
     if matching := [published for published in editions if not edition or published.digest == edition]:

@@ -52,7 +52,9 @@ class EditionComparison:
             title = self._format_display_value(get_step_title(new, code))
             if code not in old.steps:
                 yield StepChange(diagram="directory", step=code, change="added", title=title, notes=[])
-            elif notes := list(dict.fromkeys((*self._compare_action_of_step(code), *self._compare_step(code)))):
+            elif notes := list(
+                dict.fromkeys((*self._describe_changes_to_action_containing_step(code), *self._compare_step(code)))
+            ):
                 yield StepChange(diagram="directory", step=code, change="changed", title=title, notes=notes)
         removed = {code: get_step_title(old, code) for code in old.steps if code not in new.steps}
         yield from self._list_removed_steps("directory", removed)
@@ -90,7 +92,7 @@ class EditionComparison:
                 diagram=diagram, step=code, change="removed", title=self._format_display_value(title), notes=[]
             )
 
-    def _compare_action_of_step(self, code: str) -> Iterator[str]:
+    def _describe_changes_to_action_containing_step(self, code: str) -> Iterator[str]:
         """Describe the changes to the action that the step `code` belongs to.
 
         To avoid repeating them, describe them only for the action's first step that exists in both editions.
@@ -99,7 +101,7 @@ class EditionComparison:
         if code != next(step.code for step in new.steps if step.code in self.old.procedure.steps):
             return
         old = next((action for action in self.old.procedure.actions if action.code == new.code), old)
-        yield from self._compare_title_and_source(old, new)
+        yield from self._describe_title_and_paragraph_changes(old, new)
         if old.responsible_actor != new.responsible_actor:
             yield self._render_change_note("actor", old=get_participant_title(self.old, old.responsible_actor))
         yield from self._compare_time_limits(old, new)
@@ -136,7 +138,7 @@ class EditionComparison:
             yield self._render_change_note("details")
 
     def _compare_portal_step(self, old: PortalStep, new: PortalStep) -> Iterator[str]:
-        yield from self._compare_title_and_source(old, new)
+        yield from self._describe_title_and_paragraph_changes(old, new)
         if old.where != new.where:
             yield self._render_change_note("actor", old=load_display_names("diagrams")[f"lane-{old.where}"])
         if (set(old.after), old.ends, old.optional) != (set(new.after), new.ends, new.optional):
@@ -144,7 +146,7 @@ class EditionComparison:
         if old.kind != new.kind:
             yield self._render_change_note("details")
 
-    def _compare_title_and_source(
+    def _describe_title_and_paragraph_changes(
         self, old: PrescribedAction | PortalStep, new: PrescribedAction | PortalStep
     ) -> Iterator[str]:
         if self._format_display_value(old.title) != self._format_display_value(new.title):

@@ -54,8 +54,8 @@ async def list_case_people(
 ) -> Page[NamedPersonResponse]:
     """Return the applicant, or the people on the case's list of recipients.
 
-    Erased people are left out, so a page may have fewer items than `limit`. The agency needs the right `people`. The
-    right `answers` is enough while the case has a question that the agency has not answered yet.
+    Erased people are left out, so a page may have fewer items than `limit`. The agency needs the permission `people`.
+    The permission `answers` is enough while the case has a question that the agency has not answered yet.
     """
     require_agency_right(agency, AgencyRight.PEOPLE, AgencyRight.ANSWERS)
     work, case = await _load_case_readable_by_agency(request, agency, application)
@@ -72,7 +72,7 @@ async def list_case_people(
 async def look_up_person(request: Request, agency: CurrentAgency, command: LookUpPerson) -> LookupResponse:
     """Return the benefits and grants that a person had on any day of the given year, under the agency's procedures.
 
-    The agency needs the right `lookup`. The person can see that they were looked up, even if nothing was found.
+    The agency needs the permission `lookup`. The person can see that they were looked up, even if nothing was found.
     """
     require_agency_right(agency, AgencyRight.LOOKUP)
     work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
@@ -81,7 +81,7 @@ async def look_up_person(request: Request, agency: CurrentAgency, command: LookU
     found = await find_benefit_periods(work, account, agency.settings.procedures, command.year) if account else []
     if found:
         disclosed = [DisclosedPerson(application=period.case, person=person) for period in found]
-        await _record_access_to_people(request, agency, disclosed)
+        await _record_agency_access_to_personal_data(request, agency, disclosed)
     else:
         await _write_agency_access_to_log(request, agency, {person: None})
     return LookupResponse(items=found)
@@ -96,7 +96,7 @@ async def list_case_benefits(
     cursor: Cursor = None,
     limit: PageSize = 100,
 ) -> Page[GivenBenefitResponse]:
-    """Return the benefit or grant that each person received in a case. The agency needs the right `benefits`.
+    """Return the benefit or grant that each person received in a case. The agency needs the permission `benefits`.
 
     People who received nothing or were erased are left out, so a page may have fewer items than `limit`.
     """
@@ -112,7 +112,7 @@ async def list_case_benefits(
 async def get_filed_application(
     request: Request, application: UUID, agency: CurrentAgency, language: RequestLanguage
 ) -> FilingResponse:
-    """Return an application with its later corrections. The agency needs the right `applications`.
+    """Return an application with its later corrections. The agency needs the permission `applications`.
 
     The response is 404 if the applicant's data was erased or the application was annulled.
     """
@@ -194,19 +194,24 @@ async def _record_application_access(request: Request, agency: Agency, work: Uni
 
 
 async def _record_access_to_case_people(request: Request, agency: Agency, case: Case, people: Iterable[UUID]) -> None:
-    await _record_access_to_people(
+    await _record_agency_access_to_personal_data(
         request, agency, [DisclosedPerson(application=case.application, person=p) for p in people]
     )
 
 
-async def _record_access_to_people(request: Request, agency: Agency, people: Collection[DisclosedPerson]) -> None:
+async def _record_agency_access_to_personal_data(
+    request: Request, agency: Agency, people: Collection[DisclosedPerson]
+) -> None:
     if people:
         await _emit_names_disclosed_event(request, agency, people)
         await _write_agency_access_to_log(request, agency, group_people_by_case(people))
 
 
 async def _emit_names_disclosed_event(request: Request, agency: Agency, people: Collection[DisclosedPerson]) -> None:
-    """Emit `NamesDisclosed`, so that the agency is told if one of these people is erased, even during this request."""
+    """Emit the event `NamesDisclosed`, which records that the agency received these people's personal data.
+
+    The agency is then notified if any of their data is erased, even if that happens during this request.
+    """
     publish = partial(record_names_disclosed_event, agency=agency.name, people=people)
     await get_service_node(request).execute_command(publish, SYSTEM_ACTOR)
 

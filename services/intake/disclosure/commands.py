@@ -7,5 +7,7 @@ from shared.web.commands import Command
 
 
 class LookUpPerson(Command):
+    """An agency's request for the benefits and grants that one person had in one year."""
+
     number: IinOrBin
     year: int = Field(ge=1991, le=2999, strict=True, description="The calendar year of the help", examples=[2026])

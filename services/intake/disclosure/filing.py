@@ -22,7 +22,7 @@ from shared.identity.digests import compute_iin_or_bin_digest, derive_id_for_per
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
-ERASED_SINCE_REGISTRATION_SQL = (
+ACCOUNTS_ERASED_AFTER_CASE_REGISTRATION_SQL = (
     "select erased.stream from events erased join events registered on erased.at > registered.at"
     " where erased.stream = any($1::text[]) and erased.type = 'account.erased'"
     " and registered.subject = $2 and registered.type = 'ApplicationRegistered'"
@@ -41,7 +41,7 @@ async def identify_household_and_representative(work: UnitOfWork, secret: bytes,
         return {}
     # Read the accounts before the erasures. Otherwise a person erased in between would be returned under a new id.
     await work.prefetch_events((), streams.values())
-    rows = await work.store.pool.fetch(ERASED_SINCE_REGISTRATION_SQL, [*streams.values()], case.subject)
+    rows = await work.store.pool.fetch(ACCOUNTS_ERASED_AFTER_CASE_REGISTRATION_SQL, [*streams.values()], case.subject)
     erased = {row["stream"] for row in rows}
     return {
         n: await get_access_log_id_of_person(work, secret, n) for n, stream in streams.items() if stream not in erased

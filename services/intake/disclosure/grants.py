@@ -26,7 +26,7 @@ ONE_DAY = timedelta(days=1)
 
 @dataclass(frozen=True, slots=True)
 class Grant:
-    """What one person was granted, for the period from `since` to `until`.
+    """The benefit or business grant that one person was awarded, for the period from `since` to `until`.
 
     `gives` describes the benefit, and is None for a business grant. `status` is the state of the benefit's payments.
     """
@@ -78,10 +78,10 @@ def get_applicant_grant(case: Case) -> Grant | None:
 async def load_grants_of_recipient_batch(
     work: UnitOfWork, case: Case, part: int, people: Collection[UUID]
 ) -> dict[UUID, Grant] | None:
-    """Return what each of `people` was granted in batch number `part` of a case's list of recipients.
+    """Return the benefit granted to each of `people`, by person id, from one batch of a case's list of recipients.
 
-    People who received nothing are left out. Return None if the batch has not been granted yet. The caller must have
-    loaded the people's encryption keys.
+    `part` is the batch's number. People who received nothing are left out. Return None if the batch has not been
+    granted yet. The caller must have loaded the people's encryption keys.
     """
     if get_register_outcome(case) in ("refused", "withdrawn") or is_annulment_pending_or_done(case):
         return {}

@@ -13,11 +13,14 @@ from shared.contracts.people import PeopleListed, PeopleProposed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import decode_cursor, encode_cursor
 
-ListPosition = Annotated[int, Field(ge=0, lt=2**31)]
+RecipientListOffset = Annotated[int, Field(ge=0, lt=2**31)]
 
 
 class CasePerson(NamedTuple):
-    """A person whom a case is about. `part` is the number of their batch in the list of recipients, or None for the applicant."""
+    """A case's applicant, or one person on its list of benefit recipients.
+
+    `part` is the number of the person's batch in that list, or None for the applicant.
+    """
 
     id: UUID
     named: NamedPersonResponse
@@ -31,7 +34,7 @@ async def load_page_of_people_in_case(
 
     A case that was registered under the wrong IIN is about nobody.
     """
-    start = decode_cursor(cursor, tuple[ListPosition])[0] if cursor else 0
+    start = decode_cursor(cursor, tuple[RecipientListOffset])[0] if cursor else 0
     if is_annulment_pending_or_done(case):
         return [], None
     if not case.procedure.people:

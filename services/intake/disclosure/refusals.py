@@ -1,9 +1,9 @@
-"""Errors of the routes that tell other agencies about people."""
+"""Errors of the routes through which outside agencies read personal data."""
 
 from shared.refusal import Refused
 
 
 class ListStillBeingGranted(Refused):
-    """An approved list of recipients cannot be read yet, because some of its grants have not reached the intake service."""
+    """The benefits of an approved list of recipients cannot be read yet, because the list is still being processed."""
 
     default_retry_after = 2

@@ -1,4 +1,4 @@
-"""Records which required documents an online draft lacks, in the same way as for an incomplete package at the counter."""
+"""Record which required documents an online draft application lacks, as a clerk does for a paper application."""
 
 from uuid import UUID
 

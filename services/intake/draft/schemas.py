@@ -20,7 +20,7 @@ from shared.web.available_commands.schemas import CommandBlockedReason, CommandC
 
 DraftSectionState = Literal["done", "asked", "if-any"]
 APPLICANT_FIELDS = ("kind", "name", "phone", "email", "language", "unit", "address", "household", "payment")
-COMMAND_BY_DRAFT_SECTION = {
+EDIT_COMMAND_NAME_BY_DRAFT_SECTION = {
     "applicant": "give-own-data",
     "project": "give-project",
     "documents": "give-documents",
@@ -116,7 +116,10 @@ def build_draft_response(
 def _build_draft_sections(
     draft: LoadedDraftApplication, missing: dict[str, list[str]], language: Language
 ) -> list[DraftSectionResponse]:
-    content, state = draft.content, {part: "asked" if part in missing else "done" for part in COMMAND_BY_DRAFT_SECTION}
+    content, state = (
+        draft.content,
+        {part: "asked" if part in missing else "done" for part in EDIT_COMMAND_NAME_BY_DRAFT_SECTION},
+    )
     answers = {
         "applicant": _format_applicant_answers(draft.edition, content.applicant, language),
         "project": _format_application_form_answers(draft.edition, content.project, language),
@@ -129,7 +132,7 @@ def _build_draft_sections(
         DraftSectionResponse(
             command=command, title=get_command_text(command, language).title, state=state[part], says=answers[part]
         )
-        for part, command in COMMAND_BY_DRAFT_SECTION.items()
+        for part, command in EDIT_COMMAND_NAME_BY_DRAFT_SECTION.items()
         if part != "representative"
         or any(item.code == POWER_OF_ATTORNEY_DOCUMENT_CODE for item in draft.edition.procedure.documents)
     ]

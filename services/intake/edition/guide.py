@@ -25,11 +25,11 @@ from shared.procedure.figures import (
 from shared.procedure.format import PROVIDER_OFFICE_CODE, PrescribedAction, Procedure
 
 StageKind = Literal["check", "report", "examine", "decide", "determine", "notify", "sign-contract", "issue", "pay"]
-STAGE_KINDS = get_args(StageKind)
+STEP_KINDS_SHOWN_IN_GUIDE = get_args(StageKind)
 
 
 class GuideBenefitResponse(BaseModel):
-    """A benefit that the service can grant: money, or a right that is valid for a time."""
+    """A benefit that a public service can grant: money, or a non-cash entitlement that is valid for a limited time."""
 
     code: str
     title: TrilingualName
@@ -53,7 +53,10 @@ class GuideIncomeLimitResponse(BaseModel):
 
 
 class GuideTimeLimitResponse(BaseModel):
-    """The time limit that the applicant is told: for the whole service (`result`) or only for the decision (`decision`)."""
+    """The time limit shown in a public service's guide for applicants.
+
+    `until` says whether it covers the whole service (`result`) or only the decision (`decision`).
+    """
 
     until: Literal["result", "decision"]
     term: TrilingualName
@@ -61,14 +64,17 @@ class GuideTimeLimitResponse(BaseModel):
 
 
 class GuideStageResponse(BaseModel):
-    """A stage of the procedure that the applicant notices, and who carries it out."""
+    """A stage of the procedure that is shown in the guide for applicants, and who carries it out."""
 
     kind: StageKind
     who: TrilingualName
 
 
 class ServiceGuideResponse(BaseModel):
-    """What a citizen wants to know about a service before applying. Amounts in tenge are those in force on `day`."""
+    """A public service's guide for applicants: who qualifies, the benefits, the time limit and the stages.
+
+    Amounts in tenge are those in force on `day`.
+    """
 
     day: date
     eligibility: TrilingualName | None = Field(description="Who qualifies; the office's details may replace this text")
@@ -189,9 +195,9 @@ def _list_stages_shown_to_applicants(edition: RegulationEdition) -> list[GuideSt
 
 
 def _iter_steps_visible_to_applicant(edition: RegulationEdition) -> Iterator[GuideStageResponse]:
-    """Yield the steps that an applicant notices on the way to a positive result."""
+    """Yield the main steps of a successful application, without conditional steps and those that follow a refusal."""
     for action, step in edition.procedure.steps.values():
         is_after_refusal = any(earlier.outcome == "refused" for earlier in step.after)
-        if step.kind in STAGE_KINDS and not step.only and not is_after_refusal:
+        if step.kind in STEP_KINDS_SHOWN_IN_GUIDE and not step.only and not is_after_refusal:
             who = "commission" if step.kind == "decide" else action.responsible_actor
             yield GuideStageResponse(kind=step.kind, who=get_participant_title(edition, who))

@@ -23,7 +23,7 @@ ID_TOKEN_TYPE, JWT_TOKEN_TYPE, ACCESS_TOKEN_TYPE = (
     f"urn:ietf:params:oauth:token-type:{n}" for n in ("id_token", "jwt", "access_token")
 )
 EXCHANGED_TOKEN_LIFETIME = timedelta(minutes=5)
-AUDIENCE_NAME_OF_REGLAMENT = "reglament"
+OWN_OAUTH_AUDIENCE_NAME = "reglament"
 
 
 async def exchange_id_token(request: Request, portal: Agency, form: Mapping[str, str]) -> OAuthTokenResponse:
@@ -73,5 +73,5 @@ def _validate_token_exchange_parameters(form: Mapping[str, str]) -> None:
 def _require_token_is_meant_for_reglament(form: Mapping[str, str], own_url: str) -> None:
     """Refuse a request for a token that is meant for another system."""
     is_own_resource = f"{form.get('resource', own_url)}/".startswith(f"{own_url.rstrip('/')}/")
-    if not is_own_resource or form.get("audience", AUDIENCE_NAME_OF_REGLAMENT) != AUDIENCE_NAME_OF_REGLAMENT:
+    if not is_own_resource or form.get("audience", OWN_OAUTH_AUDIENCE_NAME) != OWN_OAUTH_AUDIENCE_NAME:
         raise OAuthError("invalid_target", "Leave out audience and resource: the token is only for this installation.")

@@ -25,7 +25,7 @@ from shared.kernel.store.security_log import LoginWay, SecurityEntryKind, write_
 from shared.texts.languages import Language
 from shared.web.agency_readings import record_names_disclosed_event
 
-SUBJECTS_IN_ACCESS_LOG_SINCE_SQL = (
+SELECT_ALREADY_LOGGED_ACCESSES_SQL = (
     "select subject from openings where subject = any($1::text[]) and account = $2 and route = $3 and at >= $4"
 )
 
@@ -43,11 +43,13 @@ async def find_or_open_account(
         account = await accounts.find_account_by_iin_or_bin(await node.begin_unit_of_work(), secret, user.iin)
         if account and account.name and not account.erased:
             return account
-        command = partial(_open_named_account, secret=secret, user=user, language=language)
+        command = partial(_open_account_and_set_missing_name, secret=secret, user=user, language=language)
         await node.execute_command(command, EventActor(None, Role.APPLICANT, via=portal.name))
 
 
-async def _open_named_account(work: UnitOfWork, secret: bytes, user: IdTokenClaims, language: Language) -> str:
+async def _open_account_and_set_missing_name(
+    work: UnitOfWork, secret: bytes, user: IdTokenClaims, language: Language
+) -> str:
     account = await accounts.get_or_open_account(work, secret, user.iin)
     if account.name is None:
         account.set_name(Personal(person=account.account, text=user.name), language)
@@ -79,7 +81,7 @@ async def record_token_exchange(node: ServiceNode, portal: Agency, account: Acco
 
 
 async def _load_cases_where_user_is_representative(work: UnitOfWork, account: Account) -> list[Case]:
-    """Return the cases in which the holder may now act for another applicant, unless that applicant was erased."""
+    """Return the cases in which this user currently represents the applicant. Erased applicants' cases are left out."""
     await work.prefetch_events(map(str, account.represented_applications))
     cases = [await load_case(work, application) for application in account.represented_applications]
     return [
@@ -89,6 +91,6 @@ async def _load_cases_where_user_is_representative(work: UnitOfWork, account: Ac
 
 async def _log_access_once_a_day(pool: DbPool, portal: Agency, subjects: list[UUID], route: str) -> None:
     midnight = datetime.combine(datetime.now(DEFAULT_TIME_ZONE), time(), DEFAULT_TIME_ZONE)
-    rows = await pool.fetch(SUBJECTS_IN_ACCESS_LOG_SINCE_SQL, [*map(str, subjects)], portal.account, route, midnight)
+    rows = await pool.fetch(SELECT_ALREADY_LOGGED_ACCESSES_SQL, [*map(str, subjects)], portal.account, route, midnight)
     unlogged = set(subjects).difference(UUID(row["subject"]) for row in rows)
     await record_agency_access(pool, build_agency_identity_for_access_log(portal), dict.fromkeys(unlogged), route)

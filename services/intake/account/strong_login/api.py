@@ -36,7 +36,7 @@ LOGIN_TICKET_ROUTE_DEPENDENCIES = [
     Depends(allow_without_idempotency_key),
     LOGIN_CONCURRENCY_LIMIT,
 ]
-PASSWORD_ROUTE_DEPENDENCIES = [Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
+REAUTHENTICATION_ROUTE_DEPENDENCIES = [Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT]
 """The dependencies of the routes that ask a logged-in user for their password again.
 
 These routes take no idempotency key, because each code works only once and a response with secrets must not be stored.
@@ -114,7 +114,7 @@ async def get_my_second_factor(request: Request, caller: AnyCaller) -> schemas.S
 @router.post(
     f"{MY_SECOND_FACTOR_PATH}/tickets",
     summary="Get a ticket to set up a second factor, or to move it to another phone",
-    dependencies=PASSWORD_ROUTE_DEPENDENCIES,
+    dependencies=REAUTHENTICATION_ROUTE_DEPENDENCIES,
 )
 async def issue_enrolment_ticket(
     request: Request, caller: AnyCaller, command: commands.Reauthenticate
@@ -128,7 +128,7 @@ async def issue_enrolment_ticket(
 @router.post(
     f"{MY_SECOND_FACTOR_PATH}/recovery-codes",
     summary="Replace the caller's recovery codes",
-    dependencies=PASSWORD_ROUTE_DEPENDENCIES,
+    dependencies=REAUTHENTICATION_ROUTE_DEPENDENCIES,
 )
 async def replace_my_recovery_codes(
     request: Request, caller: AnyCaller, command: commands.Reauthenticate
@@ -145,7 +145,7 @@ async def replace_my_recovery_codes(
     f"{MY_SECOND_FACTOR_PATH}/removal",
     status_code=204,
     summary="Remove the caller's second factor, unless the policy requires it",
-    dependencies=PASSWORD_ROUTE_DEPENDENCIES,
+    dependencies=REAUTHENTICATION_ROUTE_DEPENDENCIES,
 )
 async def remove_my_second_factor(request: Request, caller: AnyCaller, command: commands.Reauthenticate) -> None:
     node = get_service_node(request)

@@ -19,7 +19,10 @@ TOTP_DRIFT_STEPS = 1
 """How many 30-second steps early or late a TOTP code may be. This allows for a wrong phone clock and for slow typing."""
 RECOVERY_CODES_PER_ACCOUNT = 10
 RECOVERY_CODE_BYTES = 15
-"""A recovery code of this length cannot be guessed from its stored digest, so the digest needs no salt and no slow hash."""
+"""The number of random bytes in a recovery code.
+
+Such a code cannot be guessed from its stored digest, so the digest needs no salt and no slow hash.
+"""
 
 
 def build_totp(secret: str) -> TOTP:
@@ -32,7 +35,7 @@ def is_totp_code(code: str) -> bool:
     return re.fullmatch("[0-9]*", normalize_one_time_code(code)) is not None
 
 
-def find_totp_step(secret: str, code: str) -> int | None:
+def find_time_step_matching_totp_code(secret: str, code: str) -> int | None:
     """Return the number of the 30-second time step that this TOTP code belongs to, or None if no step near now matches."""
     totp, typed = build_totp(secret), normalize_one_time_code(code).encode()
     current_step = int(time()) // TOTP_STEP_SECONDS
@@ -53,5 +56,8 @@ def create_recovery_codes() -> list[str]:
 
 
 def compute_recovery_code_digest(code: str) -> str:
-    """Return the digest under which a recovery code is stored. Case, separators and look-alikes do not matter."""
+    """Return the SHA-256 hash of a recovery code, which is stored instead of the code.
+
+    Letter case, separators and characters that look alike do not change the hash.
+    """
     return sha256(normalize_one_time_code(code).encode()).hexdigest()

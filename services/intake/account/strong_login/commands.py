@@ -11,7 +11,10 @@ LoginTicket = Annotated[str, Field(max_length=200, description="Valid once, for 
 
 
 class LogInWithSecondFactor(Command):
-    """Request to finish a login with the ticket from the problem `second-factor-needed`."""
+    """Request to finish a login with a TOTP code or a recovery code.
+
+    `ticket` comes from the error response `second-factor-needed` to the login by password.
+    """
 
     ticket: LoginTicket
     code: SecondFactorCode

@@ -49,7 +49,7 @@ async def confirm_enrolment(
     totp_secret = tickets.derive_totp_secret(secret, command.ticket)
     factor.enrol(
         Personal(person=account.account, text=totp_secret),
-        codes.find_totp_step(totp_secret, command.code),
+        codes.find_time_step_matching_totp_code(totp_secret, command.code),
         tuple(map(codes.compute_recovery_code_digest, recovery_codes)),
     )
     await emit_account_changed_events(work, account, ["second-factor-set"])
@@ -62,7 +62,7 @@ async def use_second_factor_code(work: UnitOfWork, account: UUID, code: str) -> 
     factor = await load_second_factor(work, account)
     if codes.is_totp_code(code):
         totp_secret = factor.secret.text if factor.secret else None
-        factor.use_totp_code(codes.find_totp_step(totp_secret, code) if totp_secret else None)
+        factor.use_totp_code(codes.find_time_step_matching_totp_code(totp_secret, code) if totp_secret else None)
     else:
         factor.use_recovery_code(codes.compute_recovery_code_digest(code))
     work.save_aggregate(factor)

@@ -20,10 +20,11 @@ RoleScopes = set[str | None]
 
 
 async def load_offices_with_strong_login(work: UnitOfWork) -> RoleScopes:
-    """Return the codes of the providers that have the `strong-login` policy on, and of the offices that their acts name.
+    """Return the codes of all offices to which the `strong-login` policy applies.
 
-    If any provider has the policy on, the result also contains None. None stands for the roles that apply to all
-    providers, such as operator.
+    These are the service providers that have switched it on, and the other offices named in their legal acts. If any
+    provider has the policy on, the result also contains None. None stands for the roles that apply to all providers,
+    such as operator.
     """
     policies = await load_policies(work)
     if not policies.is_on_for_any_provider(Policy.STRONG_LOGIN):
@@ -35,13 +36,14 @@ async def load_offices_with_strong_login(work: UnitOfWork) -> RoleScopes:
     return scopes
 
 
-def get_offices_of_non_exempt_roles(account: Account) -> RoleScopes:
+def get_offices_where_account_handles_cases(account: Account) -> RoleScopes:
+    """Return the offices at which the account holds a role that is not exempt from the `strong-login` policy."""
     return {get_grant_scope(grant) for grant in account.grants if grant.role not in ROLES_EXEMPT_FROM_STRONG_LOGIN}
 
 
 async def is_strong_login_required(work: UnitOfWork, account: Account) -> bool:
     """Return True if this account's holder must log in with more than a password, such as a second factor."""
-    scopes = get_offices_of_non_exempt_roles(account)
+    scopes = get_offices_where_account_handles_cases(account)
     return bool(scopes and scopes & await load_offices_with_strong_login(work))
 
 
@@ -53,6 +55,6 @@ async def is_strong_password_required(work: UnitOfWork, account: Account) -> boo
     """
     if not (covered := await load_offices_with_strong_login(work)):
         return False
-    scopes = get_offices_of_non_exempt_roles(account)
+    scopes = get_offices_where_account_handles_cases(account)
     scopes.update([(await load_case(work, case)).registered.provider for case in account.related_application_ids])
     return not scopes or bool(scopes & covered)

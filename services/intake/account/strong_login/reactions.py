@@ -1,7 +1,10 @@
 """When the `strong-login` policy is switched on, end the affected officials' sessions that had no second factor."""
 
 from services.intake.account import accounts, sessions
-from services.intake.account.strong_login.policy import get_offices_of_non_exempt_roles, load_offices_with_strong_login
+from services.intake.account.strong_login.policy import (
+    get_offices_where_account_handles_cases,
+    load_offices_with_strong_login,
+)
 from shared.case.policies import Policy
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -23,7 +26,7 @@ async def when_strong_login_is_switched_on_then_end_password_sessions(work: Unit
         return
     covered = await load_offices_with_strong_login(work)
     for (account,) in await work.store.pool.fetch(OFFICIALS_BY_LOGIN_METHOD_SQL, LoginWay.PASSWORD):
-        if covered & get_offices_of_non_exempt_roles(
+        if covered & get_offices_where_account_handles_cases(
             await accounts.load_account_by_current_or_former_id(work, account)
         ):
             await sessions.revoke_sessions(work.store.pool, account, None, LoginWay.PASSWORD)

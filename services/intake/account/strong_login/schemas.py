@@ -27,7 +27,10 @@ class SecondFactorStatusResponse(BaseModel):
 
 
 class EnrolmentTicketResponse(BaseModel):
-    """A ticket for `/second-factor/enrolments` and `/second-factor/confirmations`."""
+    """A short-lived token that lets the user set up a second factor.
+
+    Send it to `/second-factor/enrolments` and then to `/second-factor/confirmations`.
+    """
 
     ticket: str
 

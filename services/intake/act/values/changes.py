@@ -42,14 +42,14 @@ def drop_keys_specific_to_original_act(data: Values) -> None:
 
 
 def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, pointer: str = "/values") -> Procedure:
-    """Write the requested amounts and other settings into a procedure's YAML data, in place, and return the resulting procedure.
+    """Write the requested settings, such as amounts, into a procedure's YAML data. Return the changed procedure.
 
-    `values.requisites` is not written, because organisations' details are in another file. All errors are raised
-    together, each attached to its request field under the JSON pointer `pointer`.
+    `data` is changed in place. `values.requisites` is not written, because organisations' details are in another file.
+    All errors are raised together, each attached to its request field under the JSON pointer `pointer`.
     """
     procedure, given = Procedure.model_validate(data), values.model_dump(mode="json", exclude_unset=True)
     current = read_procedure_values(procedure, {})
-    _raise_field_errors_under_pointer(pointer, _find_values_not_in_procedure(current, given))
+    _raise_field_errors_with_path_prefix(pointer, _iter_errors_for_unknown_settings(current, given))
     if "gives" in current:
         _update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
     _update_list_entries_by_code(data["documents"], current["documents"], given.get("documents", {}))
@@ -63,7 +63,9 @@ def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, p
         data["means"]["at_most"]["percent"] = means.pop("percent", current["means"]["percent"])
         _write_changed_fields_into_rule(data["means"], current["means"], means)
     _update_time_limits(data, procedure, current["terms"], given.get("terms", {}))
-    _raise_field_errors_under_pointer(pointer, _find_incomplete_values(data, procedure, given))
+    _raise_field_errors_with_path_prefix(
+        pointer, _iter_errors_for_missing_or_conflicting_settings(data, procedure, given)
+    )
     return _validate_procedure(data, pointer)
 
 
@@ -80,11 +82,11 @@ def merge_official_details(current: Values, values: ProcedureValues) -> dict[str
     }
 
 
-def _raise_field_errors_under_pointer(pointer: str, errors: Iterator[tuple[str, Refused]]) -> None:
+def _raise_field_errors_with_path_prefix(pointer: str, errors: Iterator[tuple[str, Refused]]) -> None:
     raise_combined_request_errors(error.attach_to_field(pointer + field) for field, error in errors)
 
 
-def _find_values_not_in_procedure(current: Values, given: Values) -> Iterator[tuple[str, Refused]]:
+def _iter_errors_for_unknown_settings(current: Values, given: Values) -> Iterator[tuple[str, Refused]]:
     for part in ("gives", "asks", "means"):
         if given.get(part) and part not in current:
             yield f"/{part}", refusals.ValueNotInProcedure()
@@ -151,7 +153,9 @@ def _update_time_limits(data: Values, procedure: Procedure, current: Values, giv
                 place["term"] = dict(fields["term"])
 
 
-def _find_incomplete_values(data: Values, before: Procedure, given: Values) -> Iterator[tuple[str, Refused]]:
+def _iter_errors_for_missing_or_conflicting_settings(
+    data: Values, before: Procedure, given: Values
+) -> Iterator[tuple[str, Refused]]:
     """Yield the JSON pointer and the error for each value that is missing or conflicts with the rest of the procedure.
 
     These errors replace the YAML loader's messages, because a person who fills in the form never sees the files.
@@ -186,14 +190,14 @@ def _validate_procedure(data: Values, pointer: str) -> Procedure:
         found = (*check_procedure_consistency(procedure), *check_benefit_definitions(procedure))
         faults = [(fault.loc, fault.message) for fault in found]
     errors = (
-        (_find_request_field_pointer(data, loc), refusals.ValueContradictsProcedure(what=message))
+        (_yaml_path_to_request_json_pointer(data, loc), refusals.ValueContradictsProcedure(what=message))
         for loc, message in faults
     )
-    _raise_field_errors_under_pointer(pointer, errors)
+    _raise_field_errors_with_path_prefix(pointer, errors)
     return procedure
 
 
-def _find_request_field_pointer(data: Values, loc: YamlKeyPath) -> str:
+def _yaml_path_to_request_json_pointer(data: Values, loc: YamlKeyPath) -> str:
     """Return the JSON pointer of the request field that matches a place in the procedure's YAML data, or "" if none does."""
     match tuple(loc):
         case ("gives", "what", int(index), *_):

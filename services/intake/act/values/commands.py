@@ -29,11 +29,11 @@ _PARAGRAPH_REFERENCE_PATTERN = re.compile(
 
 
 def format_plain_number(number: Decimal) -> str:
-    """Return a number without an exponent or trailing zeros, so that equal numbers are equal texts."""
+    """Format a number without an exponent or trailing zeros, so that equal numbers give the same text."""
     return f"{number.normalize():f}"
 
 
-def _parse_amount_in_calculation_indices(value: object) -> object:
+def _normalize_amount_in_monthly_calculation_indices(value: object) -> object:
     """Normalise a typed number of monthly calculation indices (MCI), the unit in which acts state amounts.
 
     The text may have a decimal comma, spaces between thousands, and the unit's name at the end.
@@ -62,7 +62,7 @@ _PLAIN_NUMBER_SERIALIZER = PlainSerializer(format_plain_number, return_type=str)
 CalculationIndexMultiple = Annotated[
     Decimal,
     Field(gt=0, lt=10**7, decimal_places=3, examples=["20"]),
-    BeforeValidator(_parse_amount_in_calculation_indices),
+    BeforeValidator(_normalize_amount_in_monthly_calculation_indices),
     _PLAIN_NUMBER_SERIALIZER,
 ]
 Tenge = Annotated[
@@ -75,12 +75,16 @@ TimeLimitKey = Annotated[str, StringConstraints(max_length=200)]
 
 
 class ValueTitle(Command):
+    """The name of a benefit, a document or an organisation, in Kazakh, Russian and English."""
+
     kk: TitleText
     ru: TitleText
     en: TitleText
 
 
 class SourcedValue(Command):
+    """A setting of a procedure, with the paragraph of the legal act that defines it."""
+
     paragraph: Annotated[str, Field(max_length=40), AfterValidator(_parse_paragraph_reference)] | None = Field(
         None, description="The paragraph that sets the value. Null marks the value as assumed", examples=["§9.6"]
     )
@@ -120,6 +124,8 @@ class IncomeThresholdValue(SourcedValue):
 
 
 class TimeLimitValue(SourcedValue):
+    """A time limit of a procedure, with the paragraph of the legal act that defines it."""
+
     term: Term
 
 

@@ -34,7 +34,7 @@ class TimeLimitEntry(NamedTuple):
 
 
 def list_time_limits(procedure: Procedure) -> dict[str, TimeLimitEntry]:
-    """Return a procedure's time limits by their keys in `ProcedureValues.terms`, without the limit for the whole service."""
+    """Return all time limits of a procedure except the overall one, keyed as in `ProcedureValues.terms`."""
     limits = {}
     for i, action in enumerate(procedure.actions):
         if action.term:

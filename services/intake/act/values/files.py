@@ -48,7 +48,10 @@ def list_keys_needing_review(path: Path) -> list[str]:
 
 
 def write_regional_values_into_copied_act(folder: Path, procedure: str, command: CopyLegalActForRegion) -> None:
-    """Write a region's own settings into a new copy of an act, and remove the keys that describe the original's legal text."""
+    """Write a region's own settings, such as benefit amounts, into the YAML files of a newly copied legal act.
+
+    Also remove the YAML keys that are true only of the original act's text.
+    """
     others = [code for code in dict.fromkeys(command.also) if code != procedure]
     if unknown := sorted(command.also_values.keys() - set(others)):
         raise ValueNotInProcedure().attach_to_field(f"/also_values/{unknown[0]}")
@@ -86,8 +89,8 @@ def write_procedure_values(
         folder, after.provider.code, merge_official_details(dump_official_details(current, requisites), values)
     )
     _drop_outdated_display_names(folder, before, after)
-    _extend_paragraph_counts_to_new_citations(folder, before, after)
-    confirmed = review_marks.list_reviewed_keys(current, values)
+    _increase_act_paragraph_counts_to_cover_citations(folder, before, after)
+    confirmed = review_marks.list_yaml_keys_confirmed_by_operator(current, values)
     review_marks.remove_review_marks(path, lambda part: values.compared or part in confirmed)
     for file in _list_files_shared_by_all_procedures(folder) if values.compared else ():
         review_marks.remove_review_marks(file, bool)
@@ -150,10 +153,11 @@ def _get_document_and_benefit_titles(procedure: Procedure) -> dict[tuple[str, st
     return benefits | {("documents", document.code): document.title for document in procedure.documents}
 
 
-def _extend_paragraph_counts_to_new_citations(folder: Path, before: Procedure, after: Procedure) -> None:
-    """Increase the numbers of paragraphs and list items that `act.yaml` declares, to include the newly cited paragraphs.
+def _increase_act_paragraph_counts_to_cover_citations(folder: Path, before: Procedure, after: Procedure) -> None:
+    """Increase the paragraph counts in `act.yaml` if the changed procedure cites a paragraph with a higher number.
 
-    Otherwise the linter would report that a cited paragraph does not exist.
+    The counts of list items are increased in the same way. Otherwise the linter would report that a cited paragraph
+    does not exist.
     """
     data = load_yaml_file(folder / ACT_FILE_NAME)
     act = LegalAct.model_validate(data)

@@ -8,10 +8,10 @@ from tempfile import TemporaryDirectory
 
 from services.intake.act.archive import pack_act_archive, unpack_act_bytes
 from services.intake.act.domain import LegalActAggregate
-from services.intake.act.examples import load_editions_to_copy
+from services.intake.act.examples import load_published_or_example_editions
 from services.intake.act.handlers import publish_legal_act
 from services.intake.act.parsing import parse_act_archive
-from services.intake.act.regional_copy import PROCEDURE_KEYS_EXEMPT_FROM_REVIEW, switch_to_local_reference_amounts
+from services.intake.act.regional_copy import PROCEDURE_KEYS_EXEMPT_FROM_REVIEW, base_income_limit_on_new_regions_amount
 from services.intake.act.values import files
 from services.intake.act.values.changes import (
     apply_requested_values_to_procedure,
@@ -53,8 +53,8 @@ async def preview_procedure_values(
     if check.takeover or "contradictions" in (marked or ()):
         drop_keys_specific_to_original_act(data)
     if check.takeover:
-        switch_to_local_reference_amounts(data)
-        marked = _list_keys_copied_unchanged(latest.edition)
+        base_income_limit_on_new_regions_amount(data)
+        marked = _list_yaml_keys_to_review_in_regional_copy(latest.edition)
     procedure = await asyncio.to_thread(apply_requested_values_to_procedure, data, check.values)
     requisites = {} if check.takeover else await _load_official_details_by_party(work, latest.edition)
     values = read_procedure_values(procedure, _apply_official_detail_changes(procedure, requisites, check.values))
@@ -103,7 +103,7 @@ async def amend_values(work: UnitOfWork, acting: ActorContext, code: str, comman
 
 
 async def _load_editions(work: UnitOfWork, code: str) -> list[PublishedEdition]:
-    if editions := await load_editions_to_copy(work.store, code):
+    if editions := await load_published_or_example_editions(work.store, code):
         return editions
     raise NotFound
 
@@ -127,8 +127,11 @@ def _apply_official_detail_changes(
     return current | {party: PartyOfficialDetails(**details) for party, details in changed.items()}
 
 
-def _list_keys_copied_unchanged(edition: RegulationEdition) -> list[str]:
-    """Return the procedure's YAML keys that a copy for another region takes unchanged, so that the operator must review them."""
+def _list_yaml_keys_to_review_in_regional_copy(edition: RegulationEdition) -> list[str]:
+    """Return the YAML keys that the operator must review if this procedure is copied for another region.
+
+    Their values are copied unchanged, so they may disagree with that region's legal text.
+    """
     keys = [key for key, value in edition.procedure if value and key not in PROCEDURE_KEYS_EXEMPT_FROM_REVIEW]
     has_eligibility = edition.procedure.code in get_custom_display_names(edition).eligibility
     return [*(["eligibility"] if has_eligibility else ()), *keys, *(["offices"] if edition.act.offices else ())]

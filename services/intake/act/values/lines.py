@@ -12,7 +12,7 @@ from babel.dates import format_date
 
 from services.intake.act.values.commands import format_plain_number
 from services.intake.act.values.current import TimeLimitEntry, Values, list_time_limits
-from services.intake.act.values.review_marks import ACTION_KEY_PREFIX
+from services.intake.act.values.review_marks import ACTION_YAML_PATH_PREFIX
 from services.intake.act.values.schemas import ValueLineResponse
 from services.intake.lint.durations import convert_time_limit_to_duration
 from services.intake.lint.finding import ProcedureLintInput
@@ -59,7 +59,10 @@ class ProcedureValuesDescriber:
     language: Language
 
     def describe_each_setting(self, values: Values) -> dict[str, ValueLineResponse]:
-        """Describe each setting of the procedure in words, keyed by its path in `values`, which must come from `self.edition`."""
+        """Return a readable description of each setting of the procedure, keyed by the setting's path in `values`.
+
+        `values` must have been read from `self.edition`.
+        """
         procedure = self.edition.procedure
         lines = {
             f"gives/{b.code}": self._describe_benefit(b) for b in (procedure.gives.what if procedure.gives else ())
@@ -92,7 +95,7 @@ class ProcedureValuesDescriber:
 
     def build_headings_of_settings_to_review(self, marked: Iterable[str]) -> dict[str, str]:
         parts = (
-            "steps" if key.startswith(ACTION_KEY_PREFIX) else REVIEW_HEADING_BY_YAML_KEY.get(key, "other")
+            "steps" if key.startswith(ACTION_YAML_PATH_PREFIX) else REVIEW_HEADING_BY_YAML_KEY.get(key, "other")
             for key in marked
         )
         return {part: self._render_text(f"part-{part}") for part in sorted(parts, key=lambda part: part == "other")}
@@ -106,7 +109,7 @@ class ProcedureValuesDescriber:
         return str(round_to_tiyn(multiple * amount.tenge)) if amount else None
 
     def _describe_amount(self, mci: Decimal | None, tenge: Decimal | None) -> tuple[str, str | None]:
-        """Return an amount in words and in tenge."""
+        """Return an amount of money as display text, and its value in tenge if that is known."""
         if mci:
             number = format_plain_number(mci).replace(".", "." if self.language == "en" else ",")
             return self._render_text("mci", number=number), self.convert_to_tenge(mci)
@@ -138,7 +141,7 @@ class ProcedureValuesDescriber:
         )
 
     def _find_benefit_text_on_public_page(self, benefit: BenefitDefinition) -> str | None:
-        """Return what the service's public page says about a benefit instead of its title."""
+        """Return the custom name and hint that the service's public page shows for a benefit, if any."""
         if (name := get_custom_display_names(self.edition).benefits.get(benefit.code)) is None:
             return None
         return ". ".join(getattr(text, self.language) for text in (name.title, name.hint) if text)
@@ -196,7 +199,7 @@ class ProcedureValuesDescriber:
                 case "sum":
                     yield (
                         "total",
-                        self._warn_that_time_limits_do_not_add_up(
+                        self._format_time_limit_sum_mismatch_warning(
                             [int(number) for number in finding.numbers.split("/")[1:]]
                         ),
                     )
@@ -208,7 +211,7 @@ class ProcedureValuesDescriber:
                 case "two-terms" | "untimed-outcome":
                     yield f"terms/{finding.subject}", self._render_text(finding.rule, paragraphs=finding.paragraphs)
 
-    def _warn_that_time_limits_do_not_add_up(self, sums: list[int]) -> str:
+    def _format_time_limit_sum_mismatch_warning(self, sums: list[int]) -> str:
         """Return the warning that the steps' time limits do not add up to the limit for the whole service.
 
         `sums` has one sum for each way of counting that disagrees with that limit.

@@ -8,7 +8,7 @@ class ActNotAmendable(Refused):
 
 
 class ValueNotInProcedure(Refused):
-    """The request changes a time limit, organisation or rule that the procedure does not have and that cannot be added here."""
+    """The request tries to change a setting, such as a time limit, that the procedure does not have."""
 
     status = 422
     field = "/values"
@@ -22,7 +22,10 @@ class ValueNeedsTitle(Refused):
 
 
 class ValueNeedsOneAmount(Refused):
-    """A benefit, or the most that an applicant may request, needs exactly one amount: in tenge or in calculation indices."""
+    """A benefit or a maximum requested sum has no amount, or more than one.
+
+    Give the amount either in tenge or in monthly calculation indices.
+    """
 
     status = 422
     field = "/values"
@@ -50,7 +53,10 @@ class DocumentNeededByStep(Refused):
 
 
 class LimitReachesExtension(Refused):
-    """An action's time limit must be shorter than `longest`, the maximum to which the act allows it to be extended."""
+    """The new time limit is refused, because it leaves no room for the extension that the legal act allows.
+
+    It must be shorter than `longest`, the maximum extended time limit, and use the same unit.
+    """
 
     status = 422
     field = "/values"
@@ -73,7 +79,7 @@ class AmendmentOutsideAct(Refused):
 
 
 class InvalidMultiple(Refused, ValueError):
-    """An amount in monthly calculation indices is not written as one number."""
+    """The text entered as an amount in monthly calculation indices (MCI) is not a valid number."""
 
     status = 422
 

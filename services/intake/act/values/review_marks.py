@@ -10,7 +10,7 @@ from services.intake.act.values.commands import ProcedureValues
 from services.intake.act.values.current import Values
 from services.intake.lint.notes import COPIED_LINE_YAML_COMMENT, COPIED_YAML_LINE_PATTERN
 
-ACTION_KEY_PREFIX = "actions/"
+ACTION_YAML_PATH_PREFIX = "actions/"
 
 
 def list_keys_with_review_mark(path: Path) -> list[str]:
@@ -31,7 +31,7 @@ def remove_review_marks(path: Path, is_confirmed: Callable[[str], bool]) -> None
     path.write_text("\n".join(lines), encoding="utf-8")
 
 
-def list_reviewed_keys(current: Values, values: ProcedureValues) -> set[str]:
+def list_yaml_keys_confirmed_by_operator(current: Values, values: ProcedureValues) -> set[str]:
     """Return the copied YAML keys that need no more review, because the operator has submitted values for them.
 
     A list, such as the benefits, counts only if values were submitted for all of its entries.
@@ -41,11 +41,11 @@ def list_reviewed_keys(current: Values, values: ProcedureValues) -> set[str]:
     return {
         *(part for part, given in lists.items() if given and given >= set(current.get(part, ()))),
         *(values.model_fields_set & {"asks", "means", "total"}),
-        *(ACTION_KEY_PREFIX + key for key in values.terms.keys() - unnamed_actions),
+        *(ACTION_YAML_PATH_PREFIX + key for key in values.terms.keys() - unnamed_actions),
     }
 
 
 def _find_key_with_review_mark(line: str) -> str | None:
     if match := COPIED_YAML_LINE_PATTERN.fullmatch(line):
-        return ACTION_KEY_PREFIX + match["what"] if line.startswith((" ", "-")) else match["what"]
+        return ACTION_YAML_PATH_PREFIX + match["what"] if line.startswith((" ", "-")) else match["what"]
     return None
