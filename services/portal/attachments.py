@@ -51,7 +51,7 @@ async def upload_chosen_files(
 async def copy_files_from_other_case(
     visit: PortalRequestContext, fields: list[FormField], submitted: Mapping[str, list[Any]]
 ) -> None:
-    """Copy the files that a form takes over from another case (`copy_from`), by uploading them for the new applicant."""
+    """Download the files that a form reuses from another case (`copy_from`), and upload them for the new applicant."""
     for form_field, option in _iter_documents_listed_in_form(fields):
         source, kept = (
             form_field.schema.get("copy_from"),

@@ -25,10 +25,10 @@ NON_HEADLINE_MESSAGE_TEMPLATES = frozenset(
 def select_headline_message(state: Mapping[str, Any]) -> Mapping[str, Any] | None:
     """Return the latest message if it still describes the case. Otherwise return None, and the page shows the open step."""
     messages = [m for m in state.get("messages", ()) if m["template"] not in NON_HEADLINE_MESSAGE_TEMPLATES]
-    return messages[-1] if messages and _is_message_still_true(messages[-1]["template"], state) else None
+    return messages[-1] if messages and _does_message_still_describe_case(messages[-1]["template"], state) else None
 
 
-def _is_message_still_true(template: str, state: Mapping[str, Any]) -> bool:
+def _does_message_still_describe_case(template: str, state: Mapping[str, Any]) -> bool:
     if state["result"]:
         return True
     open_kinds = {step["kind"] for step in state["open"]}

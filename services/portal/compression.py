@@ -1,4 +1,4 @@
-"""Compresses the few long pages, such as the table of a sitting, which repeats its choices in every row."""
+"""Compresses large HTML pages with gzip, such as the results table of a commission sitting."""
 
 import gzip
 

@@ -1,4 +1,4 @@
-"""Over HTTPS, the names of the portal's cookies start with `__Host-`.
+"""Handles the `__Host-` prefix that the names of the portal's cookies have over HTTPS.
 
 A browser accepts such a cookie only from this very host, so another site of the same domain cannot plant a session.
 """

@@ -21,10 +21,13 @@ class FormLimit(NamedTuple):
 
 
 MAX_TEXT_ONLY_FORM_BYTES = 250_000
-"""Enough for all the text of a command's form. A form of this size is read even after the session ends, so no input is lost."""
-DEFAULT_FORM_LIMIT = FormLimit(24_000)
+"""The maximum size in bytes of a form that holds text but no files.
+
+A form up to this size is read even after the user's session has ended, so that no input is lost.
+"""
+DEFAULT_FORM_SIZE_LIMIT = FormLimit(24_000)
 """The size limit of most forms. It allows a few short fields and an electronic signature with its certificates."""
-FORM_LIMIT_BY_PATH_ENDING = {
+FORM_SIZE_LIMIT_BY_PATH_SUFFIX = {
     "/{command}": FormLimit(100_000_000, "too-large", requires_login=True),
     "/acts": FormLimit(100_000_000, "too-large", requires_login=True),
     "/offices/{office:path}": FormLimit(MAX_TEXT_ONLY_FORM_BYTES),
@@ -37,13 +40,16 @@ FORM_LIMIT_BY_PATH_ENDING = {
     "/sittings/{sitting:uuid}/points": FormLimit(4 * MAX_TEXT_ONLY_FORM_BYTES, requires_login=True),
     "/papers": FormLimit(1_000_000, "too-large-to-check"),
 }
-"""The forms that may be larger than the default. The API also limits each file."""
+"""The size limits of forms that may exceed the default, by the end of the route's path.
+
+The API also limits the size of each uploaded file.
+"""
 
 
 def get_form_limit(route_path: str) -> FormLimit:
     """Return the size limit of the form that is sent to the route with this path template."""
-    limits = (limit for ending, limit in FORM_LIMIT_BY_PATH_ENDING.items() if route_path.endswith(ending))
-    return next(limits, DEFAULT_FORM_LIMIT)
+    limits = (limit for ending, limit in FORM_SIZE_LIMIT_BY_PATH_SUFFIX.items() if route_path.endswith(ending))
+    return next(limits, DEFAULT_FORM_SIZE_LIMIT)
 
 
 async def refuse_oversized_form(visit: PortalRequestContext, limit: FormLimit) -> Response | None:

@@ -1,4 +1,7 @@
-"""Signs the command embedded in a form. Resubmitting sends the same command, and no other site can forge the form."""
+"""Signs and verifies the command data that is embedded in an HTML form.
+
+The signature prevents other sites from forging the form. Submitting the form again sends the same command.
+"""
 
 import base64
 import hmac

@@ -26,7 +26,7 @@ from services.portal.register.pages import REGISTER_PATH
 from services.portal.visit import PortalRequestContext
 
 ROWS_PER_PAGE = 30
-ACCOUNT_WARNING_PERIOD = timedelta(days=14)
+MAX_ACCOUNT_WARNING_AGE = timedelta(days=14)
 MAX_ACCOUNT_WARNINGS = 3
 NO_DEADLINE_SORT_KEY = "9999-01-01T00:00:00Z"
 TASK_URGENCY_BY_QUEUE_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
@@ -84,7 +84,7 @@ async def work_queue_page(visit: PortalRequestContext) -> Response:
 
 def _select_account_warnings(visit: PortalRequestContext, notices: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Return the recent account notices to warn the user about: changes made by an official, and a voided password."""
-    since = datetime.fromisoformat(visit.api.now) - ACCOUNT_WARNING_PERIOD if visit.api.now else None
+    since = datetime.fromisoformat(visit.api.now) - MAX_ACCOUNT_WARNING_AGE if visit.api.now else None
     return [
         notice
         for notice in notices
@@ -120,7 +120,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         counts={tab: queue["counts"][name] + len(at_sittings[tab]) for tab, name in API_FILTER_BY_QUEUE_TAB.items()},
         groups=_group_tasks_by_step(row for row in rows if not _is_escalated_to_user(visit, row)),
         escalated_groups=_group_tasks_by_step(row for row in rows if _is_escalated_to_user(visit, row)),
-        selectable=_list_selectable_cases(visit, queue["items"]),
+        selectable=_list_cases_selectable_for_bulk_action(visit, queue["items"]),
         next=queue["next"],
         sittings=coming,
         unanswered=unanswered,
@@ -132,7 +132,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
 
 
 def _is_escalated_to_user(visit: PortalRequestContext, task: WorkQueueRow) -> bool:
-    """Return whether the task is in this queue only because somebody in another role or office is late with it."""
+    """Return whether this is an overdue task of another role or office that was escalated to the user."""
     return bool(task.get("escalated")) and not visit.holds_role(task["role"], task["office"])
 
 
@@ -149,7 +149,7 @@ def _get_urgency_sort_key(task: WorkQueueRow) -> datetime:
     return datetime.fromisoformat(deadline or NO_DEADLINE_SORT_KEY)
 
 
-def _list_selectable_cases(visit: PortalRequestContext, tasks: Iterable[WorkQueueRow]) -> list[str]:
+def _list_cases_selectable_for_bulk_action(visit: PortalRequestContext, tasks: Iterable[WorkQueueRow]) -> list[str]:
     """Return the ids of the cases that get a checkbox for a bulk action. The list is empty if there is only one such case.
 
     Bulk actions exist only for procedure steps. Tasks with a `why` field are not steps, so they are left out.
@@ -168,7 +168,10 @@ async def _count_cases_with_unanswered_message(visit: PortalRequestContext) -> i
 
 
 async def _fetch_account_change_requests(visit: PortalRequestContext) -> Any:
-    """Fetch the requests to change a person's account that a colleague has made and that this head or clerk can confirm."""
+    """Fetch the requested changes to people's accounts that await confirmation by a second official.
+
+    Return None unless the user is the head of an office or a clerk.
+    """
     if "head" not in visit.roles and "chancellery" not in visit.roles:
         return None
     return await none_if_forbidden_or_not_found(visit.api.get(f"{INTAKE_API_PATH}/counter-requests"))

@@ -19,7 +19,7 @@ class PooledTransport(httpx.AsyncHTTPTransport):
 
 class _IgnoredCookies(httpx.Cookies):
     def extract_cookies(self, response: httpx.Response) -> None:
-        """Store nothing, because a cookie from one user's response would be sent with every other user's requests."""
+        """Ignore the response's cookies. All users share this client, so a stored cookie would leak to other users."""
 
 
 class _ClientWithoutCookies(TracedHttpClient):

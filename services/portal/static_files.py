@@ -12,8 +12,8 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 STATIC_DIR = Path(__file__).parent / "static"
-BASE_FILE_STEMS = ("portal", "records", "office")
-"""The files that come first, in this order, because the other files build on them."""
+FILE_STEMS_BUNDLED_FIRST = ("portal", "records", "office")
+"""The names, without suffix, of the files that start the CSS or JavaScript bundle. The other files depend on them."""
 INDENTATION_AND_COMMENTS_PATTERN = re.compile(r"^ +|^/\*.*\*/\n|^//.*\n", re.MULTILINE)
 CACHE_FOREVER_HEADER_VALUE = "public, max-age=31536000, immutable"
 
@@ -25,14 +25,17 @@ def read_minified(path: Path) -> str:
 
 @dataclass(frozen=True)
 class StaticFile:
-    """A file whose URL holds a fingerprint of its content, so that a browser can keep it until it changes."""
+    """The portal's CSS or JavaScript bundle: all static files with one suffix, served as one file.
+
+    Its URL contains a hash of its content, so that a browser can cache it until it changes.
+    """
 
     suffix: str
     media_type: str
 
     @cached_property
     def content(self) -> bytes:
-        base_files = [STATIC_DIR / f"{stem}{self.suffix}" for stem in BASE_FILE_STEMS]
+        base_files = [STATIC_DIR / f"{stem}{self.suffix}" for stem in FILE_STEMS_BUNDLED_FIRST]
         files = dict.fromkeys([*base_files, *sorted(STATIC_DIR.glob(f"*{self.suffix}"))])
         return "".join(read_minified(file) for file in files if file.exists()).encode()
 

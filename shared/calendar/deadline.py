@@ -64,9 +64,10 @@ class CalculatedDeadline(BaseModel):
     provisional: bool
 
 
-class _TimeLimitCountResult(NamedTuple):
-    """The result of counting a time limit: the deadline, the days examined, and extra lines for the deadline's
-    explanation.
+class _DeadlineCalculationResult(NamedTuple):
+    """An intermediate result of calculating a deadline.
+
+    `at` is the deadline. `days` are the days that were examined. `rule_reasons` explain the counting rules used.
     """
 
     at: datetime
@@ -97,7 +98,7 @@ def _compute_office_deadline(
     start = _find_next_working_instant(moment, calendar)
     first = calendar.to_local_date(moment)
     if pauses or term.minutes or term.hours:
-        at, because, provisional = _compute_explained_time_limit_end(
+        at, because, provisional = _compute_deadline_with_explanation(
             first, start, term, calendar, sorted(pauses, key=lambda pause: pause.start)
         )
     else:
@@ -110,7 +111,7 @@ def _compute_office_deadline(
 def compute_applicant_deadline(
     moment: datetime, term: Term, calendar: Calendar, pauses: Sequence[TimeLimitPause] = ()
 ) -> CalculatedDeadline:
-    """Return the deadline of a period that the law gives to an applicant.
+    """Return the deadline of a time limit that the applicant must meet, such as the limit for filing a complaint.
 
     An office's time limit starts when the office next works. An applicant's days, working days and months are counted
     from the date of the event, even if it is a day off (Civil Code, article 173). A last day that is a day off still moves
@@ -119,7 +120,7 @@ def compute_applicant_deadline(
     if term.minutes or term.hours:
         return compute_deadline(moment, term, calendar, pauses)
     start = moment.astimezone(UTC)
-    at, because, provisional = _compute_explained_time_limit_end(
+    at, because, provisional = _compute_deadline_with_explanation(
         calendar.to_local_date(start), start, term, calendar, sorted(pauses, key=lambda pause: pause.start)
     )
     return CalculatedDeadline(
@@ -135,10 +136,10 @@ def _compute_deadline_for_start_day(
 
     It is the same for all cases that start on one day, so it is cached.
     """
-    return _compute_explained_time_limit_end(first, _get_end_of_working_day(start, calendar), term, calendar, ())
+    return _compute_deadline_with_explanation(first, _get_end_of_working_day(start, calendar), term, calendar, ())
 
 
-def _compute_explained_time_limit_end(
+def _compute_deadline_with_explanation(
     first: date, start: datetime, term: Term, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> _DeadlineWithExplanation:
     counted = _find_end_of_time_limit(start, term, calendar, pauses)
@@ -196,7 +197,7 @@ def _iter_days_from(day: date) -> Iterator[date]:
 
 def _find_end_of_time_limit(
     start: datetime, term: Term, calendar: Calendar, pauses: Sequence[TimeLimitPause]
-) -> _TimeLimitCountResult:
+) -> _DeadlineCalculationResult:
     if term.working_days:
         return _find_deadline_in_working_days(start, term.working_days, calendar, pauses)
     if term.days:
@@ -210,7 +211,7 @@ def _find_end_of_time_limit(
 
 def _find_deadline_in_working_time(
     start: datetime, length: timedelta, calendar: Calendar, pauses: Sequence[TimeLimitPause]
-) -> _TimeLimitCountResult:
+) -> _DeadlineCalculationResult:
     """Find the deadline of a time limit in minutes or hours. Only working time outside pauses is counted.
 
     If the time runs out exactly when work stops, the deadline is that moment, not the moment when work starts again.
@@ -222,7 +223,7 @@ def _find_deadline_in_working_time(
         if not left:
             break
     rule = (DeadlineReason(code="working-time-only", params=build_working_hours_params(calendar)),)
-    return _TimeLimitCountResult(at, days_between(calendar.to_local_date(start), calendar.to_local_date(at)), rule)
+    return _DeadlineCalculationResult(at, days_between(calendar.to_local_date(start), calendar.to_local_date(at)), rule)
 
 
 def _iter_unpaused_working_intervals(
@@ -241,7 +242,7 @@ def _iter_unpaused_working_intervals(
 
 def _find_deadline_in_working_days(
     start: datetime, count: int, calendar: Calendar, pauses: Sequence[TimeLimitPause]
-) -> _TimeLimitCountResult:
+) -> _DeadlineCalculationResult:
     """Find the deadline of a time limit in working days.
 
     The starting day is not counted. Neither is a day on which the time limit was paused during working hours.
@@ -255,12 +256,12 @@ def _find_deadline_in_working_days(
         if not count:
             break
     rule = (DeadlineReason(code="first-day-not-counted", params={"days": f"{first}"}),)
-    return _TimeLimitCountResult(_get_end_of_working_day(day, calendar), days_between(first, day), rule)
+    return _DeadlineCalculationResult(_get_end_of_working_day(day, calendar), days_between(first, day), rule)
 
 
 def _find_deadline_in_calendar_days(
     start: datetime, days: int, calendar: Calendar, pauses: Sequence[TimeLimitPause]
-) -> _TimeLimitCountResult:
+) -> _DeadlineCalculationResult:
     """Find the deadline of a time limit in calendar days.
 
     Count from the day after the start and add the paused days. If the result is a day off, move to the next working
@@ -270,12 +271,12 @@ def _find_deadline_in_calendar_days(
     last = _extend_deadline_by_paused_days(first, first + days * ONE_DAY, calendar, pauses)
     day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
     rule = (DeadlineReason(code="first-day-not-counted", params={"days": f"{first}"}),)
-    return _TimeLimitCountResult(_get_end_of_working_day(day, calendar), days_between(last, day), rule)
+    return _DeadlineCalculationResult(_get_end_of_working_day(day, calendar), days_between(last, day), rule)
 
 
 def _find_deadline_in_months(
     start: datetime, months: int, calendar: Calendar, pauses: Sequence[TimeLimitPause]
-) -> _TimeLimitCountResult:
+) -> _DeadlineCalculationResult:
     """Find the deadline of a time limit in months.
 
     Go to the same day of the target month (or its last day) and add the paused days. If the result is a day off, move
@@ -286,7 +287,7 @@ def _find_deadline_in_months(
     last = _extend_deadline_by_paused_days(first, same, calendar, pauses)
     day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
     short = (DeadlineReason(code="month-too-short", params={"days": f"{same}"}),) if same.day != first.day else ()
-    return _TimeLimitCountResult(_get_end_of_working_day(day, calendar), days_between(last, day), short)
+    return _DeadlineCalculationResult(_get_end_of_working_day(day, calendar), days_between(last, day), short)
 
 
 def add_months(day: date, months: int) -> date:

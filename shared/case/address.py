@@ -1,4 +1,4 @@
-"""The applicant's address, and whether a procedure sends an official to it."""
+"""Finds the applicant's home address, and whether a procedure includes a home visit by an official."""
 
 from shared.case.case import Case
 from shared.contracts.payment_details import ApplicantDetailsGiven
@@ -12,6 +12,9 @@ def get_applicant_address(case: Case) -> str | None:
 
 
 def has_home_visit(edition: RegulationEdition) -> bool:
-    """Return whether the case includes a report by an office in the applicant's own town or village, such as a home visit."""
+    """Return whether the procedure includes a home visit.
+
+    Any step in which the office of the applicant's own town or village writes a report counts as a home visit.
+    """
     offices = (step.fixed_office_code for _, step in edition.procedure.steps.values() if step.kind == "report")
     return any(office and edition.act.offices[office].per_unit for office in offices)

@@ -90,7 +90,7 @@ def _get_assignee_for_role(case: Case, role: Role) -> UUID | None:
 
 
 async def _load_deputies(work: UnitOfWork, executor: UUID | None, case: Case, at: datetime) -> set[UUID]:
-    """Return the accounts of the deputies who replace an absent executor (case officer) on that day in the office's zone."""
+    """Return the accounts of the deputies who replace an absent executor (case officer) at the time `at`."""
     day = at.astimezone(case.calendar.zone).date()
     rows = [r for r in await work.load_events(str(executor)) if r.type == AbsencesRecorded.name()]
     records = [work.parse_event(AbsencesRecorded, r) for r in sorted(rows, key=lambda r: r.version)]

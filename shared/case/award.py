@@ -14,7 +14,7 @@ def is_money_grant_in_force(case: Case) -> bool:
 
 
 def is_grant_in_force(case: Case) -> bool:
-    """Return whether a commission's or council's grant is still in force.
+    """Return whether the decision to grant the application, on which a commission or council voted, still holds.
 
     If an official decides the case after the vote, the official's decision counts.
     """

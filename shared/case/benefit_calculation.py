@@ -1,5 +1,6 @@
-"""Calculates a benefit: the amount (exact to 0.01 tenge) and number of payments or, for a non-cash right, its
-validity.
+"""Calculates the amount and number of payments of a cash benefit, or the validity period of a non-cash benefit.
+
+Amounts are exact to 0.01 tenge.
 """
 
 from datetime import date

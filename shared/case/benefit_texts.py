@@ -70,7 +70,10 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
 
 
 def _add_earlier_payments_to_sum_text(sums: TextByLanguage, benefit: Giving) -> TextByLanguage:
-    """Add to the text that states a benefit's amount how much was paid under a cancelled decision, and how much remains."""
+    """Extend the text of a benefit's amount with the part that was already paid and the part that remains.
+
+    This applies only if money was paid under an earlier decision that was later cancelled.
+    """
     if not benefit.paid_before:
         return sums
     rest = Decimal(benefit.total) - Decimal(benefit.paid_before)

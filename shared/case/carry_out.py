@@ -27,7 +27,10 @@ from shared.procedure.benefits import PaymentTimeLimit
 from shared.procedure.general_law import CarryOutRule, find_rule_for_carrying_out_decision
 
 EVENT_TYPES_AFFECTING_PAYMENT_HOLD = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
-"""The latest event of these types says whether a payment is held because the recipient has no usable bank account."""
+"""The event types that put a payment on hold or release it. The latest such event decides.
+
+A payment is on hold while the recipient has no usable bank account.
+"""
 PAYMENT_EVENT_TYPES = (*EVENT_TYPES_AFFECTING_PAYMENT_HOLD, PaymentSentBack, GrantStopped, GrantResumed)
 
 
@@ -50,7 +53,10 @@ class PaymentDeadline:
 
 
 class PaymentDueResponse(BaseModel):
-    """The deadline by which the office must pay the part of a granted benefit that was already due when it was granted."""
+    """The deadline by which the office must pay a granted benefit.
+
+    It covers only the payments that were already due on the day of the decision.
+    """
 
     due: AwareDatetime
     paragraph: str | None = Field(examples=["Code 86(3)"])

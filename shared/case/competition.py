@@ -1,4 +1,4 @@
-"""Competition data of a case: its call for applications, the lot that it competes for, and the grounds on which it can lose."""
+"""Finds a case's competition data: its call for applications, its lot and the possible grounds for refusal."""
 
 from enum import StrEnum
 

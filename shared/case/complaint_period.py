@@ -1,4 +1,4 @@
-"""The time in which an applicant can complain of a decision or of a stop of their benefit."""
+"""Calculates the deadline for an applicant's complaint against a decision, including a decision to stop a benefit."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -15,7 +15,7 @@ from shared.procedure.general_law import find_complaint_rule
 from shared.procedure.kinds import DECISION_OUTCOMES
 
 DOCUMENT_KINDS_THAT_STATE_DECISION = frozenset({"refusal", "decision", "notice", "extract"})
-"""The documents that state a decision, and must therefore say how to complain of it."""
+"""The kinds of document that state a decision. Each must explain how to file a complaint against the decision."""
 
 
 class ContestableDecision(NamedTuple):
@@ -70,8 +70,8 @@ def find_contestable_decision(case: Case) -> ContestableDecision | None:
     return ContestableDecision(decided.at, min(told, default=None), bool(explained) and all(explained))
 
 
-def find_contestable_benefit_stop(case: Case) -> ContestableDecision | None:
-    """Return the latest decision to stop the case's benefit, as something to complain against, or None if there was none.
+def find_contestable_decision_to_stop_benefit(case: Case) -> ContestableDecision | None:
+    """Return the latest decision to stop the case's benefit, or None. The applicant can file a complaint against it.
 
     The applicant counts as told at the time of the stop, because the message about it is sent at once.
     """
@@ -80,7 +80,10 @@ def find_contestable_benefit_stop(case: Case) -> ContestableDecision | None:
 
 
 def find_complaint_time_limit(case: Case, decision: ContestableDecision) -> Term | None:
-    """Return the time limit for complaining of a decision, or None if no rule on complaints is known for the decision's date."""
+    """Return the time limit for filing a complaint against a decision.
+
+    Return None if no rule on complaints is known for the date of the decision.
+    """
     rule = find_complaint_rule(case.calendar.to_local_date(decision.at))
     if rule is None:
         return None
@@ -88,7 +91,7 @@ def find_complaint_time_limit(case: Case, decision: ContestableDecision) -> Term
 
 
 def calculate_complaint_deadline(case: Case, decision: ContestableDecision) -> datetime | None:
-    """Return the deadline for complaining of a decision.
+    """Return the deadline for filing a complaint against a decision.
 
     Return None if the applicant has not been told of the decision, or if no rule on complaints is known for its date.
     """

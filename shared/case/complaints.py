@@ -168,7 +168,7 @@ def list_complaint_file_digests(case: Case) -> list[str]:
     ]
 
 
-def find_benefit_stop_in_force(case: Case) -> CaseEvent | None:
+def find_active_decision_to_stop_benefit(case: Case) -> CaseEvent | None:
     """Return the latest event that stopped the case's benefit, or None if it was never stopped or has been resumed."""
     events = (event for event in case.events.values() if isinstance(event.body, GrantStopped | GrantResumed))
     latest = max(events, key=lambda event: event.version, default=None)
@@ -197,10 +197,11 @@ def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
 
 
 def is_overpayment_debt_disputed(case: Case) -> bool:
-    """Return whether the office may not reclaim overpaid money, because the applicant complained against stopping the benefit.
+    """Return whether the applicant's debt for an overpaid benefit is disputed, so that the office may not collect it.
 
-    That lasts while the complaint is open and, if it succeeds, until the benefit has been resumed (Administrative
-    Procedural and Process-Related Code, article 96).
+    A complaint against the decision to stop the benefit makes the debt disputed. That lasts while the complaint is open
+    and, if it succeeds, until the benefit has been resumed (Administrative Procedural and Process-Related Code, article
+    96).
     """
     stop_complaints = (complaint for complaint in list_complaints(case) if complaint.about == "stop")
     return any(complaint.is_open or is_benefit_resumption_awaited(case, complaint) for complaint in stop_complaints)

@@ -20,7 +20,10 @@ async def when_a_person_is_erased_then_remove_their_documents(work: UnitOfWork, 
 
 
 async def blank_stored_events_of_erased_persons(work: UnitOfWork, rows: Iterable[EventRow]) -> dict[UUID, str]:
-    """Return the JSON of the integration events whose owner was erased, with blank sensitive fields, by event id."""
+    """Return redacted JSON, by event id, for the integration events about people whose data was erased.
+
+    The sensitive fields are replaced with blank values. The stored events are not changed.
+    """
     blanked: dict[UUID, str] = {}
     for row in rows:
         event_type = topic_of(row.source_service, row.type, row.meta).fact

@@ -11,8 +11,10 @@ from shared.contracts.common import CaseFact
 
 
 class CaseEvent:
-    """One integration event of an application, with its position (`source`, `version`), step data and time of legal
-    effect (`at`).
+    """One parsed integration event of an application.
+
+    `position` is the pair of `source` (the publishing service) and `version`. `step` describes the step that the event
+    completed or undid, if any. `at` is the time at which the event took legal effect.
 
     A projection reads these attributes hundreds of times, so they are computed once. Instances compare by identity.
     """
@@ -43,7 +45,10 @@ def get_event_time_sort_key(event: CaseEvent) -> tuple[datetime, tuple[str, int]
 
 
 def combine_step_outcomes(events: Iterable[CaseEvent]) -> str:
-    """Return the outcome of a step that has several parts (such as one per signer): their common outcome, or else `done`."""
+    """Return the overall outcome of a step that several participants complete, such as the signers of a contract.
+
+    If all events have the same outcome, return that outcome. Otherwise return `done`.
+    """
     outcomes = {e.step.outcome for e in events if e.step}
     return outcomes.pop() if len(outcomes) == 1 else "done"
 

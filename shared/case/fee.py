@@ -1,4 +1,4 @@
-"""What a case knows about its fee: the amount, and whether the payment gateway has reported it paid."""
+"""Derives the status of a case's fee from its events: the amount, and whether the fee was reported as paid."""
 
 from typing import Literal, NamedTuple
 

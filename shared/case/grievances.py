@@ -1,4 +1,4 @@
-"""Lists what an applicant can complain of in a case (the decision, or a stop of their benefit), and until when."""
+"""Lists the decisions in a case against which the applicant can file a complaint, each with the filing deadline."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -8,11 +8,11 @@ from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
 from shared.case.complaint_period import (
     calculate_complaint_deadline,
-    find_contestable_benefit_stop,
     find_contestable_decision,
+    find_contestable_decision_to_stop_benefit,
     find_decision_event,
 )
-from shared.case.complaints import find_benefit_stop_in_force
+from shared.case.complaints import find_active_decision_to_stop_benefit
 from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
 from shared.contracts.complaints import ComplaintSubject
 
@@ -37,8 +37,8 @@ def list_contestable_decisions(case: Case) -> list[Grievance]:
         return []
     acts = []
     if (
-        (stopped := find_benefit_stop_in_force(case))
-        and (stop := find_contestable_benefit_stop(case))
+        (stopped := find_active_decision_to_stop_benefit(case))
+        and (stop := find_contestable_decision_to_stop_benefit(case))
         and not find_grant_replaced_event(case)
     ):
         acts.append(Grievance("stop", stopped.id, calculate_complaint_deadline(case, stop)))

@@ -24,9 +24,16 @@ from shared.contracts.hearing import (
 MAX_OBJECTIONS_TO_REFUSAL = 20
 """The maximum number of objections that an applicant can make to the intended refusal in one step."""
 HearingState = Literal["open", "refused", "granted", "lapsed"]
-"""`granted` includes an admission after a check. A hearing has `lapsed` if the case went on or ended otherwise."""
+"""The state of a hearing, in which the applicant can object before a refusal.
+
+`granted` also covers an application that was admitted after its check. `lapsed` means that the case continued or ended
+without a decision on the announced refusal.
+"""
 VOTE_STEP_KINDS = ("convene", "sit", "decide")
-"""Undoing a step of these kinds cancels a commission's vote, so a refusal that was announced after that vote lapses."""
+"""The kinds of step that make up a commission's vote.
+
+Undoing such a step cancels the vote, and with it any intended refusal that was announced after the vote.
+"""
 
 
 @dataclass(frozen=True, slots=True)

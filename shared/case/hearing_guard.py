@@ -15,12 +15,15 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import HearingRule, find_hearing_rule
 
 MAX_DAYS_TO_DELIVER_ANNOUNCEMENT = 60
-"""The maximum time from announcing a refusal to its delivery. A later date is rejected, as a typo could not be undone."""
+"""The maximum number of days between announcing an intended refusal and delivering the notice to the applicant.
+
+A later delivery date is rejected as a likely typo, because a recorded date cannot be moved back.
+"""
 
 
 def is_hearing_required(case: Case, policies: PolicySettings, at: datetime) -> bool:
     """Return whether the applicant must get a chance to object (a hearing) before a refusal that is dated `at`."""
-    return policies.is_on(Policy.HEARING, case.registered.provider) and _is_hearing_owed_by_law(case, at)
+    return policies.is_on(Policy.HEARING, case.registered.provider) and _is_hearing_required_by_law(case, at)
 
 
 async def check_whether_hearing_required(work: UnitOfWork, case: Case, at: datetime) -> bool:
@@ -28,10 +31,10 @@ async def check_whether_hearing_required(work: UnitOfWork, case: Case, at: datet
 
     Load the policies only if the law provides for one.
     """
-    return _is_hearing_owed_by_law(case, at) and is_hearing_required(case, await load_policies(work), at)
+    return _is_hearing_required_by_law(case, at) and is_hearing_required(case, await load_policies(work), at)
 
 
-def _is_hearing_owed_by_law(case: Case, at: datetime) -> bool:
+def _is_hearing_required_by_law(case: Case, at: datetime) -> bool:
     """Return whether the law in force at `at` gives the applicant a hearing before a refusal.
 
     Always return True if a hearing is open, so that an official cannot avoid it by stating another date.

@@ -27,7 +27,10 @@ class GroundNotAnnounced(Refused, code="not-heard-yet"):
 
 
 class CorrectionBeingHeard(Refused):
-    """The decision cannot be made final while the applicant may still object to a plan to change it to a refusal."""
+    """The decision cannot be made final, because the office intends to change it to a refusal.
+
+    The hearing, in which the applicant can object to that refusal, must end first.
+    """
 
     is_temporary = True
 

@@ -1,7 +1,8 @@
-"""Ensures that a decision made again after a complaint gives the applicant no less than the cancelled decision did.
+"""Ensures that an applicant never receives less because of their own complaint.
 
-The new decision is made in a new case, the *successor*. The rule is article 98(6) of the Administrative Procedural and
-Process-Related Code.
+If a complaint cancels a decision, the new decision must grant at least as much as the cancelled one. The new decision
+is made in a new case, the *successor*. The rule is article 98(6) of the Administrative Procedural and Process-Related
+Code.
 """
 
 from decimal import Decimal
@@ -18,19 +19,28 @@ CASE_OUTCOMES_WITHOUT_CONTRACT = ("declined", "closed")
 
 
 class RefusalAfterOwnComplaint(Refused):
-    """The application cannot be refused, because it had been granted (in case `number`) before the applicant complained."""
+    """The application cannot be refused, because an applicant's own complaint must not make their result worse.
+
+    The application had been granted in case `number`, whose decision was cancelled after the complaint.
+    """
 
     param_names = ("number",)
 
 
 class LessThanBefore(Refused):
-    """The new decision is rejected, because it grants less than the `least` tenge granted before the applicant complained."""
+    """The new decision is rejected, because it grants less money than the decision that a complaint cancelled.
+
+    `least` is the amount in tenge that was granted before.
+    """
 
     param_names = ("least",)
 
 
 class ShorterThanBefore(Refused):
-    """The new decision is rejected, because the benefit would end before `last`, its end date before the applicant complained."""
+    """The new decision is rejected, because its benefit ends sooner than under the decision that a complaint cancelled.
+
+    `last` is the last day of the benefit that was granted before.
+    """
 
     param_names = ("last",)
 
@@ -67,13 +77,16 @@ def _do_applicants_compete_for_money(case: Case) -> bool:
 
 
 def require_no_earlier_grant(case: Case) -> None:
-    """Raise RefusalAfterOwnComplaint if this case repeats a cancelled decision that had granted the application."""
+    """Check that the application may be refused.
+
+    Raise RefusalAfterOwnComplaint if it had been granted by an earlier decision that a complaint then cancelled.
+    """
     if case.registered.held:
         raise RefusalAfterOwnComplaint(number=case.registered.predecessors[-1].number)
 
 
 def require_sum_not_less_than_before(case: Case, granted: str) -> None:
-    """Raise LessThanBefore if this case repeats a cancelled decision that had granted more than `granted` tenge."""
+    """Raise LessThanBefore if `granted` tenge is less than an earlier, cancelled decision granted to this applicant."""
     held = case.registered.held
     if held and held.sum and Decimal(granted) < Decimal(held.sum):
         raise LessThanBefore(least=held.sum)

@@ -20,7 +20,7 @@ from shared.procedure.kinds import CODES_OF_DEADLINES_WITHOUT_STEP
 from shared.texts.texts import load_display_names
 
 OVERALL_TIME_LIMIT_CODE = "total"
-"""Stands in place of an action's code for the time limit of the whole service."""
+"""The code of the time limit for the whole public service. Other time limits use the code of their action."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -137,7 +137,7 @@ def _build_step_as_if_open(evaluator: StepEvaluator, action: PrescribedAction, s
 
 
 def _list_step_completion_events(evaluator: StepEvaluator, step: ProcedureStep) -> list[CaseEvent]:
-    """Return the event that completed a step each time that it was done, including completions that were later undone."""
+    """Return all events that completed this step, including completions that were later undone."""
     times = evaluator.list_step_completion_times(step.code)
     events = evaluator.events.get_events_for_step(step.code)
     return [e for e in events if e.at in times and e.step and not e.step.undone]
@@ -157,8 +157,9 @@ def _find_action_deadline(
 
 
 def _find_missed_original_deadline(case: Case, evaluator: StepEvaluator, started: OpenStep) -> datetime | None:
-    """Return an action's original deadline if it had already passed when a step's outcome gave the action another time limit.
+    """Return an action's original deadline if it was missed before a new time limit replaced it, or else None.
 
+    The outcome of a step can give an action a new time limit, but a deadline that was already missed still counts.
     Otherwise an office could erase a delay, for example by sending an inquiry to another body.
     """
     replacement_times = [

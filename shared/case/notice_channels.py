@@ -33,7 +33,10 @@ async def load_account_online_access(work: UnitOfWork, account: UUID) -> Cabinet
 
 
 async def build_notice_channel_choices(work: UnitOfWork, case: Case, language: Language) -> dict[str, str]:
-    """Return the channels that a form offers for sending a notice: paper, and the cabinet if the applicant can log in."""
+    """Return a form's options for how to send a notice to the applicant.
+
+    Paper is always offered. The online cabinet is offered if the applicant or a representative can log in.
+    """
     return get_choice_titles(
         ["cabinet", "paper"] if await can_notify_applicant_online(work, case) else ["paper"], language
     )

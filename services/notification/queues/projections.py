@@ -129,7 +129,10 @@ WORK_QUEUE_PROJECTION = Projection(
 
 
 class OfficeRoleTaskSelector(NamedTuple):
-    """Selects the tasks of one role in one office: either those assigned to the official `holder`, or the unassigned ones."""
+    """Selects the work queue tasks of one role in one office.
+
+    `holder` is the official to whom the tasks are assigned. Its default selects the unassigned tasks.
+    """
 
     office: str
     role: Role
@@ -157,6 +160,12 @@ class WorkQueueFilter:
 
 
 class TaskCounts(NamedTuple):
+    """The numbers of open tasks in a work queue.
+
+    `overdue` counts tasks that are past their own deadline. `late` also counts tasks whose case is past another
+    deadline. `today` counts tasks that are due later today.
+    """
+
     total: int
     overdue: int
     late: int
@@ -191,14 +200,15 @@ async def count_tasks(
 async def fetch_new_tasks(
     store: EventStore, scope: WorkQueueFilter, since: datetime, until: datetime
 ) -> list[EventRow]:
-    """Return the tasks that were opened, assigned or escalated to an official in this period of system time, most
-    urgent first.
+    """Return the tasks that entered an official's work queue between `since` and `until`, most urgent first.
+
+    A task enters the queue when it is opened, assigned or escalated. Both times are system time.
     """
     return await store.pool.fetch(SELECT_NEW_TASKS_SQL, *scope.build_sql_query_args(MAX_TASKS_TO_COUNT), since, until)
 
 
 async def fetch_next_deadline(store: EventStore, now: datetime) -> EventRow | None:
-    """Return the task with the next deadline of all cases. Its column `at` is that deadline."""
+    """Return the open task whose deadline comes next, in any case. The row's column `at` holds that deadline."""
     return await store.pool.fetchrow(SELECT_NEXT_DEADLINE_SQL, now)
 
 

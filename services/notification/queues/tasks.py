@@ -105,7 +105,7 @@ def _build_task_row(
         "remind_at": get_step_reminder_time(case, opened),
         "missed": min((escalation.due for escalation in list_active_escalations(case)), default=None),
         "at_sitting": COMMISSION_SITTING_ROLES.issuperset(STEP_KINDS[opened.step.kind].roles),
-        "came": _get_latest_recording_time(recorded, [*opened.dependencies, *assignments, *replies]),
+        "came": _get_latest_event_recording_time(recorded, [*opened.dependencies, *assignments, *replies]),
         "shown": _build_task_json(case, opened, part, role) | case_dates,
     }
 
@@ -136,7 +136,7 @@ def _build_escalation_columns(
     return {
         "untold": min(pending, default=None),
         "escalated": escalated,
-        "alarmed": _get_latest_recording_time(recorded, escalations) if escalated else None,
+        "alarmed": _get_latest_event_recording_time(recorded, escalations) if escalated else None,
     }
 
 
@@ -203,7 +203,7 @@ def _iter_complaint_and_payment_task_rows(case: Case, recorded: Mapping[UUID, da
                 "reminded": was_deadline_reminder_sent(case, task.action, task.due, task.complaint_id),
                 "remind_at": get_non_step_deadline_reminder_time(case, task),
                 "at_sitting": False,
-                "came": _get_latest_recording_time(recorded, task.causes),
+                "came": _get_latest_event_recording_time(recorded, task.causes),
                 "person": case.person,
                 "shown": _build_complaint_or_payment_task_json(case, deadlines, role),
             }
@@ -225,7 +225,7 @@ def _build_non_step_escalation_columns(
     return {
         "untold": min((d.due for d in running if not is_non_step_deadline_escalated(case, d)), default=None),
         "escalated": bool(missed),
-        "alarmed": _get_latest_recording_time(recorded, escalations) if is_shown_to_head else None,
+        "alarmed": _get_latest_event_recording_time(recorded, escalations) if is_shown_to_head else None,
         "missed": min(missed.values()) if is_shown_to_head else None,
     }
 
@@ -262,7 +262,7 @@ def _filter_case_events_by_type(case: Case, *events: type[CaseFact]) -> list[Cas
     return [event for event in case.events.values() if isinstance(event.body, events)]
 
 
-def _get_latest_recording_time(recorded: Mapping[UUID, datetime], events: Iterable[CaseEvent]) -> datetime:
+def _get_latest_event_recording_time(recorded: Mapping[UUID, datetime], events: Iterable[CaseEvent]) -> datetime:
     """Return the system time at which the last of these events was recorded."""
     return max((recorded[event.id] for event in events), default=min(recorded.values()))
 

@@ -48,10 +48,11 @@ def build_benefit_read_model_rows(subject: str, rows: list[EventRow], context: P
 
 
 def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    """Build the read model rows for one batch of a list of benefit recipients, without people whose data was erased.
+    """Build one read model row for each person who was granted a benefit in one batch of a list of recipients.
 
-    A person's data counts as erased if their encryption key is gone. The keys can be looked up only after the
-    PeopleListed event has named the people. Until that event arrives, raise EventDependencyMissing.
+    People whose data was erased get no row. A person's data counts as erased if their encryption key is gone. The keys
+    can be looked up only after the PeopleListed event has named the people. Until that event arrives, raise
+    EventDependencyMissing.
     """
     if not any(row.type == PeopleListed.name() for row in rows):
         raise EventDependencyMissing(subject)

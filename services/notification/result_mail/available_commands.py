@@ -1,4 +1,4 @@
-"""The commands that ask for the result by e-mail and take that request back."""
+"""Offers the applicant the command to request the case's result by e-mail, or to cancel that request."""
 
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.result_rules import get_result_mail_state
@@ -10,7 +10,7 @@ from shared.web.available_commands.offer import CandidateCommand
 
 
 async def build_result_mail_command(work: UnitOfWork, case: Case) -> CandidateCommand:
-    """Return the command that asks for the result by e-mail or, if such a request is pending, the one that withdraws it.
+    """Return the command that requests the case's result by e-mail, or that cancels a pending request.
 
     The command is offered even if the applicant has no e-mail address. Its error then explains how to add one.
     """

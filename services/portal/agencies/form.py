@@ -12,13 +12,16 @@ ACCESS_RIGHTS_BY_GROUP = {
     "nameless": ("cases", "terms", "money", "evaluations"),
     "personal": ("people", "lookup", "pay", "answers", "applications", "benefits", "portal"),
 }
-"""An agency's possible access rights. The form lists those that reveal personal data apart: they need a stronger legal ground."""
+"""The permissions that an outside agency can have, grouped by whether they reveal personal data.
+
+The form shows the groups separately, because access to personal data needs a stronger legal ground.
+"""
 AGENCY_QUESTION_CODES = ("alive", "resident", "small-business", "tax-arrears", "fee-paid")
 TEXT_FIELDS = ("title", "ground")
 OPTIONAL_TEXT_FIELDS = ("hook", "issuer", "audience", "keys")
 LIST_FIELDS = ("rights", "procedures", "questions")
-EXTRA_FIELDS_BY_ACCESS_RIGHT = {"answers": ("questions",), "portal": ("issuer", "audience", "keys")}
-"""The form fields that apply only if the agency has a certain access right, by that right."""
+EXTRA_FIELDS_BY_PERMISSION = {"answers": ("questions",), "portal": ("issuer", "audience", "keys")}
+"""For each permission, the form fields that apply only if the agency has that permission."""
 FIELD_NAMES = ("name", *TEXT_FIELDS, *LIST_FIELDS, *OPTIONAL_TEXT_FIELDS)
 
 
@@ -45,10 +48,10 @@ def build_agency_request_body(typed: Mapping[str, Any]) -> dict[str, Any]:
 def build_agency_update_body(typed: Mapping[str, Any], agency: Mapping[str, Any]) -> dict[str, Any]:
     """Return the request body that updates an agency.
 
-    If the agency loses an access right, the fields of that right are left out, so that the API removes them.
+    If the agency loses a permission, the fields of that permission are left out, so that the API removes them.
     """
     lost_rights = set(agency["rights"]).difference(typed["rights"])
-    unused = {name for right in lost_rights for name in EXTRA_FIELDS_BY_ACCESS_RIGHT.get(right, ())}
+    unused = {name for right in lost_rights for name in EXTRA_FIELDS_BY_PERMISSION.get(right, ())}
     return {name: value for name, value in build_agency_request_body(typed).items() if name not in unused}
 
 

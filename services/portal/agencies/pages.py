@@ -15,12 +15,18 @@ from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 AGENCIES_API_PATH = f"{INTAKE_API_PATH}/agencies"
 AGENCY_FORM_MARKER_INPUT_NAME = "agency-form"
 """The name of the hidden, signed input that ties the form to the user's account and to the agency being edited."""
-SHOWN_SECRETS_COOKIE = "secrets-shown"
-"""The cookie that identifies the last form whose response showed an agency's secrets, so that a reload does not show them."""
+SECRETS_ALREADY_SHOWN_COOKIE = "secrets-shown"
+"""The name of the cookie that prevents a page reload from showing an agency's secrets a second time.
+
+It holds a digest of the last form whose response showed the secrets.
+"""
 
 
 def is_event_delivery_interrupted(agency: Mapping[str, Any]) -> bool:
-    """Return whether events do not reach an active agency, because its webhook is paused or its webhook or Kafka topic fails."""
+    """Return whether the delivery of events to an active agency is interrupted.
+
+    That is so if its webhook is paused, or if sending to its webhook or Kafka topic is failing.
+    """
     is_failing = any(delivery["failing_since"] for delivery in agency["deliveries"])
     return not agency["ended_at"] and bool(agency["hook_paused_at"] or is_failing)
 
@@ -124,13 +130,16 @@ async def end_agency_access_page(visit: PortalRequestContext) -> Response:
 
 
 async def _issue_and_show_agency_secrets(visit: PortalRequestContext, name: str, path: str, body: object) -> Response:
-    """Send a command that returns an agency's secrets, and show them without a redirect, so that no URL or cookie holds them."""
+    """Ask the API to create new secrets for an agency, and render the page that shows them once.
+
+    The page is returned without a redirect, so that no URL or cookie holds the secrets.
+    """
     key = await _read_idempotency_key(visit)
     form_digest = sha256(f"{key} {path} {body}".encode()).hexdigest()
-    if visit.request.cookies.get(SHOWN_SECRETS_COOKIE) == form_digest:
+    if visit.request.cookies.get(SECRETS_ALREADY_SHOWN_COOKIE) == form_digest:
         return _redirect_to_agency(visit, name, "agency-secrets-were-shown")
     secrets = await visit.api.send_command("POST", path, key, json=body)
-    visit.cookies[SHOWN_SECRETS_COOKIE] = form_digest, None
+    visit.cookies[SECRETS_ALREADY_SHOWN_COOKIE] = form_digest, None
     scheme = "https" if visit.request.app.state.encrypted else visit.request.url.scheme
     url = f"{scheme}://{visit.request.url.netloc}"
     return visit.render_page("agencies/secrets.html", secrets=secrets, url=url, is_renewal=body is None)

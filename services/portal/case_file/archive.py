@@ -25,7 +25,10 @@ from services.portal.visit import (
 )
 
 MAX_FILE_NAME_CHARACTERS = 70
-"""Keeps a file name within the 255 bytes that file systems allow, even if every character takes three bytes."""
+"""The maximum length of a document's title in a file name within the ZIP archive.
+
+It keeps the name within the 255 bytes that file systems allow, even if every character takes three bytes.
+"""
 UNSAFE_IN_FILE_NAMES_PATTERN = re.compile(r"[^\w,.№ -]+")
 DECISION_DOCUMENT_KINDS = ("refusal", "decision", "extract")
 MISSING_DOCUMENT_HTTP_STATUSES = (403, 404, 409, 410, 422)

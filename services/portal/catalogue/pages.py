@@ -20,7 +20,7 @@ async def catalogue_page(visit: PortalRequestContext) -> Response:
     A demo installation also lists expired services, because its example cases move the clock to when each act was in
     force.
     """
-    current, ended = await _fetch_current_and_ended_services(visit)
+    current, ended = await _fetch_current_and_expired_services(visit)
     if visit.is_demonstration:
         current, ended = current + ended, []
     own_providers = {grant.get("provider", "").partition("/")[0] for grant in visit.token_claims.get("grants", ())}
@@ -29,12 +29,12 @@ async def catalogue_page(visit: PortalRequestContext) -> Response:
 
 
 async def expired_services_page(visit: PortalRequestContext) -> Response:
-    """List the public services whose legal act is no longer in force. Some of the built-in acts are such."""
-    _, ended = await _fetch_current_and_ended_services(visit)
+    """Show the page that lists the public services whose legal act is no longer in force."""
+    _, ended = await _fetch_current_and_expired_services(visit)
     return visit.render_page("catalogue/archive.html", services=ended)
 
 
-async def _fetch_current_and_ended_services(visit: PortalRequestContext) -> tuple[list[Any], list[Any]]:
+async def _fetch_current_and_expired_services(visit: PortalRequestContext) -> tuple[list[Any], list[Any]]:
     services = await visit.api.get(f"{INTAKE_API_PATH}/procedures")
     formatter = PageFormatter(visit.language, visit.api.now, {})
     current = [service for service in services if service["in_force"] or formatter.is_not_yet_in_force(service)]
@@ -45,7 +45,7 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
     path = f"{INTAKE_API_PATH}/procedures/{visit.request.path_params['act']}/{visit.request.path_params['procedure']}"
     service = await visit.api.get(path)
     guide, offices, statistics = await asyncio.gather(
-        visit.api.get(f"{path}/guide", on=_find_last_day_of_ended_service(visit, service)),
+        visit.api.get(f"{path}/guide", on=_find_last_day_of_expired_service(visit, service)),
         visit.api.get(f"{INTAKE_API_PATH}/offices", provider=service["provider"]),
         visit.api.get(f"{INTAKE_API_PATH}/statistics", provider=service["provider"]),
     )
@@ -71,7 +71,7 @@ async def public_service_page(visit: PortalRequestContext) -> Response:
     )
 
 
-def _find_last_day_of_ended_service(visit: PortalRequestContext, service: Mapping[str, Any]) -> str | None:
+def _find_last_day_of_expired_service(visit: PortalRequestContext, service: Mapping[str, Any]) -> str | None:
     """Return the last day on which an expired public service was in force, or None if it has not expired.
 
     The service's page shows the benefit amounts of that day, because today's amounts never applied to it.
@@ -97,6 +97,9 @@ def _select_offices_accepting_applications(offices: list[Any], guide: Mapping[st
 
 
 def _select_eligibility_text(offices: list[Any], service: Mapping[str, Any], guide: Mapping[str, Any]) -> Any:
-    """Return the text on who qualifies for the service: the provider's own if it has entered one, or else the regulation's."""
+    """Return the text that explains who is eligible for a public service.
+
+    A text that the service provider has entered takes precedence over the regulation's text.
+    """
     own_texts = (office["eligibility"].get(service["code"]) for office in offices)
     return next(filter(None, own_texts), guide["eligibility"])

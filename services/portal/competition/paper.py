@@ -6,7 +6,7 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.competition.points_form import Json, are_any_points_entered, read_points
+from services.portal.competition.points_form import Json, are_any_points_entered, parse_points_from_form
 from services.portal.sitting.page import SITTINGS_PATH
 from services.portal.visit import PortalRequestContext
 
@@ -54,7 +54,7 @@ async def submit_score_sheet_form(visit: PortalRequestContext, form: Json, typed
     rows, errors = [], dict[str, str]()
     for application in (row["application"] for row in ranking["rows"]):
         if are_any_points_entered(ranking["criteria"], typed, application):
-            points, wrong = read_points(visit, ranking["criteria"], typed, application)
+            points, wrong = parse_points_from_form(visit, ranking["criteria"], typed, application)
             rows.append({"application": application, "member": member, "points": points})
             errors |= wrong
     if errors or not rows:

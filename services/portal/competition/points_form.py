@@ -11,7 +11,7 @@ SIGNED_FORM_ID_INPUT = "points-form"
 """The name of the hidden, signed input that identifies a points form, so that the form can be shown again after a login."""
 
 
-def read_points(
+def parse_points_from_form(
     visit: PortalRequestContext, criteria: Sequence[Json], typed: Mapping[str, str], application: str
 ) -> tuple[dict[str, int], dict[str, str]]:
     """Parse one application's points from a form. Return the points by criterion, and the error messages by input name."""

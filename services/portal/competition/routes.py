@@ -9,7 +9,7 @@ from services.portal.api_client import ApiError
 from services.portal.competition.paper import paper_score_sheet_page, render_score_sheet_form, submit_score_sheet_form
 from services.portal.competition.points_form import SIGNED_FORM_ID_INPUT
 from services.portal.competition.ranking import call_for_applications_page, close_ranking_page, ranking_page
-from services.portal.competition.scoring import render_scoring_page, scoring_page, submit_own_points
+from services.portal.competition.scoring import render_scoring_page, scoring_page, submit_commission_member_points
 from services.portal.session import render_login
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
@@ -27,7 +27,9 @@ async def submit_points(visit: PortalRequestContext) -> Response:
     try:
         if visit.api.token:
             form = visit.signer.verify(visit.account_id, typed.get(SIGNED_FORM_ID_INPUT, ""))
-            return await (submit_score_sheet_form if "member" in form else submit_own_points)(visit, form, typed)
+            return await (submit_score_sheet_form if "member" in form else submit_commission_member_points)(
+                visit, form, typed
+            )
     except ApiError as problem:
         if problem.status != 401:
             raise

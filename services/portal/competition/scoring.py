@@ -7,7 +7,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import ApiError
 from services.portal.case import fetch_case_state
-from services.portal.competition.points_form import Json, read_points
+from services.portal.competition.points_form import Json, parse_points_from_form
 from services.portal.sitting.page import SITTINGS_PATH
 from services.portal.visit import PortalRequestContext
 
@@ -47,12 +47,14 @@ async def render_scoring_page(
     )
 
 
-async def submit_own_points(visit: PortalRequestContext, form: Json, typed: Mapping[str, str]) -> Response:
+async def submit_commission_member_points(
+    visit: PortalRequestContext, form: Json, typed: Mapping[str, str]
+) -> Response:
     """Record the commission member's points for one application, and go on to the next application."""
     sitting_id, application = form["sitting"], form["item"]
     path = f"{SITTINGS_PATH}/{sitting_id}"
     own = await visit.api.get(f"{path}/points")
-    points, errors = read_points(visit, own["criteria"], typed, application)
+    points, errors = parse_points_from_form(visit, own["criteria"], typed, application)
     if errors:
         return await render_scoring_page(visit, sitting_id, application, typed, errors, status=422)
     try:

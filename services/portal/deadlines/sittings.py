@@ -1,4 +1,8 @@
-"""Adds hearing deadlines to the work queue's commission tasks. The commission service lists these tasks without them."""
+"""Adds hearing deadlines to the commission's tasks in the work queue.
+
+A hearing is the applicant's chance to object before a refusal. The commission service lists its tasks without these
+deadlines, so they are fetched from the notification service.
+"""
 
 import asyncio
 from typing import Any

@@ -16,7 +16,7 @@ from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 DEMONSTRATION_API = "/api/demonstration/v1"
 SAMPLE_CASES_PROGRESS_PAGE_PATH = "/demonstration/filling"
 EXAMPLE_CASES_PAGE_PATH = "/demonstration/examples"
-CASE_PLAYBACK_CONTROLS = ("step", "resume", "stop")
+EXAMPLE_CASE_PLAYBACK_ACTIONS = ("step", "resume", "stop")
 
 
 async def detect_demo_installation(visit: PortalRequestContext) -> None:
@@ -33,18 +33,18 @@ async def detect_demo_installation(visit: PortalRequestContext) -> None:
 
 
 async def demonstration_page(visit: PortalRequestContext) -> Response:
-    """Show the demo's first page, whose buttons log in to the sample office as its head or as one of its other people."""
+    """Show the demo's start page. On POST, log the visitor in as the chosen user of the sample office."""
     if not visit.is_demonstration:
         return _render_not_found(visit)
     if visit.request.method != "POST":
         return await _render_demo_start_page(visit)
     try:
-        return await _enter_demo_office(visit, (await visit.read_form()).get("person", ""))
+        return await _prepare_demo_office_and_log_in(visit, (await visit.read_form()).get("person", ""))
     except ApiError as problem:
         return await _render_demo_start_page(visit, problem)
 
 
-async def _enter_demo_office(visit: PortalRequestContext, handle: str) -> Response:
+async def _prepare_demo_office_and_log_in(visit: PortalRequestContext, handle: str) -> Response:
     """Start creating the demo office's sample cases unless they exist, and log in as one of the office's people.
 
     An example case that is still playing is stopped, because both would need to move the demo clock.
@@ -106,7 +106,7 @@ async def example_cases_page(visit: PortalRequestContext) -> Response:
     form = await visit.read_form()
     try:
         if "person" in form and "play" in form:
-            return await _take_over_playback(visit, form["play"], form["person"])
+            return await _stop_example_case_and_log_in(visit, form["play"], form["person"])
         if "person" in form:
             await _log_in_as_demo_user(visit, form["person"])
             return visit.redirect("/")
@@ -115,7 +115,7 @@ async def example_cases_page(visit: PortalRequestContext) -> Response:
         return await _render_example_cases_page(visit, problem)
 
 
-async def _take_over_playback(visit: PortalRequestContext, play: str, handle: str) -> Response:
+async def _stop_example_case_and_log_in(visit: PortalRequestContext, play: str, handle: str) -> Response:
     """Stop playing an example case and log in as one of its users, so that the visitor can continue it by hand.
 
     The applicant and the head are redirected to the case's page, and everybody else to their start page.
@@ -134,7 +134,7 @@ async def _run_demo_page_action(visit: PortalRequestContext, form: Mapping[str, 
     if "by" in form:
         await visit.api.send_request("POST", f"{DEMONSTRATION_API}/clock/moves", json={"by": form["by"]})
         return "clock"
-    if form.get("do") in CASE_PLAYBACK_CONTROLS:
+    if form.get("do") in EXAMPLE_CASE_PLAYBACK_ACTIONS:
         play = encode_path_segment(form.get("play"))
         await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{play}/{form['do']}")
     else:

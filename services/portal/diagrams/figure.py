@@ -26,7 +26,7 @@ async def render_figure(visit: PortalRequestContext, diagram: Diagram, picture: 
     cached. The cache key ignores the digits in notes, which all have the same width, so cases that took the same path
     share one entry.
     """
-    diagram, images = picture.hide_contradictions_unless_wanted(diagram), {}
+    diagram, images = picture.remove_contradiction_notes_unless_requested(diagram), {}
     marks_without_numbers = tuple(
         (code, Mark(mark.state, tuple(re.sub(r"\d", "0", note) for note in mark.notes)))
         for code, mark in picture.marks.items()

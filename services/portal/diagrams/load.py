@@ -1,4 +1,7 @@
-"""Marks on a service's diagram how many cases wait at each action and how long it takes, for the head's overview."""
+"""Shows an office's workload on the diagram of a public service, for the overview page.
+
+Each action is labelled with its number of waiting cases and its median duration.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
@@ -12,7 +15,7 @@ from services.portal.visit import PortalRequestContext
 from shared.diagrams.marks import Mark
 from shared.diagrams.model import Diagram
 
-MIN_BOTTLENECK_CASES = 2
+MIN_WAITING_CASES_FOR_BOTTLENECK = 2
 
 
 async def fetch_service_workload(
@@ -35,15 +38,18 @@ async def fetch_service_workload(
         line["is_bottleneck"] = line is bottleneck
     figure = None
     if diagrams := await fetch_diagrams(visit, procedure, report["edition"]):
-        marks = _build_workload_marks(say, diagrams[0], report["actions"])
+        marks = _build_workload_highlights(say, diagrams[0], report["actions"])
         picture = Picture(procedure=procedure, edition=report["edition"], language=visit.language, marks=marks)
         figure = await render_figure(visit, diagrams[0], picture)
     return {**report, "services": services, "figure": figure}
 
 
 def find_bottleneck(actions: Sequence[Mapping[str, Any]]) -> Mapping[str, Any] | None:
-    """Return the action at which the most cases wait, or None if none has two waiting. A tie goes to the slowest action."""
-    queues = [line for line in actions if line["waiting"] >= MIN_BOTTLENECK_CASES]
+    """Return the action of a procedure at which the most cases are waiting.
+
+    Among equal actions, return the slowest. Return None if every action has fewer than two waiting cases.
+    """
+    queues = [line for line in actions if line["waiting"] >= MIN_WAITING_CASES_FOR_BOTTLENECK]
     return max(queues, key=lambda line: (line["waiting"], line["median_minutes"] or 0), default=None)
 
 
@@ -59,7 +65,7 @@ def format_working_duration(say: PageFormatter, minutes: float | None, working_d
     return say.translate("diagram-days", f"{days:g}", say.format_number(days))  # The first value chooses the plural.
 
 
-def _build_workload_marks(
+def _build_workload_highlights(
     say: PageFormatter, diagram: Diagram, actions: Sequence[Mapping[str, Any]]
 ) -> dict[str, Mark]:
     """Return notes with each action's waiting cases and median duration, placed on the action's first box in the diagram."""

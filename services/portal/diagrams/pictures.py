@@ -32,7 +32,7 @@ class Picture(BaseModel):
     marks: dict[str, Mark] = {}
     with_contradictions: bool = False
 
-    def hide_contradictions_unless_wanted(self, diagram: Diagram) -> Diagram:
+    def remove_contradiction_notes_unless_requested(self, diagram: Diagram) -> Diagram:
         """Return the diagram without its notes on contradictions in the legal act, unless `with_contradictions` is set."""
         if self.with_contradictions:
             return diagram
@@ -59,6 +59,9 @@ async def serve_picture(visit: PortalRequestContext) -> Response:
     if diagram is None or layout not in LAYOUTS:
         raise ApiError(404, {})
     svg = await asyncio.to_thread(
-        render_svg, picture.hide_contradictions_unless_wanted(diagram), picture.marks, narrow=layout == "narrow"
+        render_svg,
+        picture.remove_contradiction_notes_unless_requested(diagram),
+        picture.marks,
+        narrow=layout == "narrow",
     )
     return Response(svg, headers=PICTURE_HEADERS, media_type="image/svg+xml")

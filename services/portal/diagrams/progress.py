@@ -41,8 +41,12 @@ class CaseProgressMarker:
     say: PageFormatter
 
     def mark_nodes(self) -> dict[str, Mark]:
-        marks = {node.code: self._mark_box(node) for node in self.diagram.nodes if node.steps}
-        marks |= {node.code: self._mark_end_node(node) for node in self.diagram.nodes if node.kind in END_NODE_KINDS}
+        marks = {node.code: self._build_box_highlight(node) for node in self.diagram.nodes if node.steps}
+        marks |= {
+            node.code: self._build_end_node_highlight(node)
+            for node in self.diagram.nodes
+            if node.kind in END_NODE_KINDS
+        }
         return {code: mark for code, mark in marks.items() if mark}
 
     def _list_box_steps_in_states(self, box: Node, *states: str) -> list[Mapping[str, Any]]:
@@ -54,7 +58,7 @@ class CaseProgressMarker:
     def _format_date_of_latest_step(self, steps: Sequence[Mapping[str, Any]]) -> str:
         return self.say.format_numeric_date(max((step["at"] for step in steps), key=datetime.fromisoformat))
 
-    def _mark_box(self, box: Node) -> Mark | None:
+    def _build_box_highlight(self, box: Node) -> Mark | None:
         """Return the highlight for one box of the diagram, or None if it needs none.
 
         A box is done only when all of its steps are done or skipped. An action's missed deadlines are noted on its
@@ -67,7 +71,7 @@ class CaseProgressMarker:
             if is_first
         ]
         if self._list_box_steps_in_states(box, "open"):
-            return self._mark_open_box(box, missed)
+            return self._build_highlight_for_open_step(box, missed)
         if stopped := self._list_box_steps_in_states(box, "stopped"):
             code = self.state["status"]["code"] if "status" in self.state else self.state["state"]
             status = format_value_in_language(code, self.say.language, "statuses")
@@ -87,7 +91,7 @@ class CaseProgressMarker:
             )
         return None
 
-    def _mark_open_box(self, box: Node, missed: Sequence[str]) -> Mark:
+    def _build_highlight_for_open_step(self, box: Node, missed: Sequence[str]) -> Mark:
         notes = list(missed)
         if set(box.steps) & set(self.state.get("reopened", ())):
             notes.append(self.say.translate("diagram-again"))
@@ -118,7 +122,7 @@ class CaseProgressMarker:
     def _describe_deadline(self, text_key: str, deadline: Mapping[str, Any]) -> str:
         return self.say.translate(text_key, self.say.format_numeric_date(deadline["due"]))
 
-    def _mark_end_node(self, node: Node) -> Mark | None:
+    def _build_end_node_highlight(self, node: Node) -> Mark | None:
         ending = self.state["path"]["ending"]
         if ending is None or node.code != f"end_{ending['number']}":
             return None

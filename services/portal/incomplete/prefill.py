@@ -1,4 +1,7 @@
-"""Copies a clerk's input from the registration form to the form that turns away an application for missing documents."""
+"""Prefills the form with which a clerk rejects an application because documents are missing.
+
+The values come from what the clerk has already typed into the registration form.
+"""
 
 from collections.abc import Mapping
 from typing import Any
@@ -12,12 +15,14 @@ def prefill_turn_away_form(register: Mapping[str, Any], submitted: SubmittedForm
     A required document counts as missing if the registration form had neither a number of sheets nor a file for it.
     """
 
-    def is_given(code: str) -> bool:
+    def is_document_provided(code: str) -> bool:
         sheets, kept, scans = (submitted.get(f"documents.{code}.{part}", []) for part in ("sheets", "kept", "scan"))
         return any(count.strip("0 ") for count in sheets) or bool(kept or list_chosen_files(scans))
 
     options = register["form"]["properties"]["documents"]["items"]["oneOf"]
     return {
         **{name: submitted.get(f"applicant.{name}", []) for name in ("number", "name")},
-        "missing": [option["const"] for option in options if option["needed"] and not is_given(option["const"])],
+        "missing": [
+            option["const"] for option in options if option["needed"] and not is_document_provided(option["const"])
+        ],
     }

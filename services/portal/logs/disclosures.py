@@ -1,4 +1,4 @@
-"""The page on which citizens see which offices opened their data."""
+"""The page that shows a citizen which government offices have read the citizen's personal data."""
 
 import asyncio
 from collections.abc import Iterable, Mapping
@@ -17,7 +17,7 @@ ACCESS_LOG_ENTRIES_PER_PAGE = 200
 
 
 async def disclosures_page(visit: PortalRequestContext) -> Response:
-    """Show a citizen which offices opened their data."""
+    """Show the access log of the user's personal data: which offices read the data, and when."""
     paging = {"cursor": visit.request.query_params.get("from"), "limit": ACCESS_LOG_ENTRIES_PER_PAGE}
     first = await visit.api.get(f"{INTAKE_API_PATH}/accounts/me/disclosures", **paging)
     links = map(httpx.URL, first["elsewhere"])

@@ -37,7 +37,7 @@ ENTRY_KINDS_BY_FILTER_OPTION = {
     "erasures": ("account-erased",),
 }
 """The choices of the page's filter, each with the kinds of entries that it shows."""
-COMMAND_LINE_ACCOUNT = str(SERVER_TOKEN_ACCOUNT)
+COMMAND_LINE_ACCOUNT_ID = str(SERVER_TOKEN_ACCOUNT)
 
 
 async def security_log_page(visit: PortalRequestContext) -> Response:
@@ -70,7 +70,7 @@ async def fetch_account_labels(visit: PortalRequestContext, accounts: Iterable[s
             f"{INTAKE_API_PATH}/officials/names", account=ids[start:][:ACCOUNT_NAMES_PER_REQUEST]
         )
         labels |= {official["account"]: official["name"] for official in found}
-    return labels | {COMMAND_LINE_ACCOUNT: visit.translate("log-command-line")}
+    return labels | {COMMAND_LINE_ACCOUNT_ID: visit.translate("log-command-line")}
 
 
 async def _redirect_to_filtered_log(visit: PortalRequestContext) -> Response:
@@ -97,7 +97,7 @@ async def _render_security_log(
     labels = await fetch_account_labels(visit, [filters.get("person"), *accounts])
     agencies = {agency["account"]: agency for agency in await visit.api.get(AGENCIES_API_PATH)}
     labels |= {account: agency["title"] for account, agency in agencies.items()}
-    values |= {"choices": ENTRY_KINDS_BY_FILTER_OPTION, "command_line": COMMAND_LINE_ACCOUNT, "agencies": agencies}
+    values |= {"choices": ENTRY_KINDS_BY_FILTER_OPTION, "command_line": COMMAND_LINE_ACCOUNT_ID, "agencies": agencies}
     return visit.render_page("logs/security_log.html", status, filters=filters, labels=labels, **values)
 
 

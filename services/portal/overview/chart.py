@@ -10,7 +10,7 @@ from services.portal.overview.periods import Period
 from shared.calendar.reason import BABEL_LOCALES
 from shared.texts.languages import Language
 
-CHART_OUTCOMES = ("granted", "refused", "withdrawn", "running")
+CASE_OUTCOMES_IN_CHART = ("granted", "refused", "withdrawn", "running")
 """The case outcomes that make up a stacked bar, from bottom to top."""
 MAX_WEEK_BARS = 14
 MAX_MONTH_BARS = 14
@@ -49,7 +49,7 @@ def build_chart(report: Mapping[str, Any], period: Period, today: date, language
             first_monday + timedelta(days=n) for n in range(0, (last_day - first_monday).days + 1, DAYS_PER_WEEK)
         )
         weeks = [Period(monday, monday + timedelta(days=DAYS_PER_WEEK - 1)) for monday in mondays]
-        bars = [_build_bar(week, period, report["by_week"], _label_week(week, period, locale)) for week in weeks]
+        bars = [_build_bar(week, period, report["by_week"], _format_week_label(week, period, locale)) for week in weeks]
         return Chart("overview-by-week", bars)
     first_day = max(period.first, date.fromisoformat(months[0]["key"]).replace(month=1))
     last_day = max(last_day, date.fromisoformat(months[-1]["key"]))
@@ -70,7 +70,7 @@ def _build_bar(span: Period, period: Period, lines: Sequence[Mapping[str, Any]],
     return Bar(
         _clip_to_period(span, period),
         label,
-        {outcome: sum(line[outcome] for line in own_lines) for outcome in CHART_OUTCOMES},
+        {outcome: sum(line[outcome] for line in own_lines) for outcome in CASE_OUTCOMES_IN_CHART},
     )
 
 
@@ -78,6 +78,6 @@ def _clip_to_period(span: Period, period: Period) -> Period:
     return Period(max(span.first, period.first), min(span.last, period.last))
 
 
-def _label_week(week: Period, period: Period, locale: str) -> str:
+def _format_week_label(week: Period, period: Period, locale: str) -> str:
     """Label a week's bar with its first day. A full date range would not fit when the chart shows a whole quarter."""
     return format_date(_clip_to_period(week, period).first, "d MMM", locale=locale).rstrip(".")

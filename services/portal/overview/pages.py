@@ -20,7 +20,7 @@ from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.policies import fetch_recently_switched_off_policies
 from services.portal.outages import none_if_service_down
-from services.portal.overview.chart import CHART_OUTCOMES, build_chart
+from services.portal.overview.chart import CASE_OUTCOMES_IN_CHART, build_chart
 from services.portal.overview.periods import Period, list_preset_periods, parse_period
 from services.portal.visit import PageRoute, PortalRequestContext
 
@@ -58,7 +58,7 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         422 if is_period_invalid else 200,
         **urgent,
         **{"period": period, "presets": list_preset_periods(today), "is_period_invalid": is_period_invalid},
-        **{"by": by, "report": report, "ended": ended["totals"], "scope": scope, "outcomes": CHART_OUTCOMES},
+        **{"by": by, "report": report, "ended": ended["totals"], "scope": scope, "outcomes": CASE_OUTCOMES_IN_CHART},
         chart=build_chart(report, period, today, visit.language) if report["by_week"] else None,
         budgets=[*filter(None, budgets), *grant_budgets],
         switched_off=switched_off,
@@ -115,7 +115,10 @@ async def _fetch_budget(
 
 
 async def _fetch_grant_budgets(visit: PortalRequestContext, scope: Mapping[str, str]) -> list[dict[str, Any]]:
-    """Fetch this year's budgets of the providers whose commissions award money. Only a head sees that a budget is missing."""
+    """Fetch this year's budgets of the service providers whose commissions award money grants.
+
+    A provider that has set no budget is included only if the user is its head.
+    """
     entries = []
     for holder in await _fetch_if_available(visit, BUDGETS_PATH) or ():
         this_year, provider = holder["years"][0], holder["provider"]

@@ -1,1 +1,1 @@
-"""Portal pages and sections that show contact details of applicants and offices, and the help that an applicant got earlier."""
+"""Portal pages and sections for the contact details of applicants and offices, and for an applicant's earlier cases."""

@@ -1,4 +1,4 @@
-"""Fetches what other agencies answered in a case, for the pages that do not load the whole application."""
+"""Fetches a case's questions to outside agencies with their answers, for pages that do not load the application."""
 
 from typing import Any
 

@@ -18,15 +18,21 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_se
 from services.portal.command import command_form_page, render_command_form
 from services.portal.forms import build_form_fields, build_request_body
 from services.portal.region import value_form
-from services.portal.region.value_form import Inputs, Values, select_inputs_under
+from services.portal.region.value_form import Inputs, Values, select_inputs_by_name_prefix
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 SIGNED_FORM_SUBJECT_INPUT_NAME = "values-of"
-"""The name of the hidden, signed input that lists the procedures being edited and holds the answers from the first page."""
+"""The name of the hidden, signed input that carries the form's state between requests.
+
+The state names the act and the procedures being edited, and holds the input from the form's first page.
+"""
 EXPAND_BUTTON_NAME = "open"
 """The name of the buttons that expand a row or add a new one. A button's value is the id of the row or list."""
-KEPT_INPUTS_KEY = "kept_values"
-"""The key in the signed command that preserves the second page's inputs while the operator goes back to the first page."""
+SAVED_FORM_INPUTS_KEY = "kept_values"
+"""The key under which the inputs of the form's second page are saved in the signed form data.
+
+They are saved when the operator goes back to the first page, so that they are not lost.
+"""
 MAX_FORM_FIELDS = 10_000
 Submitted = Mapping[str, list[Any]]
 
@@ -57,19 +63,21 @@ class RegionalValuesForm:
     def list_changes(self) -> list[tuple[str, Any, Any]]:
         """Return each regional value that the operator changed, as (key, old description or None, new description or None)."""
         old, new = self.before["lines"], self.after["lines"]
-        changed = (key for key in old | new if _find_value(self.before, key) != _find_value(self.after, key))
+        changed = (
+            key for key in old | new if _find_regional_value(self.before, key) != _find_regional_value(self.after, key)
+        )
         return [(key, old.get(key), new.get(key)) for key in changed]
 
 
-def _find_value(shown: Mapping[str, Any], key: str) -> Any:
+def _find_regional_value(shown: Mapping[str, Any], key: str) -> Any:
     part, _, code = key.partition("/")
     return shown["values"][part].get(code) if code else shown["values"][part]
 
 
 async def continue_copying_act_for_region(visit: PortalRequestContext) -> Response:
-    """Validate the first form for introducing an act in a region, and show the second form, with the act's values.
+    """Validate the first page of the form that copies a legal act for another region, and show the second page.
 
-    Nothing is published yet.
+    On the second page, the operator edits the act's amounts, time limits and documents. Nothing is published yet.
     """
     if "check" in visit.request.query_params or visit.api.token is None:
         return await command_form_page(visit)
@@ -88,18 +96,18 @@ async def continue_copying_act_for_region(visit: PortalRequestContext) -> Respon
     codes = list(dict.fromkeys([params["procedure"], *body.get("also", ())]))
     answers = {name: texts for name, texts in submitted.items() if name != "command"}
     subject = {"act": params["act"], "codes": codes, "takeover": body, "first_page": answers}
-    return await _render_values_page(visit, subject, offer.get(KEPT_INPUTS_KEY, {}))
+    return await _render_regional_values_page(visit, subject, offer.get(SAVED_FORM_INPUTS_KEY, {}))
 
 
 async def regional_values_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     if visit.request.method != "POST":
-        return await _render_values_page(visit, {"act": params["act"], "codes": [params["procedure"]]}, {})
+        return await _render_regional_values_page(visit, {"act": params["act"], "codes": [params["procedure"]]}, {})
     form = await visit.request.form(max_fields=MAX_FORM_FIELDS)
     submitted = {name: form.getlist(name) for name in form}
     try:
         if visit.api.token is not None:
-            return await _handle_values_form(visit, submitted)
+            return await _handle_regional_values_form(visit, submitted)
     except ApiError as problem:
         if problem.status != 401:
             raise
@@ -108,40 +116,42 @@ async def regional_values_page(visit: PortalRequestContext) -> Response:
 
 async def restore_values_page(visit: PortalRequestContext, submitted: Submitted) -> Response:
     """Show the form that the operator was filling in when the session ended. Raises ForgedForm."""
-    return await _render_values_page(visit, *_read_values_form(visit, submitted))
+    return await _render_regional_values_page(visit, *_read_regional_values_form(visit, submitted))
 
 
-def _read_values_form(visit: PortalRequestContext, submitted: Submitted) -> tuple[dict[str, Any], Inputs]:
+def _read_regional_values_form(visit: PortalRequestContext, submitted: Submitted) -> tuple[dict[str, Any], Inputs]:
     typed = {name: str(values[-1]).strip() for name, values in submitted.items()}
     return visit.signer.verify(visit.account_id, typed.get(SIGNED_FORM_SUBJECT_INPUT_NAME, "")), typed
 
 
-async def _handle_values_form(visit: PortalRequestContext, submitted: Submitted) -> Response:
-    subject, typed = _read_values_form(visit, submitted)
+async def _handle_regional_values_form(visit: PortalRequestContext, submitted: Submitted) -> Response:
+    subject, typed = _read_regional_values_form(visit, submitted)
     if "first-page" in typed and "first_page" in subject:
-        return await _render_act_takeover_form(visit, subject, typed)
+        return await _render_form_to_copy_act_for_region(visit, subject, typed)
     if "publish" not in typed or subject.get("checked") != _compute_values_digest(subject, typed):
-        return await _render_values_page(visit, subject, typed)
+        return await _render_regional_values_page(visit, subject, typed)
     try:
-        result = await _publish_values(visit, subject, typed)
+        result = await _publish_regional_values(visit, subject, typed)
     except ApiError as problem:
         if problem.status == 401:
             raise
-        return await _render_values_page(visit, subject, typed, problem)
+        return await _render_regional_values_page(visit, subject, typed, problem)
     message = visit.translate("act-introduced" if "takeover" in subject else "values-amended")
     return visit.redirect_with_message(message, f"/acts/{result['id'].partition('/')[0]}", after=result["after"])
 
 
-async def _render_act_takeover_form(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Response:
+async def _render_form_to_copy_act_for_region(
+    visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs
+) -> Response:
     code = subject["codes"][0]
     offers = await visit.api.get(f"{_build_procedure_api_path(subject, code)}/commands")
     if (offer := next((offer for offer in offers if offer["name"] == "take-over-act"), None)) is None:
         raise ApiError(404, {})
-    offer[KEPT_INPUTS_KEY] = {name: text for name, text in typed.items() if "/" in name or name == "compared"}
+    offer[SAVED_FORM_INPUTS_KEY] = {name: text for name, text in typed.items() if "/" in name or name == "compared"}
     return await render_command_form(visit, offer, subject["first_page"], f"/services/{subject['act']}/{code}")
 
 
-async def _publish_values(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Any:
+async def _publish_regional_values(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Any:
     (code, values), *others = _read_values_of_all_procedures(subject, typed).items()
     headers = {"Idempotency-Key": subject["key"]}
     body: dict[str, Any] = {"values": values}
@@ -157,15 +167,17 @@ async def _publish_values(visit: PortalRequestContext, subject: Mapping[str, Any
     ).json()
 
 
-async def _render_values_page(
+async def _render_regional_values_page(
     visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs, problem: ApiError | None = None
 ) -> Response:
     """Render the page of a procedure's values, after checking any inputs in `typed`. `problem` says why publishing failed."""
-    forms = [await _fetch_values_form(visit, subject, code, typed) for code in subject["codes"]]
+    forms = [await _fetch_regional_values_form(visit, subject, code, typed) for code in subject["codes"]]
     if "takeover" not in subject and not forms[0].before["amendable"]:
         return visit.redirect(f"/acts/{subject['act']}")
     is_wrong = any(form.errors for form in forms)
-    is_complete = EXPAND_BUTTON_NAME not in typed and all(select_inputs_under(typed, code) for code in subject["codes"])
+    is_complete = EXPAND_BUTTON_NAME not in typed and all(
+        select_inputs_by_name_prefix(typed, code) for code in subject["codes"]
+    )
     checked = _compute_values_digest(subject, typed) if is_complete and not is_wrong else None
     signed = {**subject, "checked": checked, "version": forms[0].before["version"], "key": uuid4().hex}
     return visit.render_page(
@@ -183,14 +195,14 @@ async def _render_values_page(
     )
 
 
-async def _fetch_values_form(
+async def _fetch_regional_values_form(
     visit: PortalRequestContext, subject: Mapping[str, Any], code: str, typed: Inputs
 ) -> RegionalValuesForm:
     path, takeover = f"{_build_procedure_api_path(subject, code)}/values/checks", subject.get("takeover")
     request = {"takeover": True, "since": takeover["since"]} if takeover else {}
     before = (await visit.api.send_request("POST", path, json=request)).json()
     original = value_form.convert_values_to_inputs(before["values"], visit.language)
-    if not select_inputs_under(typed, code):
+    if not select_inputs_by_name_prefix(typed, code):
         return RegionalValuesForm(code, before, before, value_form.collapse_rows(original))
     opened = typed.get(EXPAND_BUTTON_NAME, "").removeprefix(f"{code}/")
     form = RegionalValuesForm(
@@ -214,7 +226,7 @@ async def _fetch_values_form(
 
 def _select_inputs_of_procedure(typed: Inputs, code: str) -> Inputs:
     """Return one procedure's form inputs, plus the checkbox that confirms that the values were compared with the act."""
-    return select_inputs_under(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
+    return select_inputs_by_name_prefix(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
 
 
 def _read_values_of_all_procedures(subject: Mapping[str, Any], typed: Inputs) -> dict[str, Values]:

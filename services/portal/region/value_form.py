@@ -56,7 +56,10 @@ def _iter_row_inputs(row: Values, language: Language) -> Iterator[tuple[str, str
 
 
 def collapse_rows(inputs: Inputs) -> Inputs:
-    """Return the inputs without the details of benefits and documents, whose titles in three languages would double the page."""
+    """Return the form inputs with each benefit and document row collapsed to its main fields.
+
+    The omitted fields include titles in three languages, which would double the size of the page.
+    """
     folded = {}
     for name, text in inputs.items():
         if name.partition("/")[0] not in COLLAPSIBLE_SECTIONS:
@@ -70,7 +73,7 @@ def expand_row(typed: Inputs, original: Inputs, key: str) -> Inputs:
     """Return the submitted form inputs, with the hidden fields of the collapsed row `key` restored from `original`."""
     if typed.get(f"{key}/row") != COLLAPSED_ROW_MARKER:
         return typed
-    details = select_inputs_under(original, key).items()
+    details = select_inputs_by_name_prefix(original, key).items()
     return typed | {
         f"{key}/{name}": text for name, text in details if name == "row" or name not in COLLAPSED_ROW_INPUTS
     }
@@ -79,22 +82,24 @@ def expand_row(typed: Inputs, original: Inputs, key: str) -> Inputs:
 def list_rows(inputs: Inputs, part: str) -> list[str]:
     """Return the keys of the rows in one section of the form, leaving out a new row that was left empty."""
     keys = (name.removesuffix("/row") for name in inputs if name.startswith(f"{part}/") and name.endswith("/row"))
-    return [key for key in keys if not _is_unused_new_row(select_inputs_under(inputs, key))]
+    return [key for key in keys if not _is_unused_new_row(select_inputs_by_name_prefix(inputs, key))]
 
 
 def convert_inputs_to_values(inputs: Inputs) -> Values:
     values: Values = {"compared": "compared" in inputs}
     for part in MULTI_ROW_SECTIONS:
-        rows = {key.removeprefix(f"{part}/"): select_inputs_under(inputs, key) for key in list_rows(inputs, part)}
+        rows = {
+            key.removeprefix(f"{part}/"): select_inputs_by_name_prefix(inputs, key) for key in list_rows(inputs, part)
+        }
         values[part] = {code: None if "drop" in row else _read_row(part, row) for code, row in rows.items()}
     for part in SINGLE_ROW_SECTIONS:
-        if row := select_inputs_under(inputs, part):
+        if row := select_inputs_by_name_prefix(inputs, part):
             is_set = part == "means" or row.get("amount") or row.get("term.count")
             values[part] = _read_row(part, row) if is_set else None
     return values
 
 
-def select_inputs_under(inputs: Inputs, key: str) -> Inputs:
+def select_inputs_by_name_prefix(inputs: Inputs, key: str) -> Inputs:
     """Return the inputs whose names start with `key/`, such as those of one row, without that prefix."""
     return {name.removeprefix(f"{key}/"): text for name, text in inputs.items() if name.startswith(f"{key}/")}
 

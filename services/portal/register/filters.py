@@ -1,4 +1,7 @@
-"""The filters of the register of applications. They are named as in the API, so a report's numbers can link to their cases."""
+"""Parses and describes the filters of the register (the list of all applications).
+
+The filters have the same names as in the API, so that a number in a report can link to the cases that it counts.
+"""
 
 from collections.abc import Mapping
 from datetime import date
@@ -22,7 +25,7 @@ FILTER_BY_TAB: Mapping[str, Mapping[str, str]] = {
 }
 """The filter that each tab of the register applies. A tab has the same name as its count in the API's response."""
 FILTERS_WITHOUT_TAB = (("channel", "paper"), ("channel", "portal"), ("hearing", "ever"), ("anew", "true"))
-"""The filters that only a link from the overview sets."""
+"""The register's filters, as (name, value), that have no tab. Only links on the overview page set them."""
 
 
 class AppliedFilter(NamedTuple):
@@ -53,7 +56,7 @@ def find_current_tab(filters: Mapping[str, str]) -> str | None:
 def describe_filters(
     say: PageFormatter, filters: Mapping[str, str], choices: Mapping[str, Any], *, with_tabs: bool
 ) -> list[AppliedFilter]:
-    """Return the applied filters in words, so that a reader sees which cases a list leaves out."""
+    """Return a translated description of each filter that is applied to the list of cases."""
     applied = []
     if ends := [name for name in ("from", "to") if name in filters]:
         days = [say.format_numeric_date(date.fromisoformat(filters[name]).isoformat()) for name in ends]

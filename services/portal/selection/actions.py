@@ -12,7 +12,10 @@ COMMANDS_ALLOWED_IN_BULK = (
     *("pass-on", "admit", "inquire", "send-materials", "name-experts", "prepare-result", "register-result"),
     *("issue-result", "notify", "record-missed", "name-executor", "suspend-case", "resume-case", "extend-term"),
 )
-"""The commands that may be sent for many cases with the same input. Those with findings, amounts or bank accounts may not."""
+"""The commands that an official may run on many cases at once, with the same input.
+
+Commands that need input specific to a case, such as findings, amounts or bank accounts, are not included.
+"""
 FIELDS_PREVENTING_BULK_ACTION = ("signature", "scans", "requisites")
 """A command with one of these form fields is not offered as a bulk action, only on the case's own page."""
 
@@ -63,26 +66,30 @@ def list_actions_shared_by_all_cases(cases: Sequence[SelectedCase]) -> list[Json
     running = [case for case in cases if not case.has_ended]
     ended = [{**case.label, "status": case.status} for case in cases if case.has_ended]
     shared = (name for name in COMMANDS_ALLOWED_IN_BULK if running and all(name in case.commands for case in running))
-    actions = [{**action, "ended": ended} for name in shared if (action := _merge_commands(name, running))]
+    actions = [
+        {**action, "ended": ended} for name in shared if (action := _merge_commands_into_bulk_action(name, running))
+    ]
     return sorted(actions, key=lambda action: not action["is_step"])
 
 
 def list_actions_open_to_some_cases(cases: Sequence[SelectedCase], shared: Sequence[Json]) -> list[Json]:
-    """Return the steps that only some of the cases have reached, each with the ids of those cases."""
+    """Return the bulk actions that complete a step for only some of the selected cases, with the ids of those cases."""
     shared_names, partial = {action["name"] for action in shared}, []
     for name in COMMANDS_ALLOWED_IN_BULK:
         reached = [case for case in cases if name in case.commands and case.commands[name]["step"]]
-        if reached and name not in shared_names and _merge_commands(name, reached):
+        if reached and name not in shared_names and _merge_commands_into_bulk_action(name, reached):
             partial.append({"name": name, "title": reached[0].commands[name]["title"], "ids": [c.id for c in reached]})
     return partial
 
 
-def _merge_commands(name: str, cases: Sequence[SelectedCase]) -> Json | None:
+def _merge_commands_into_bulk_action(name: str, cases: Sequence[SelectedCase]) -> Json | None:
     """Merge the cases' commands of this name into one with a common form. Return None if no input would suit all cases."""
     offers = [case.commands[name] for case in cases]
     asked = [_list_editable_fields(offer) for offer in offers]
     names = dict.fromkeys(field for fields in asked for field in fields)
-    properties = {field: _merge_field([fields[field] for fields in asked if field in fields]) for field in names}
+    properties = {
+        field: _merge_form_field_schemas([fields[field] for fields in asked if field in fields]) for field in names
+    }
     if None in properties.values() or len({offer["zone"] for offer in offers}) > 1:
         return None
     required = dict.fromkeys(field for offer in offers for field in offer["form"]["required"] if field in properties)
@@ -94,13 +101,13 @@ def _merge_commands(name: str, cases: Sequence[SelectedCase]) -> Json | None:
         "says": [],
         "papers": [],
         "cases": [
-            {**case.label, "href": offer["href"], "fixed": _list_fixed_values(offer)}
+            {**case.label, "href": offer["href"], "fixed": _get_constant_field_values(offer)}
             for case, offer in zip(cases, offers, strict=True)
         ],
     }
 
 
-def _merge_field(schemas: Sequence[Json]) -> Json | None:
+def _merge_form_field_schemas(schemas: Sequence[Json]) -> Json | None:
     """Merge one form field's schemas from several cases, keeping the options that all allow. Return None if they conflict."""
     plain = [{key: value for key, value in schema.items() if key not in ("oneOf", "default")} for schema in schemas]
     if any(other != plain[0] for other in plain):
@@ -117,5 +124,5 @@ def _list_editable_fields(offer: Json) -> Json:
     return {name: schema for name, schema in offer["form"]["properties"].items() if "const" not in schema}
 
 
-def _list_fixed_values(offer: Json) -> Json:
+def _get_constant_field_values(offer: Json) -> Json:
     return {name: schema["const"] for name, schema in offer["form"]["properties"].items() if "const" in schema}

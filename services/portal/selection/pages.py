@@ -1,4 +1,4 @@
-"""The pages that do one action for the cases that an official has ticked in a list, and report the result."""
+"""The pages for bulk actions: an official runs one command on several selected cases and sees the results."""
 
 import asyncio
 import re
@@ -167,7 +167,7 @@ async def _send_commands(
 async def _render_form_again(
     visit: PortalRequestContext, action: Json, submitted: Mapping[str, list[Any]], error: ApiError
 ) -> Response:
-    """Show the form with the typed values and their errors, because no case accepted them."""
+    """Show the bulk action's form again with its validation errors, after the input was rejected for every case."""
     form = await prepare_command_form(visit, action)
     restore_submitted_values(form["fields"], submitted)
     return visit.render_page(
@@ -184,7 +184,7 @@ async def _render_form_again(
 
 
 async def _fetch_empty_drop_down_choices(_: str) -> list[Any]:
-    """Stand in for fetching a field's options, which parsing a submitted form does not need."""
+    """Return no drop-down options. This stub replaces the API call, because parsing a form needs no options."""
     return []
 
 

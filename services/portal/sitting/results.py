@@ -13,9 +13,9 @@ from services.portal.sitting.page import SITTINGS_PATH, render_sitting
 from services.portal.sitting.table_form import (
     Json,
     SittingResultsInput,
+    expand_to_individual_member_votes,
     list_refusals_without_ground,
     replace_row_numbers_in_errors,
-    spell_out_member_votes,
 )
 from services.portal.visit import PortalRequestContext
 
@@ -88,7 +88,9 @@ async def _render_results_preview(
         held_at=request.get("at"),
         typed=typed,
         table_seal=seal,
-        sealed_request=visit.signer.sign(visit.account_id, spell_out_member_votes(request, preview["sitting"])),
+        sealed_request=visit.signer.sign(
+            visit.account_id, expand_to_individual_member_votes(request, preview["sitting"])
+        ),
         key=uuid4().hex,
     )
 

@@ -8,7 +8,7 @@ from typing import Any
 Json = dict[str, Any]
 ROW_JSON_POINTER_PATTERN = re.compile(r"/items/([^/]+)")
 FORM_CONTROL_FIELDS = ("do", "request", "key", "table")
-UNANIMOUS_VOTES = ("for", "against")
+UNANIMOUS_VOTE_OPTIONS = ("for", "against")
 
 
 @dataclass(frozen=True)
@@ -33,8 +33,9 @@ class SittingResultsInput:
 
     @classmethod
     def from_submitted(cls, submitted: Mapping[str, Any]) -> "SittingResultsInput":
-        """Read a submitted form. Empty and default values are dropped, so that fewer inputs are carried through a
-        preview or login.
+        """Create the input from a submitted results form.
+
+        Empty and default values are dropped, so that the preview or login page has fewer hidden inputs to carry.
         """
         texts = {name: value.strip() for name, value in submitted.items() if isinstance(value, str)}
         return cls(
@@ -85,7 +86,7 @@ class SittingResultsInput:
             "ground": self.get("ground", application) or None,
             "conclusion": item["conclusion"] if item["note"] else None,
         }
-        if vote in UNANIMOUS_VOTES:
+        if vote in UNANIMOUS_VOTE_OPTIONS:
             return row | {"votes": vote}
         waiting = [member for member in present if member not in item["votes"] and member not in item["recused"]]
         hands = {member: self.get("hand", application, member) or "for" for member in waiting}
@@ -95,7 +96,10 @@ class SittingResultsInput:
         }
 
     def _build_proposal(self, item: Json, options: list[Json]) -> Json:
-        """Return the request fields for a row's proposed benefit or amount. A benefit of fixed size gets no count."""
+        """Return the request fields for the benefit or amount that is proposed for one agenda item.
+
+        `count` (the benefit's amount) is None if the act fixes the amount.
+        """
         application = item["application"]
         if not options:
             is_changed = self.get("sum", application) not in ("", _get_proposal_form_values(item).get("sum"))
@@ -127,7 +131,7 @@ def list_refusals_without_ground(request: Json, preview: Json) -> list[str]:
     ]
 
 
-def spell_out_member_votes(request: Json, previewed_sitting: Json) -> Json:
+def expand_to_individual_member_votes(request: Json, previewed_sitting: Json) -> Json:
     """Return the sitting results with a separate vote for each commission member, exactly as the preview shows them.
 
     If a member votes differently before the secretary confirms, the API then refuses the row instead of recording

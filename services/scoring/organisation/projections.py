@@ -239,7 +239,7 @@ async def find_whether_evaluations_lack_data(
 async def count_organisations_by_result(
     connection: DbPoolOrConnection, evaluation: UUID, rows: Sequence[ScoredRowDefinition], max_listed: int
 ) -> dict[str, list[OrganisationGroupByResult]]:
-    """Count, for each row of the evaluation sheet, the organisations that meet its criterion, miss it, or have another result.
+    """For each row of the evaluation sheet, count the organisations by result, such as criterion met or failed.
 
     `max_listed` is how many organisations the caller will list per row.
     """
