@@ -24,7 +24,7 @@ ALGORITHMS_BY_KEY_TYPE = {
 All are asymmetric, because anybody can know a portal's registered keys.
 """
 MAX_CLOCK_SKEW_SECONDS = 60
-"""How far the identity provider's clock may be ahead of ours. An expired token is refused without this tolerance."""
+"""How far the clock of an ID token's issuer may be ahead of ours. This tolerance does not apply to expiry."""
 REFUSAL_REASON_BY_JWT_ERROR: dict[type[Exception], str] = {
     jwt.InvalidSignatureError: "has a wrong signature",
     jwt.ExpiredSignatureError: "has expired",
@@ -62,7 +62,10 @@ class IdTokenClaims(BaseModel):
 
 
 def verify_id_token(token: str, portal: AgencySettings) -> IdTokenClaims:
-    """Return the claims of a token that the portal's identity provider issued to the portal. Raise IdTokenRefused."""
+    """Verify the OpenID Connect ID token of a portal's user, and return its claims.
+
+    Raise IdTokenRefused unless the token is valid and was issued to this portal by the portal's identity provider.
+    """
     payload = _decode_signed_token(token.strip(), portal)
     is_for_several = isinstance(payload["aud"], list) and len(payload["aud"]) > 1
     if is_for_several and payload.get("azp", portal.audience) != portal.audience:

@@ -34,7 +34,10 @@ READ_SUBJECT_EVENTS_SQL = f"""select * from (
   {READ_EVENTS_BY_SUBJECT_SQL} and type <> '{PeopleListed.name()}'
   union all {SELECT_EVENTS_SQL} where stream = any((select $2::text[])::text[])
 ) events where tx < pg_snapshot_xmin(pg_current_snapshot())"""
-"""Reads the events of some subjects, except those that an older open transaction could still precede in the store's order."""
+"""The query that reads the stored events of the given subjects, such as cases, for the agencies' feed.
+
+It skips events that are newer than the oldest open transaction, because that transaction may still add earlier events.
+"""
 SELECT_NEWEST_POSITION_SQL = (
     f"select tx, position from events where {FEED_INPUT_EVENTS_FILTER_SQL} order by tx desc, position desc limit 1"
 )
@@ -42,7 +45,10 @@ IS_FEED_MORE_THAN_ONE_BATCH_BEHIND_SQL = (
     f"select exists(select from events where (tx, position) > ($1, $2) order by tx, position offset {BATCH_SIZE})"
 )
 MIN_SUBJECTS_FOR_WORKER_PROCESSES = 300
-"""After a lagging feed has processed this many subjects, it moves the work to worker processes, to keep requests fast."""
+"""The number of subjects (such as cases) that the feed computes in the service's own process while catching up.
+
+Further subjects are computed in worker processes, so that requests stay fast.
+"""
 
 
 class FeedBuilder:
@@ -51,7 +57,7 @@ class FeedBuilder:
     def __init__(self, store: EventStore, vault: KeyVault) -> None:
         self.store, self.vault = store, vault
         self._workers: ProcessPoolExecutor | None = None
-        self._folds_while_behind = 0
+        self._subjects_computed_while_behind = 0
 
     async def process_batch(self, batch: SubscriptionBatch) -> bool:
         """Compute and commit the feed rows of the subjects, such as cases, that have new events in this batch.
@@ -69,18 +75,18 @@ class FeedBuilder:
         await projections.commit_feed_rows_and_checkpoint(
             self.store, batch, row_version, await self._compute_rows(tasks, context)
         )
-        self._folds_while_behind += len(tasks) if is_behind else 0
+        self._subjects_computed_while_behind += len(tasks) if is_behind else 0
         return is_behind
 
     def stop_workers(self) -> None:
         if self._workers:
             self._workers.shutdown(wait=False, cancel_futures=True)
-        self._workers, self._folds_while_behind = None, 0
+        self._workers, self._subjects_computed_while_behind = None, 0
 
     async def _find_changed_subjects(self, batch: SubscriptionBatch) -> dict[str, EventStorePosition]:
-        """Return the subjects whose feed rows must be computed again, each with the position of its newest event.
+        """Return the subjects (such as cases) whose feed rows are outdated, each with its newest event's position.
 
-        A dead-lettered subject is left out until the operator retries it.
+        A subject whose rows failed to compute is left out until the operator retries it.
         """
         newest = {row.subject: row.global_position for row in batch.rows if row.subject and does_event_affect_feed(row)}
         if batch.has_held_events:
@@ -96,7 +102,7 @@ class FeedBuilder:
         }
 
     async def _compute_rows(self, tasks: Sequence[FeedRowsTask], context: ProjectionContext) -> list[FeedRowsResult]:
-        if self._folds_while_behind < MIN_SUBJECTS_FOR_WORKER_PROCESSES:
+        if self._subjects_computed_while_behind < MIN_SUBJECTS_FOR_WORKER_PROCESSES:
             return await compute_feed_rows_in_this_process(tasks, context)
         cores = len(os.sched_getaffinity(0))
         self._workers = self._workers or start_projection_worker_pool(cores)

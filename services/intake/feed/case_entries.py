@@ -1,4 +1,4 @@
-"""Compute a case's entries in the agencies' event feed: replay its events in causal order, and report what each changes."""
+"""Compute a case's entries in the event feed for outside agencies, by replaying the case's events in causal order."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID
 
 from services.intake.feed.disputes import describe_dispute_event
-from services.intake.feed.entries import FeedEntry, format_question_scope
+from services.intake.feed.entries import FeedEntry, format_feed_scope_for_question
 from services.intake.register.rows import get_granted_sum, get_register_outcome
 from shared.case.case import Case
 from shared.case.completed_steps import CompletedAction, list_completed_actions
@@ -40,12 +40,12 @@ PAYMENT_EVENT_CLASSES = (
 They list no causal dependencies, so they could otherwise appear before the decision that granted the money.
 """
 
-IdentifiedEvent = tuple[UUID, PublicFact]
+EventIdAndBody = tuple[UUID, PublicFact]
 
 
 @dataclass
-class _CaseState:
-    """The state of a case after its first few events. The state is computed only when a property needs it."""
+class _CaseSnapshot:
+    """A snapshot of a case at one point in the replay of its events. Its progress is computed lazily."""
 
     case: Case
 
@@ -58,12 +58,12 @@ class _CaseState:
     def _missing_parts(self) -> dict[str, set[str]]:
         return {opened.step.code: set(opened.missing_parts) for opened in self.case.progress.open_steps}
 
-    def absorb_event(self, event: CaseEvent) -> bool:
-        """Update this cached state of a case with the next event. Return False if the event may complete an action or end the
-        case, so that the state must be computed again.
+    def try_apply_event_without_rebuild(self, event: CaseEvent) -> bool:
+        """Try to apply the next event to this snapshot of a case. Return False if the snapshot must be rebuilt.
 
-        That is true of an event that belongs to no step. It is also true of one part of an open step, such as one of
-        several signatures, unless it is the last part. Such a part is recorded here as no longer missing.
+        A rebuild is needed if the event may complete an action or end the case. It is not needed for an event that
+        belongs to no step, or for a part of an open step that is not the last part, such as the first of two
+        signatures.
         """
         if event.step is None or event.body.ends:
             return not event.body.ends
@@ -86,14 +86,14 @@ class CaseFeedEntryBuilder:
     events of one batch of the case's list of recipients.
     """
 
-    def __init__(self, case: Case, events: Sequence[IdentifiedEvent]) -> None:
+    def __init__(self, case: Case, events: Sequence[EventIdAndBody]) -> None:
         self.case, self.events = case, events
-        self.deferred_payments: list[IdentifiedEvent] = []
+        self.deferred_payments: list[EventIdAndBody] = []
 
-    def iter_entries_from(self, first: int) -> Iterator[tuple[int, FeedEntry]]:
-        """Yield the feed entries for `events[first:]`, each after the index of the event that completes it.
+    def iter_feed_entries_from_event_index(self, first: int) -> Iterator[tuple[int, FeedEntry]]:
+        """Yield an `(event index, feed entry)` pair for each feed entry that `events[first:]` produce.
 
-        A payment's entry is held back until the case has ended, so its index can be that of a later event.
+        A payment's entry is held back until the case has ended, so it can get the index of a later event.
         """
         state = self._build_case_state_after_events(first)
         has_payments = any(isinstance(body, PAYMENT_EVENT_CLASSES) for _, body in self.events[:first])
@@ -103,7 +103,7 @@ class CaseFeedEntryBuilder:
             event_id, body = self.events[index]
             before, event = state, self.case.events.get(event_id)
             entries = list(self._iter_feed_entries_for_event(event_id, body))
-            if event and not state.absorb_event(event):
+            if event and not state.try_apply_event_without_rebuild(event):
                 state = self._build_case_state_after_events(index + 1)
                 entries += self._iter_feed_entries_for_state_change(before, state, event)
             if isinstance(body, PAYMENT_EVENT_CLASSES):
@@ -118,10 +118,10 @@ class CaseFeedEntryBuilder:
             if index >= first:
                 yield from ((index, entry) for entry in entries)
 
-    def _build_case_state_after_events(self, event_count: int) -> _CaseState:
+    def _build_case_state_after_events(self, event_count: int) -> _CaseSnapshot:
         case = self.case
         events = [case.events[event_id] for event_id, _ in self.events[:event_count] if event_id in case.events]
-        return _CaseState(Case(case.service, case.subject, events, case.registered, case.published))
+        return _CaseSnapshot(Case(case.service, case.subject, events, case.registered, case.published))
 
     def _iter_feed_entries_for_event(self, cause: UUID, body: PublicFact) -> Iterator[FeedEntry]:
         at, procedure = body.happened_at, self.case.registered.procedure
@@ -132,7 +132,7 @@ class CaseFeedEntryBuilder:
                     at,
                     feed.CaseRegisteredData,
                     due=body.total_due,
-                    **_build_field_naming_replaced_case(self.case),
+                    **_build_replaced_case_id_field(self.case),
                 )
             case ActionEscalated():
                 yield self._build_entry(cause, at, feed.TermMissedData, action=body.action, due=body.due)
@@ -144,13 +144,13 @@ class CaseFeedEntryBuilder:
                     "answer": build_url_path_for_agency_answer(self.case.subject, cause),
                 }
                 fee = {"amount": body.amount} if body.amount else {}
-                scope = format_question_scope(procedure, body.question)
+                scope = format_feed_scope_for_question(procedure, body.question)
                 yield self._build_entry(cause, at, feed.QuestionAskedData, scope, **fields, **fee)
             case _ if described := describe_dispute_event(self.case, body):
                 yield self._build_entry(cause, at, described[0], **described[1])
 
     def _iter_feed_entries_for_state_change(
-        self, before: _CaseState, after: _CaseState, event: CaseEvent
+        self, before: _CaseSnapshot, after: _CaseSnapshot, event: CaseEvent
     ) -> Iterator[FeedEntry]:
         if before.end and before.end != after.end:
             yield self._build_entry(
@@ -160,7 +160,7 @@ class CaseFeedEntryBuilder:
             if key not in before.actions:
                 yield self._build_entry_for_completed_action(after.case, done)
         if after.end != before.end and (ended := after.case.progress.ended):
-            result = _describe_case_outcome_and_sum(after.case) | _build_field_naming_replaced_case(after.case)
+            result = _describe_case_outcome_and_sum(after.case) | _build_replaced_case_id_field(after.case)
             yield self._build_entry(ended.ending_event.id, ended.at, feed.CaseEndedData, **result)
         if isinstance(event.body, ContractSigned | ListPaid) and (order := find_payment_order_of_case(after.case)):
             fields: dict[str, Any] = {"order": order.path, "lines": order.lines, "sum": order.sum}
@@ -184,17 +184,17 @@ class CaseFeedEntryBuilder:
             ):
                 return self._build_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
             case ShareChanged():
-                return self._build_entry_for_stop_or_resumption(cause, body)
+                return self._build_entry_for_stopped_or_resumed_benefit(cause, body)
             case GrantStopped():
                 return self._build_entry(cause, at, feed.GrantStoppedData, since=body.since)
             case GrantResumed() if stop := self._find_benefit_stop_before_resumption(cause):
                 return self._build_entry(cause, at, feed.GrantResumedData, since=stop.since)
         return None
 
-    def _build_entry_for_stop_or_resumption(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
-        """Return the entry for stopping or resuming one listed recipient's benefit, or None if the event does neither.
+    def _build_entry_for_stopped_or_resumed_benefit(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
+        """Return the feed entry that reports a stopped or resumed benefit of one person on a list of recipients.
 
-        The entry does not identify the person.
+        Return None if the event neither stops nor resumes the benefit. The entry does not identify the person.
         """
         previous = self._find_previous_change_for_same_person(cause, share)
         before, after = previous.standing.since if previous else None, share.standing.since
@@ -241,5 +241,5 @@ def _describe_case_outcome_and_sum(case: Case) -> dict[str, Any]:
     return {"outcome": ended and ended.outcome, "sum": get_granted_sum(case) if is_granted else None}
 
 
-def _build_field_naming_replaced_case(case: Case) -> dict[str, Any]:
+def _build_replaced_case_id_field(case: Case) -> dict[str, Any]:
     return {"anew_of": case.registered.anew_of} if case.registered.anew_of else {}

@@ -15,7 +15,7 @@ from shared.kernel.projections.projection import SELECT_PAGE_OF_SUBJECT_IDS_SQL
 from shared.kernel.store.event_store import EventStore, EventStorePosition
 from shared.kernel.store.vault import KeyRing, KeyVault
 
-COMPARED_COLUMNS = ("ordinal", "channel", "id", "type", "about", "data")
+FEED_COLUMNS_TO_VERIFY = ("ordinal", "channel", "id", "type", "about", "data")
 
 
 async def check_feed(
@@ -55,6 +55,11 @@ def _group_by_subject(
         tenge = keys.open(UUID(row["key_owner"]), row["encrypted_sum"]) if row.get("key_owner") else None
         is_computable = not row["derived_with_key"] or keys.has_key(UUID(row["derived_with_key"]))
         if place <= checkpoint and is_computable:
-            values = (place, *(row[name] for name in COMPARED_COLUMNS), datetime.fromisoformat(row["time"]), tenge)
+            values = (
+                place,
+                *(row[name] for name in FEED_COLUMNS_TO_VERIFY),
+                datetime.fromisoformat(row["time"]),
+                tenge,
+            )
             rows_by_subject[row["subject"]].append(values)
     return {subject: sorted(rows, key=lambda values: values[:2]) for subject, rows in rows_by_subject.items()}

@@ -23,7 +23,7 @@ async def encode_feed_cursor(store: EventStore, place: EventStorePosition) -> st
 
 
 async def decode_feed_cursor(store: EventStore, cursor: str) -> EventStorePosition:
-    """Return the position that a cursor names. Raises UnknownFeedCursor."""
+    """Convert an agency's paging cursor to an event store position. Raise UnknownFeedCursor if it is invalid."""
     try:
         number = UUID(cursor.strip()).int
     except ValueError:

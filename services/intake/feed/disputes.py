@@ -1,4 +1,7 @@
-"""Convert events about hearings, complaints and cancelled decisions to events for agencies, without grounds or free text."""
+"""Convert events about hearings, complaints and cancelled decisions to the events that outside agencies read.
+
+The converted events contain no reasons for refusal and no free text.
+"""
 
 from typing import Any
 
@@ -16,10 +19,10 @@ from shared.contracts.complaints import (
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
 
-DescribedEvent = tuple[type[feed.CaseEventData], dict[str, Any]]
+AgencyEventClassAndFields = tuple[type[feed.CaseEventData], dict[str, Any]]
 
 
-def describe_dispute_event(case: Case, body: PublicFact) -> DescribedEvent | None:
+def describe_dispute_event(case: Case, body: PublicFact) -> AgencyEventClassAndFields | None:
     """Return the data class and fields of the agencies' event for a hearing, a complaint or a cancelled decision.
 
     Return None for any other event. The caller adds the fields that all events of a case share.
@@ -46,7 +49,7 @@ def describe_dispute_event(case: Case, body: PublicFact) -> DescribedEvent | Non
 
 def _describe_progress_of_complaint(
     case: Case, body: ComplaintPassedOn | ComplaintExtended | ComplaintDecided | ComplaintDecisionRetracted
-) -> DescribedEvent:
+) -> AgencyEventClassAndFields:
     complaint = find_complaint(case, body.complaint)
     assert complaint, "intake wrote the complaint's registration before this event"
     match body:

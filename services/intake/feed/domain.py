@@ -1,4 +1,4 @@
-"""The aggregate that records the operator's retries of a subject, such as a case, whose feed rows failed to compute.
+"""The aggregate that records the operator's requests to retry a subject, such as a case, that failed in the feed.
 
 Agencies have already read past the positions where the failed rows belonged. So the retry is stored as an event, and
 the rows appear at that event's position. A rebuild of the feed puts them at the same position.

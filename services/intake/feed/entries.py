@@ -12,7 +12,7 @@ class FeedEntry:
     """One event for agencies, before it gets its position in the feed.
 
     - `cause`: the id of the integration event that the entry reports. It is the same in whatever order events arrive.
-    - `scope`: usually the procedure's code. Only agencies that have this scope and the necessary right get the entry.
+    - `scope`: usually the procedure's code. Only agencies that have this scope and the permission get the entry.
     - `key_owner`: the person or provider whose key encrypts the entry's sum of money.
     - `derived_with_key`: the person from whose encrypted data the entry was computed. After that person is erased, a
       rebuild leaves the entry out.
@@ -31,7 +31,7 @@ class FeedEntry:
         return uuid5(self.cause, f"{self.data.get_type()} {getattr(self.data, 'action', '')}")
 
 
-def format_channel(data_class: type[AgencyEventData], scope: str) -> str:
+def format_feed_channel_name(data_class: type[AgencyEventData], scope: str) -> str:
     """Return the name of a feed channel: an event type together with a scope, which is usually a procedure.
 
     The feed's table is indexed by channel, so a query for one agency reads only that agency's rows.
@@ -39,5 +39,5 @@ def format_channel(data_class: type[AgencyEventData], scope: str) -> str:
     return f"{data_class.name} {scope}"
 
 
-def format_question_scope(procedure: str, question: str) -> str:
+def format_feed_scope_for_question(procedure: str, question: str) -> str:
     return f"{procedure} {question}"

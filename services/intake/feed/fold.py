@@ -14,8 +14,8 @@ from pydantic_core import to_json
 
 from services.intake.feed.case_entries import CaseFeedEntryBuilder
 from services.intake.feed.domain import RETRY_EVENT_NAMES
-from services.intake.feed.entries import FeedEntry, format_channel
-from services.intake.feed.settling import OrderedEvent, WaitingEvent, order_events_causally
+from services.intake.feed.entries import FeedEntry, format_feed_channel_name
+from services.intake.feed.settling import CausallyOrderedEvent, EventAwaitingDependencies, order_events_causally
 from shared.case.loading import build_case
 from shared.case.projections import ProjectionContext, is_case_event
 from shared.contracts.agency_events import EvaluationApprovedData, PaymentOrderedData, PersonErasedData
@@ -39,10 +39,10 @@ RECIPIENT_BATCH_EVENT_NAMES = frozenset(
 NAMES_OF_EVENTS_WITHOUT_CASE = frozenset(
     event.name() for event in (PayListDrawn, SheetSent, EvaluationApproved, ErasurePassedOn)
 )
-CASE_END_DEPENDENCY = "the end of the case"
+WAITING_FOR_CASE_END_LABEL = "the end of the case"
 ENCRYPTED_SUM_PADDING_BYTES = 32
 
-PlacedEntry = tuple[EventStorePosition, FeedEntry]
+PositionAndFeedEntry = tuple[EventStorePosition, FeedEntry]
 
 
 class FeedRowsTask(NamedTuple):
@@ -121,7 +121,7 @@ def compute_feed_rows_in_worker(tasks: Sequence[FeedRowsTask], context: Projecti
 
 def _build_feed_entries_for_subject(
     subject: str, rows: list[EventRow], after: EventStorePosition, context: ProjectionContext
-) -> tuple[list[PlacedEntry], list[WaitingEvent]]:
+) -> tuple[list[PositionAndFeedEntry], list[EventAwaitingDependencies]]:
     if any(row.type in NAMES_OF_EVENTS_WITHOUT_CASE for row in rows):
         settled, waiting = order_events_causally(rows, {})
         entries = (
@@ -131,7 +131,7 @@ def _build_feed_entries_for_subject(
     registration = next((row.id for row in rows if row.type == AnyRegistered.name()), None)
     application = find_application_of_recipient_batch(subject) or subject
     if registration is None:
-        return [], [WaitingEvent(row, (application,)) for row in rows]
+        return [], [EventAwaitingDependencies(row, (application,)) for row in rows]
     case = build_case(
         "intake", application, [r for r in rows if r.subject == application], context.keys, context.editions
     )
@@ -148,14 +148,18 @@ def _build_feed_entries_for_subject(
     reporter = CaseFeedEntryBuilder(case, [(row.id, bodies[row.id]) for row, _ in settled])
     placed = [
         (settled[index].place, entry)
-        for index, entry in reporter.iter_entries_from(_count_events_up_to(settled, after))
+        for index, entry in reporter.iter_feed_entries_from_event_index(_count_events_up_to(settled, after))
     ]
     own = {row.id: row for row in rows if row.subject == subject}
-    waiting += [WaitingEvent(own[i], (CASE_END_DEPENDENCY,)) for i, _ in reporter.deferred_payments if i in own]
+    waiting += [
+        EventAwaitingDependencies(own[i], (WAITING_FOR_CASE_END_LABEL,))
+        for i, _ in reporter.deferred_payments
+        if i in own
+    ]
     return [pair for pair in placed if pair[1].cause in own], [event for event in waiting if event.row.id in own]
 
 
-def _count_events_up_to(settled: Sequence[OrderedEvent], position: EventStorePosition) -> int:
+def _count_events_up_to(settled: Sequence[CausallyOrderedEvent], position: EventStorePosition) -> int:
     return sum(event.place <= position for event in settled)
 
 
@@ -184,11 +188,13 @@ def _iter_entries_for_event_without_case(row: EventRow, keys: KeyRing) -> Iterat
             yield FeedEntry(row.id, subject, body.happened_at, order, procedure, body.get_data_owner().person)
 
 
-def _build_waiting_event_record(subject: str, waiting: Sequence[WaitingEvent]) -> EventHoldBackRequest | None:
-    """Describe, for `reglament stuck`, a subject's first event that waits for a missing dependency. Return None if none waits.
+def _build_waiting_event_record(
+    subject: str, waiting: Sequence[EventAwaitingDependencies]
+) -> EventHoldBackRequest | None:
+    """Return a record of the first event that the feed must defer, or None if no event waits for a dependency.
 
-    A batch of a list of recipients also waits for its case, so that a change of the case makes the feed process it
-    again.
+    `reglament stuck` lists these records. The record for a batch of recipients also names the batch's case, so that the
+    feed processes the batch again when the case changes.
     """
     if not waiting:
         return None
@@ -197,7 +203,7 @@ def _build_waiting_event_record(subject: str, waiting: Sequence[WaitingEvent]) -
     return EventHoldBackRequest(subject, row.global_position, row.id, (*awaits, case) if case else awaits)
 
 
-def _serialize_feed_rows(subject: str, placed: Sequence[PlacedEntry], keys: KeyRing) -> Iterator[str]:
+def _serialize_feed_rows(subject: str, placed: Sequence[PositionAndFeedEntry], keys: KeyRing) -> Iterator[str]:
     ordinals = Counter[EventStorePosition]()
     for place, entry in placed:
         ordinals[place] += 1
@@ -206,7 +212,7 @@ def _serialize_feed_rows(subject: str, placed: Sequence[PlacedEntry], keys: KeyR
             "position": place.position,
             "subject": subject,
             "ordinal": ordinals[place],
-            "channel": format_channel(type(entry.data), entry.scope),
+            "channel": format_feed_channel_name(type(entry.data), entry.scope),
             "id": entry.id,
             "type": entry.data.get_type(),
             "about": entry.subject,

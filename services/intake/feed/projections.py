@@ -76,14 +76,14 @@ bound may then read them all.
 """
 SELECT_STORED_ROWS_SQL = "select to_json(f)::text as row from views.feed f where subject = any($1::text[])"
 COUNT_ROWS_SQL = "select count(*) from views.feed"
-SELECT_PROGRESS_SQL = f"""select c.xmin::text as row_version, s.subject, s.tx, s.position
+SELECT_PROCESSED_POSITIONS_SQL = f"""select c.xmin::text as row_version, s.subject, s.tx, s.position
   from cursors c join views using (name) left join views.feed_subjects s on s.subject = any($1::text[])
   where name = '{FEED_NAME}' and form = '{FEED_FINGERPRINT}' and c.tx = $2 and c.position = $3"""
 MOVE_CHECKPOINT_SQL = (
     f"update cursors set tx = $4, position = $5 where name = '{FEED_NAME}'"
     " and xmin::text = $1 and tx = $2 and position = $3"
 )
-SAVE_PROGRESS_SQL = (
+SAVE_PROCESSED_POSITIONS_SQL = (
     INSERT_ROWS_SQL.format(table="views.feed_subjects", rows="$1")
     + " on conflict (subject) do update set tx = excluded.tx, position = excluded.position"
 )
@@ -91,14 +91,19 @@ RELEASE_HELD_EVENTS_SQL = (
     f"delete from held where reader = '{FEED_NAME}' and subject = any($1::text[])"
     " and (subject, fact, position) not in (select * from unnest($2::text[], $3::uuid[], $4::bigint[]))"
 )
-"""Deletes the records of deferred or dead-lettered events that no longer apply. The others stay, and so keep their age.
+"""The statement that deletes the feed's records of events that are no longer deferred or dead-lettered.
+
+Records that still apply are not rewritten, so they keep their age.
 
 The position is compared too, because only the position distinguishes a dead letter from a deferral of the same event.
 """
 
 
 async def find_feed_checkpoint(store: EventStore) -> EventStorePosition:
-    """Return the event store position up to which the feed is complete, or START_POSITION if it has no up-to-date tables."""
+    """Return the event store position up to which the agencies' feed is built.
+
+    Return START_POSITION if the feed's tables are missing or outdated.
+    """
     row = await store.pool.fetchrow(SELECT_CHECKPOINT_SQL)
     return row.global_position if row else START_POSITION
 
@@ -122,11 +127,12 @@ async def create_empty_feed_tables(store: EventStore) -> None:
 async def read_feed_progress_of_subjects(
     store: EventStore, checkpoint: EventStorePosition, subjects: Sequence[str]
 ) -> tuple[str, dict[str, EventStorePosition]]:
-    """Return the row version of the feed's checkpoint, and the position up to which each of these subjects is processed.
+    """Read how far the agencies' feed has processed the events of each of these subjects, such as cases.
 
-    New subjects are left out. Raise CheckpointMovedByAnotherWorker if the feed is no longer at `checkpoint`.
+    Return the version of the checkpoint's row (for optimistic locking), and the last processed position by subject. New
+    subjects are left out. Raise CheckpointMovedByAnotherWorker if the feed is no longer at `checkpoint`.
     """
-    rows = await store.pool.fetch(SELECT_PROGRESS_SQL, subjects, *checkpoint)
+    rows = await store.pool.fetch(SELECT_PROCESSED_POSITIONS_SQL, subjects, *checkpoint)
     if not rows:
         raise CheckpointMovedByAnotherWorker
     return rows[0]["row_version"], {row["subject"]: row.global_position for row in rows if row["subject"]}
@@ -162,4 +168,4 @@ async def _write_rows(connection: DbConnection, results: Sequence[FeedRowsResult
     if json_rows := [row for result in results for row in result.json_rows]:
         await connection.execute(INSERT_ROWS_SQL.format(table="views.feed", rows="$1"), f"[{','.join(json_rows)}]")
     if progress := [{"subject": r.subject, **r.folded_until._asdict()} for r in results if r.folded_until]:
-        await connection.execute(SAVE_PROGRESS_SQL, to_json(progress).decode())
+        await connection.execute(SAVE_PROCESSED_POSITIONS_SQL, to_json(progress).decode())

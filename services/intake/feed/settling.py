@@ -13,13 +13,13 @@ from uuid import UUID
 from shared.kernel.store.event_store import EventRow, EventStorePosition
 
 
-class OrderedEvent(NamedTuple):
+class CausallyOrderedEvent(NamedTuple):
     row: EventRow
     place: EventStorePosition
 
 
-class WaitingEvent(NamedTuple):
-    """An event that the feed cannot report yet. `awaits` names what is missing."""
+class EventAwaitingDependencies(NamedTuple):
+    """An event that the agencies' feed must defer until its dependencies (`awaits`) have arrived."""
 
     row: EventRow
     awaits: tuple[str, ...]
@@ -27,24 +27,27 @@ class WaitingEvent(NamedTuple):
 
 def order_events_causally(
     rows: Iterable[EventRow], dependencies: Mapping[UUID, Sequence[UUID]]
-) -> tuple[list[OrderedEvent], list[WaitingEvent]]:
+) -> tuple[list[CausallyOrderedEvent], list[EventAwaitingDependencies]]:
     """Return the events whose dependencies have all arrived, in causal order, and the events that still wait for one.
 
     `rows` must be in the order of arrival.
     """
-    settled: dict[UUID, OrderedEvent] = {}
+    settled: dict[UUID, CausallyOrderedEvent] = {}
     versions = Counter[str]()
     unsettled: list[EventRow] = []
 
-    def list_missing(row: EventRow) -> tuple[str, ...]:
+    def list_missing_dependencies(row: EventRow) -> tuple[str, ...]:
         gap = [f"{row.stream}@{versions[row.stream] + 1}"] if row.version > versions[row.stream] + 1 else []
         return (*gap, *(str(needed) for needed in dependencies.get(row.id, ()) if needed not in settled))
 
     for arrived in rows:
         unsettled.append(arrived)
-        ready = None if list_missing(arrived) else arrived
+        ready = None if list_missing_dependencies(arrived) else arrived
         while ready is not None:
             unsettled.remove(ready)
-            settled[ready.id], versions[ready.stream] = OrderedEvent(ready, arrived.global_position), ready.version
-            ready = next((row for row in unsettled if not list_missing(row)), None)
-    return list(settled.values()), [WaitingEvent(row, list_missing(row)) for row in unsettled]
+            settled[ready.id], versions[ready.stream] = (
+                CausallyOrderedEvent(ready, arrived.global_position),
+                ready.version,
+            )
+            ready = next((row for row in unsettled if not list_missing_dependencies(row)), None)
+    return list(settled.values()), [EventAwaitingDependencies(row, list_missing_dependencies(row)) for row in unsettled]

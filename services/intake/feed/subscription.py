@@ -32,12 +32,12 @@ from shared.refusal import DatabaseUnavailable
 
 DOES_ANY_AGENCY_EXIST_SQL = """select exists(
   select from events where stream > 'agency:' and stream < 'agency;' and meta::jsonb ->> 'role' <> 'system')"""
-"""Finds an agency that an operator has added or changed.
+"""The query that checks whether an operator has added or changed any outside agency.
 
 An agency that the system added, such as the demonstration's mock, cannot read the feed, because nobody has its secret.
 """
 PAUSE_BETWEEN_BATCHES_SECONDS = 0.25
-"""The feed pauses this long after a batch, so that under load more events share the next. That saves most of its CPU time."""
+"""How long the feed sleeps between batches of events. The pause makes batches larger, which saves CPU time."""
 AGENCY_POLL_SECONDS = 5.0
 """How often the feed checks whether the first agency has been added, in case the notification about it was lost."""
 FEED_READER_POLL_SECONDS = 0.05
@@ -91,9 +91,9 @@ class AgencyFeed:
                 await wait_for_wakeup(changed, AGENCY_POLL_SECONDS)
 
     async def wait_for_events(self, after: EventStorePosition, timeout_seconds: float) -> None:
-        """Return once the feed is built beyond this position, or after the timeout.
+        """Wait until the agencies' feed has advanced past the position `after`, or until the timeout.
 
-        A commit in this process ends the wait at once. One in another process is noticed within a second.
+        Progress in this process is noticed at once. Progress in another process is noticed within a second.
         """
         await self._wait_until_built(after._replace(position=after.position + 1), timeout_seconds, IDLE_POLL_SECONDS)
 

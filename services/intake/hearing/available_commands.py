@@ -1,4 +1,7 @@
-"""Lists the hearing commands: announcing a refusal at the document check, and replying to any announced refusal."""
+"""Lists the available commands of a hearing, in which the applicant can object before being refused.
+
+An official announces the planned refusal. The applicant then objects or waives the hearing.
+"""
 
 from collections.abc import Iterator
 from datetime import datetime

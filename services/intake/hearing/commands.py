@@ -28,7 +28,7 @@ class ObjectToRefusal(HearingReply):
 
 
 class WaiveHearing(HearingReply):
-    """Ask the office to decide without waiting for objections."""
+    """The applicant's request to skip the hearing, so that the office may decide without waiting for objections."""
 
     announcement: UUID | None = Field(
         None, description="The announcement that the applicant has read. The command fails if a later one exists"

@@ -1,4 +1,7 @@
-"""Command handlers that announce a refusal at the document check, and record an applicant's reply to any announcement."""
+"""Command handlers for the hearing, in which the applicant can object before being refused.
+
+They announce a refusal that is planned at the document check, and record replies to a refusal planned at any step.
+"""
 
 from datetime import datetime
 from uuid import UUID
@@ -41,9 +44,9 @@ async def announce_refusal(
 async def announce_refusal_by_system(
     work: UnitOfWork, issuer: DocumentIssuer, case: Case, ground: str, reasons: str
 ) -> None:
-    """Announce automatically that the application will be refused at the document check, unless that is already announced.
+    """Automatically warn the applicant that the office plans to refuse the application at the document check.
 
-    No official takes part, so the preliminary decision is stored without a signature.
+    Do nothing if that refusal is already announced. No official takes part, so the preliminary decision is unsigned.
     """
     step = case.get_current_step("check").code
     if find_hearing_of_refusal(case, step) is None:

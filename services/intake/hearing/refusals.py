@@ -25,7 +25,7 @@ class HearingScanNotUploaded(Refused):
 
 
 class TooManyObjections(Refused):
-    """The applicant cannot object again, because the limit is reached.
+    """The applicant has already filed the maximum number of objections to the planned refusal.
 
     Each objection needs an answer, so unlimited ones could block the decision.
     """

@@ -17,7 +17,7 @@ from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-HistoryReader = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.EARLIER_HELP]))]
+CallerAllowedToReadHistory = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.EARLIER_HELP]))]
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
@@ -28,7 +28,7 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applicatio
     dependencies=[Depends(ReadYourWrites())],
 )
 async def get_person_history(
-    request: Request, application: UUID, caller: HistoryReader, language: RequestLanguage
+    request: Request, application: UUID, caller: CallerAllowedToReadHistory, language: RequestLanguage
 ) -> PersonHistoryResponse:
     """List the applicant's other cases at this provider.
 

@@ -53,17 +53,20 @@ async def _list_other_cases_of_applicant(work: UnitOfWork, case: Case, language:
         if other.registered.provider != case.registered.provider or is_annulment_pending_or_done(other):
             continue
         if part := account.list_part_by_application.get(other.application):
-            if grant := await _find_grant_through_recipient_list(work, other, part, case.person):
-                items.append(_describe_grant_through_recipient_list(other, grant, year, language))
+            if grant := await _find_benefit_granted_to_listed_person(work, other, part, case.person):
+                items.append(_describe_benefit_granted_to_listed_person(other, grant, year, language))
         elif other.person == case.person and not other.procedure.people:
             items.append(_describe_application(other, year, language))
     return items
 
 
-async def _find_grant_through_recipient_list(
+async def _find_benefit_granted_to_listed_person(
     work: UnitOfWork, case: Case, part: int, person: UUID
 ) -> PeopleGranted | None:
-    """Return the event that granted a benefit to this person on a list of recipients, unless the benefit was later stopped."""
+    """Return the event that granted a benefit to this person as a member of a list of recipients.
+
+    Return None if the person was granted nothing, or if the benefit is now stopped.
+    """
     rows = await work.store.read_streams([f"commission:{part_of(case.application, part)}"])
     change = get_latest_payment_change_per_recipient(rows, work.key_ring).get(person)
     if change and change.standing.ground:
@@ -92,7 +95,7 @@ def _describe_application(case: Case, year: int, language: Language) -> EarlierC
     )
 
 
-def _describe_grant_through_recipient_list(
+def _describe_benefit_granted_to_listed_person(
     case: Case, grant: PeopleGranted, year: int, language: Language
 ) -> EarlierCaseResponse:
     return EarlierCaseResponse(

@@ -8,7 +8,7 @@ from services.intake.register.filters import RegisterOutcome
 
 
 class EarlierCaseResponse(BaseModel):
-    """Another application of the same person, or a list of recipients through which they were granted help."""
+    """One case in a person's history: their own application, or a list of benefit recipients that includes them."""
 
     id: UUID
     number: str = Field(examples=["SZK/2015/000001"])
@@ -33,7 +33,7 @@ class EarlierCaseResponse(BaseModel):
 
 
 class PersonHistoryResponse(BaseModel):
-    """What else a provider knows about an applicant. The application that was asked about is left out."""
+    """An applicant's other cases at the same service provider, and the total granted in those cases this year."""
 
     items: list[EarlierCaseResponse] = Field(description="Newest first")
     helped_this_year: bool

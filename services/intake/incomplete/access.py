@@ -1,4 +1,7 @@
-"""Who may read the record of an incomplete package: its applicant, the offices concerned, and auditors."""
+"""Access rules for the records of applications that were not accepted because documents were missing.
+
+The applicant, the offices concerned and auditors may read such a record.
+"""
 
 from services.intake.incomplete.domain import IncompletePackageRecord
 from shared.case.read_access import CasePart, CaseScope, can_read_case_part
@@ -6,7 +9,7 @@ from shared.identity.tokens import Caller
 
 
 def is_incomplete_package_about_caller(caller: Caller, record: IncompletePackageRecord) -> bool:
-    """Return whether the record of an application turned away for missing documents is the caller's, and their login may open it.
+    """Return whether the caller may read this record of missing documents as its applicant.
 
     A password that was set with a code from an office's counter opens only the records that this office may read.
     """

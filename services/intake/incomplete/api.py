@@ -13,7 +13,7 @@ from services.intake.incomplete.access import can_official_read_incomplete_packa
 from services.intake.incomplete.commands import SearchIncompletePackages, TurnAwayPackage
 from services.intake.incomplete.documents import MISSING_DOCUMENTS_LIST_KIND, load_missing_documents_list
 from services.intake.incomplete.queries import (
-    LoadedIncompletePackage,
+    IncompletePackageWithEdition,
     fetch_incomplete_packages_page,
     load_incomplete_package,
 )
@@ -38,9 +38,11 @@ from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_
 from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, READ_ONLY_POST, DocumentFinder
 from shared.web.language import RequestLanguage
 
-OFFICE_READER_ROLES = list_roles_reading_all_office_cases(CasePart.SUMMARY)
-OfficeReader = Annotated[Caller, Depends(allow_roles(*OFFICE_READER_ROLES))]
-RecordReader = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *OFFICE_READER_ROLES))]
+ROLES_THAT_LIST_INCOMPLETE_PACKAGES = list_roles_reading_all_office_cases(CasePart.SUMMARY)
+CallerAllowedToListIncompletePackages = Annotated[Caller, Depends(allow_roles(*ROLES_THAT_LIST_INCOMPLETE_PACKAGES))]
+CallerAllowedToReadIncompletePackage = Annotated[
+    Caller, Depends(allow_roles(Role.APPLICANT, *ROLES_THAT_LIST_INCOMPLETE_PACKAGES))
+]
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["incomplete packages"])
 
@@ -50,15 +52,18 @@ async def turn_away_package(
     request: Request, by: OfficialCommandRequest, command: TurnAwayPackage
 ) -> CommandAcceptedResponse:
     """Record which documents the applicant did not bring. No application is registered, and no time limit starts."""
-    return await by.execute(handlers.turn_away_at_counter, get_installation_secret(request), command)
+    return await by.execute(handlers.record_missing_documents_at_counter, get_installation_secret(request), command)
 
 
 @router.get("/incomplete-packages", summary="List the packages that the caller's offices turned away, newest first")
 async def list_incomplete_packages(
-    request: Request, caller: OfficeReader, language: RequestLanguage, cursor: Cursor = None
+    request: Request, caller: CallerAllowedToListIncompletePackages, language: RequestLanguage, cursor: Cursor = None
 ) -> Page[IncompletePackageResponse]:
-    """List one page of incomplete packages. Each applicant whose name is returned is recorded in the access log."""
-    return await _list_packages_for_official(request, caller, language, None, cursor)
+    """List one page of the applications that were not accepted because documents were missing.
+
+    Each applicant whose name is returned is recorded in the access log.
+    """
+    return await _list_incomplete_packages_for_official(request, caller, language, None, cursor)
 
 
 @router.post(
@@ -67,11 +72,14 @@ async def list_incomplete_packages(
     dependencies=READ_ONLY_POST,
 )
 async def search_incomplete_packages(
-    request: Request, caller: OfficeReader, language: RequestLanguage, search: SearchIncompletePackages
+    request: Request,
+    caller: CallerAllowedToListIncompletePackages,
+    language: RequestLanguage,
+    search: SearchIncompletePackages,
 ) -> Page[IncompletePackageResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     person = await accounts.find_or_generate_person_id(work, get_installation_secret(request), search.number)
-    return await _list_packages_for_official(request, caller, language, person, search.cursor)
+    return await _list_incomplete_packages_for_official(request, caller, language, person, search.cursor)
 
 
 @router.get("/incomplete-packages/mine", summary="List the caller's own incomplete packages, newest first")
@@ -93,23 +101,27 @@ async def list_my_incomplete_packages(
 
 @router.get("/incomplete-packages/{package}", summary="One incomplete package, with what was missing")
 async def get_incomplete_package(
-    request: Request, package: UUID, caller: RecordReader, language: RequestLanguage
+    request: Request, package: UUID, caller: CallerAllowedToReadIncompletePackage, language: RequestLanguage
 ) -> IncompletePackageResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
-    return build_incomplete_package_response(await _load_package_for_reader(request, work, package, caller), language)
+    return build_incomplete_package_response(
+        await _load_incomplete_package_with_access_check(request, work, package, caller), language
+    )
 
 
 @router.get(
     "/incomplete-packages/{package}/paper", summary="The list of missing documents to print", **PDF_ROUTE_OPTIONS
 )
-async def download_missing_documents_list(request: Request, package: UUID, caller: RecordReader) -> Response:
+async def download_missing_documents_list(
+    request: Request, package: UUID, caller: CallerAllowedToReadIncompletePackage
+) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
-    loaded = await _load_package_for_reader(request, work, package, caller)
+    loaded = await _load_incomplete_package_with_access_check(request, work, package, caller)
     document = await load_missing_documents_list(work, loaded, is_demo_installation(request))
     return await issue_and_serve_pdf(request, document, build_document_location(MISSING_DOCUMENTS_LIST_KIND, package))
 
 
-async def _list_packages_for_official(
+async def _list_incomplete_packages_for_official(
     request: Request, caller: Caller, language: Language, person: UUID | None, cursor: str | None
 ) -> Page[IncompletePackageResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
@@ -120,9 +132,9 @@ async def _list_packages_for_official(
     return Page(items=[build_incomplete_package_response(one, language) for one in found], next=next_cursor)
 
 
-async def _load_package_for_reader(
+async def _load_incomplete_package_with_access_check(
     request: Request, work: UnitOfWork, package: UUID, caller: Caller
-) -> LoadedIncompletePackage:
+) -> IncompletePackageWithEdition:
     """Load the record of an application turned away for missing documents, and log an official's access.
 
     Raise NotFound if the caller may not read it.

@@ -1,4 +1,4 @@
-"""The clerk's command that turns an incomplete package away."""
+"""Builds the command with which a clerk records that an application was not accepted because documents were missing."""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,4 @@
-"""Request bodies about packages that are turned away as incomplete."""
+"""Request bodies for recording and finding applications that were not accepted because documents were missing."""
 
 from typing import Annotated
 
@@ -12,7 +12,7 @@ from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
 
 class TurnAwayPackage(Command):
-    """Record that a package was not accepted at the counter, because these documents were missing."""
+    """Record that a clerk did not accept an application, because the listed documents were missing."""
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
     number: IinOrBin
@@ -27,7 +27,10 @@ class ListMissingDocuments(Command):
 
 
 class SearchIncompletePackages(Command):
-    """Find a person's incomplete packages. The IIN or BIN is sent in the body, because proxies and browsers store URLs."""
+    """Find a person's applications that were not accepted because documents were missing.
+
+    The person's identification number (IIN or BIN) is sent in the body, because proxies and browsers store URLs.
+    """
 
     number: IinOrBin
     cursor: Cursor = None

@@ -1,8 +1,8 @@
-"""Builds the written list of the documents that a package lacked."""
+"""Builds the PDF that tells an applicant which required documents were missing from their application."""
 
 from services.intake.account.accounts import find_account_holder_name
-from services.intake.incomplete.queries import LoadedIncompletePackage
-from services.intake.incomplete.schemas import find_call_closing_time, was_no_call_for_applications_open
+from services.intake.incomplete.queries import IncompletePackageWithEdition
+from services.intake.incomplete.schemas import find_end_of_application_period, was_submitted_outside_application_period
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import format_local_datetime, to_bilingual_text
@@ -13,8 +13,10 @@ from shared.refusal import NotFound
 MISSING_DOCUMENTS_LIST_KIND = "missing-documents"
 
 
-async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedIncompletePackage, specimen: bool) -> PdfDocument:
-    """Return the printable list of the documents that a package lacked. Raise NotFound if the person's data was erased."""
+async def load_missing_documents_list(
+    work: UnitOfWork, loaded: IncompletePackageWithEdition, specimen: bool
+) -> PdfDocument:
+    """Return the PDF that lists an application's missing documents. Raise NotFound if the applicant was erased."""
     record, edition = loaded
     if record.is_erased:
         raise NotFound
@@ -23,7 +25,7 @@ async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedIncomplete
         "name": await find_account_holder_name(work, record.clerk),
         "role": to_bilingual_text(get_participant_title(edition, edition.procedure.registration_step.role)),
     }
-    words, closes = [names.documents[code] for code in record.missing], find_call_closing_time(loaded)
+    words, closes = [names.documents[code] for code in record.missing], find_end_of_application_period(loaded)
     values = {
         "number": None,
         "application": str(record.id),
@@ -35,7 +37,7 @@ async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedIncomplete
         "missing": [{"title": to_bilingual_text(w.title), "hint": w.hint and to_bilingual_text(w.hint)} for w in words],
         "note": record.note.text if record.note else None,
         "closes": closes and format_local_datetime(closes),
-        "outside_call": was_no_call_for_applications_open(loaded),
+        "outside_call": was_submitted_outside_application_period(loaded),
         "signers": [clerk] if record.clerk else [],
     }
     return PdfDocument(MISSING_DOCUMENTS_LIST_KIND, edition, at.date(), values, specimen)

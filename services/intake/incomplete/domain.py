@@ -1,4 +1,7 @@
-"""The record of a package that was turned away as incomplete. It is not an application: it has no number and no case."""
+"""The aggregate that records an "incomplete package": an application not accepted because documents were missing.
+
+Such an application is not registered, so it has no number and no case.
+"""
 
 from datetime import datetime
 from typing import Annotated, Literal

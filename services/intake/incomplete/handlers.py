@@ -1,4 +1,4 @@
-"""Records that a package was turned away as incomplete at the counter."""
+"""The command handler that records that a clerk did not accept an application because documents were missing."""
 
 from uuid import uuid4
 
@@ -17,7 +17,9 @@ from shared.web.command_execution import build_event_actor
 from shared.web.commands import ActorContext
 
 
-async def turn_away_at_counter(work: UnitOfWork, acting: ActorContext, secret: bytes, command: TurnAwayPackage) -> str:
+async def record_missing_documents_at_counter(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, command: TurnAwayPackage
+) -> str:
     """Record which documents an applicant at the counter did not bring, and return the record's id.
 
     If the person has no account, open one without a name, because the record is encrypted with the account's key.

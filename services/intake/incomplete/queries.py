@@ -1,4 +1,7 @@
-"""Queries for incomplete packages. They read the event store through indexes, so a new record is visible at once."""
+"""Queries for "incomplete packages": applications that were not accepted because documents were missing.
+
+The queries read the event store through indexes, so a new record is visible at once.
+"""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -19,23 +22,26 @@ SELECT_PACKAGES_OF_OFFICES_SQL = SELECT_PAGE_SQL.format(person="$1::text is null
 SELECT_PACKAGES_OF_PERSON_SQL = SELECT_PAGE_SQL.format(person="data::jsonb #>> '{record,person}' = $1")
 
 
-class LoadedIncompletePackage(NamedTuple):
+class IncompletePackageWithEdition(NamedTuple):
     record: IncompletePackageRecord
     edition: RegulationEdition
 
 
-async def load_incomplete_package(work: UnitOfWork, package: UUID) -> LoadedIncompletePackage:
-    """Return an incomplete package's record, with the regulation's edition that was in force at the time. Raise NotFound."""
+async def load_incomplete_package(work: UnitOfWork, package: UUID) -> IncompletePackageWithEdition:
+    """Load the record of an application that lacked documents, with the regulation's edition in force at that time.
+
+    Raise NotFound if there is no such record.
+    """
     record = (await work.load_aggregate(IncompletePackage, build_stream_id(package))).record
-    return LoadedIncompletePackage(
+    return IncompletePackageWithEdition(
         record, (await load_regulation_editions(work.store, {record.edition}))[record.edition].edition
     )
 
 
 async def fetch_incomplete_packages_page(
     work: UnitOfWork, person: UUID | None, offices: list[str] | None, cursor: str | None
-) -> tuple[list[LoadedIncompletePackage], str | None]:
-    """Return one page of incomplete packages, newest first, and the next page's cursor.
+) -> tuple[list[IncompletePackageWithEdition], str | None]:
+    """Return one page of the applications that lacked documents, newest first, and the next page's cursor.
 
     `person` and `offices` are filters. None turns a filter off.
     """

@@ -1,4 +1,4 @@
-"""Errors raised when a package cannot be recorded as incomplete."""
+"""Errors raised when the list of an application's missing documents cannot be issued."""
 
 from shared.refusal import Refused
 

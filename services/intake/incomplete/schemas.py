@@ -1,4 +1,4 @@
-"""The response body for a package that was turned away as incomplete."""
+"""The response schema for an application that was not accepted because documents were missing."""
 
 from datetime import datetime
 from typing import Literal
@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.intake.incomplete.queries import LoadedIncompletePackage
+from services.intake.incomplete.queries import IncompletePackageWithEdition
 from shared.procedure.calls import local_time_to_instant
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
@@ -41,17 +41,19 @@ class IncompletePackageResponse(BaseModel):
     outside_call: bool = Field(description="The procedure accepts applications only during calls, and none was open")
 
 
-def find_call_closing_time(loaded: LoadedIncompletePackage) -> datetime | None:
+def find_end_of_application_period(loaded: IncompletePackageWithEdition) -> datetime | None:
     calls, zone = loaded.edition.procedure.calls, loaded.edition.act.zone
     call = calls.find_open_application_period(loaded.record.at, zone) if calls else None
     return local_time_to_instant(call.closes, zone).astimezone(loaded.edition.provider_calendar.zone) if call else None
 
 
-def was_no_call_for_applications_open(loaded: LoadedIncompletePackage) -> bool:
-    return loaded.edition.procedure.calls is not None and find_call_closing_time(loaded) is None
+def was_submitted_outside_application_period(loaded: IncompletePackageWithEdition) -> bool:
+    return loaded.edition.procedure.calls is not None and find_end_of_application_period(loaded) is None
 
 
-def build_incomplete_package_response(loaded: LoadedIncompletePackage, language: Language) -> IncompletePackageResponse:
+def build_incomplete_package_response(
+    loaded: IncompletePackageWithEdition, language: Language
+) -> IncompletePackageResponse:
     record, edition = loaded
     names = get_display_names(edition)
     missing = [(code, names.documents[code]) for code in record.missing]
@@ -72,6 +74,6 @@ def build_incomplete_package_response(loaded: LoadedIncompletePackage, language:
             for code, word in missing
         ],
         note=record.note.text if record.note else None,
-        call_closes=find_call_closing_time(loaded),
-        outside_call=was_no_call_for_applications_open(loaded),
+        call_closes=find_end_of_application_period(loaded),
+        outside_call=was_submitted_outside_application_period(loaded),
     )

@@ -34,7 +34,7 @@ def time_limits_differ(term: Term | None, other: Term | None) -> bool:
 
 
 def get_time_limit_length_in_unit(scale: TimeLimitUnit, term: Term | None) -> int:
-    """Return the time limit's length in this base unit, or 0 if it has another base unit."""
+    """Return a time limit's length in the unit `scale`, or 0 if it cannot be converted to that unit."""
     duration = convert_time_limit_to_duration(term) if term else None
     return duration.number if duration and duration.scale == scale else 0
 

@@ -1,4 +1,4 @@
-"""A lint warning for time limits that leave no room to hear the applicant before a refusal.
+"""A lint warning for regulations whose time limits leave the applicant too little time to object before a refusal.
 
 Such time limits do not contradict each other, and the regulation's author often cannot change them. So this warning
 never makes the lint fail.
@@ -19,11 +19,10 @@ from shared.texts.sentences import translate_message
 
 
 def find_time_limits_without_room_for_hearing(text: ProcedureLintInput) -> Iterator[RegulationFault]:
-    """Yield a warning for each step that can refuse, if the earlier actions' time limits leave too little time to hear the
-    applicant.
+    """Yield a lint warning for each step where the applicant would have too little time to object before a refusal.
 
-    The hearing rule is the one that applied on the act's last day in force. So an act that was repealed before the law
-    began to require hearings gets no warning.
+    The required time comes from the law as it was on the act's last day in force. So an act that was repealed before
+    the law began to require hearings gets no warning.
     """
     procedure, until = text.procedure, text.act.in_force.until
     rule = find_applicable_hearing_rule(procedure, until - timedelta(days=1) if until else date.max)
@@ -43,7 +42,10 @@ def find_time_limits_without_room_for_hearing(text: ProcedureLintInput) -> Itera
 
 
 def _count_days_left_for_hearing(procedure: Procedure, step: ProcedureStep) -> int | None:
-    """Return the days from the earlier actions' deadlines to the deadline for refusing, or None if refusing has no deadline."""
+    """Return how many days are left for the applicant to object before a refusal at this step is due.
+
+    The earlier actions are assumed to use their full time limits. Return None if the refusal has no deadline.
+    """
     action = procedure.steps[step.code][0]
     term = _get_refusal_time_limit(action, step)
     durations = {a.code: _count_whole_days(a.term) for a in procedure.actions if a.term and not a.term_for}

@@ -1,4 +1,4 @@
-"""The commands that undo a wrong scan or a wrong IIN, and the registration that follows an annulment."""
+"""Lists the commands that fix data-entry errors: remove a scan, annul a registration, and register the case again."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -71,7 +71,7 @@ def _iter_scan_removal_commands(case: Case, language: Language) -> Iterator[Cand
 
 
 def _describe_removable_files(case: Case, language: Language) -> dict[str, str]:
-    """Return a title for each file that can be opened, by digest: the current files first, then the replaced ones."""
+    """Map the digest of each removable file of the case to its title. Current files come before replaced files."""
     titles, words = dict[str, str](), load_display_names("scan-files")
     names = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
 

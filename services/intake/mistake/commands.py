@@ -1,4 +1,4 @@
-"""Request bodies of the commands that undo a data-entry error which cannot be edited."""
+"""Request bodies for removing a scan attached by mistake, and for annulling a case registered for the wrong person."""
 
 from typing import Annotated
 

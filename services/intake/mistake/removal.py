@@ -24,7 +24,10 @@ from shared.web.commands import ActorContext
 async def remove_wrong_scan(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, digest: str, command: RemoveWrongScan
 ) -> str:
-    """Remove a file, also from a case that has ended. Raise NotFound, ScanRemoved or SignedFormNotRemovable."""
+    """Remove a scan that was attached to a case by mistake. This is allowed even after the case has ended.
+
+    Raise NotFound, ScanRemoved or SignedFormNotRemovable.
+    """
     case = await load_current_case(work, acting, application_id)
     authorize_official_to_undo_mistake(work, acting.caller, case)
     case.require_not_erased()
@@ -40,7 +43,7 @@ async def remove_wrong_scan(
 
 
 async def when_scan_is_removed_then_delete_unused_file(work: UnitOfWork, row: EventRow) -> None:
-    """Delete the file, unless a case or a draft of the same person uses it. Identical files share one stored copy."""
+    """Delete a removed scan from storage, unless a case or a draft of the same person still uses an identical file."""
     case = await load_case(work, row.subject or "")
     digest = work.parse_event(DocumentRemoved, row).digest
     if await is_scan_used_by_draft(work, case.person, digest):

@@ -13,7 +13,7 @@ from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 MAX_OFFICE_TEXT_LINE_LENGTH = 200
 MAX_ELIGIBILITY_TEXT_LENGTH = 2000
 TRIM_TEXT_VALIDATOR = BeforeValidator(trim_invisible_characters_at_ends)
-PrintedLine = Annotated[
+PrintableSingleLineText = Annotated[
     str,
     TRIM_TEXT_VALIDATOR,
     Field(max_length=MAX_OFFICE_TEXT_LINE_LENGTH, pattern=STORABLE_TEXT_PATTERN),
@@ -28,9 +28,9 @@ EligibilityText = Annotated[
 class OfficeTextInput(Command):
     """One line of text in up to three languages. A missing language gets the Russian text, or else the Kazakh or English."""
 
-    kk: PrintedLine = ""
-    ru: PrintedLine = ""
-    en: PrintedLine = ""
+    kk: PrintableSingleLineText = ""
+    ru: PrintableSingleLineText = ""
+    en: PrintableSingleLineText = ""
 
     @model_validator(mode="after")
     def require_one_language(self) -> Self:

@@ -1,4 +1,4 @@
-"""The providers and other offices that the published acts name."""
+"""Loads the directory of government offices: the service providers and other offices named in published legal acts."""
 
 from dataclasses import dataclass, field
 

@@ -1,4 +1,4 @@
-"""Work out the sum that the act gives to each person on a list, to compare it with a list's column of sums."""
+"""Calculate the benefit per person on a list of recipients, to check the sums in an uploaded list."""
 
 from decimal import Decimal
 
@@ -10,7 +10,10 @@ from shared.procedure.figures import ReferenceAmountNotSet, get_reference_amount
 
 
 def get_mci_per_person(case: Case) -> Decimal | None:
-    """Return each listed person's benefit as a multiple of the monthly calculation index, or None if it is not fixed that way."""
+    """Return the benefit per recipient in monthly calculation indexes (MCI), the unit in which laws state benefits.
+
+    Return None if the benefit is not a fixed number of MCI.
+    """
     benefit = case.procedure.gives.find_benefit(case.registered.what) if case.procedure.gives else None
     return benefit.mci if benefit and not benefit.up_to else None
 

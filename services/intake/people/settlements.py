@@ -1,4 +1,4 @@
-"""Recognise the spellings of one settlement or rural district in a list, and choose one of them as its name."""
+"""Unify the different spellings of a village's, town's or rural district's name in a list of benefit recipients."""
 
 import re
 from collections.abc import Mapping
@@ -6,10 +6,13 @@ from collections.abc import Mapping
 from shared.texts.spelling import split_into_search_words
 
 _ARABIC_OR_ROMAN_NUMBER_PATTERN = re.compile(r"(\d+|\b[IVXІ]+\b)", re.IGNORECASE)
-_KIND_OF_PLACE_PATTERN = re.compile(
+_WORD_FOR_VILLAGE_OR_DISTRICT_PATTERN = re.compile(
     r"^([ас][./] ?о[. ]|с\.|село |аул )| ([ас][./] ?о\.?|ауылы|((ауылдық|сельский) )?округі?)$", re.IGNORECASE
 )
-"""Matches the words for a village or rural district, which some rows add to its name. A town keeps its «г.»."""
+"""Matches a Russian or Kazakh word for "village" or "rural district" before or after a place name.
+
+The abbreviation for "town", «г.», is not matched.
+"""
 _KAZAKH_LETTERS = frozenset("әғқңөұүһі")
 
 
@@ -31,7 +34,7 @@ def _normalize_settlement_name(name: str) -> tuple[str, ...]:
 
     Each number is a separate part of the key, so «1-2» differs from «12», and «I» from «II».
     """
-    parts = _ARABIC_OR_ROMAN_NUMBER_PATTERN.split(_KIND_OF_PLACE_PATTERN.sub("", name).replace("№", " "))
+    parts = _ARABIC_OR_ROMAN_NUMBER_PATTERN.split(_WORD_FOR_VILLAGE_OR_DISTRICT_PATTERN.sub("", name).replace("№", " "))
     return tuple(
         part.upper().replace("І", "I") if index % 2 else "".join(split_into_search_words(re.sub(r"[\W_]", "", part)))
         for index, part in enumerate(parts)

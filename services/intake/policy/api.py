@@ -1,4 +1,4 @@
-"""REST routes that list and switch the policies of service providers."""
+"""REST routes that list a service provider's policies (optional, stricter rules) and switch them on or off."""
 
 from typing import Annotated
 

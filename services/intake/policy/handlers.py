@@ -32,14 +32,14 @@ async def record_policy_changes(
     for provider in sorted(set(providers)):
         for policy in sorted(set(policies)):
             if current.is_on(policy, provider) != on:
-                notify = () if on else await _list_accounts_to_warn_of_switch_off(work, provider)
+                notify = () if on else await _list_accounts_to_warn_of_disabled_policy(work, provider)
                 event = PolicySet(happened_at=work.now, provider=provider, policy=policy, on=on, notify=notify)
                 work.record_integration_event(SUBJECT_ID_OF_POLICY_EVENTS, event)
                 kind = SecurityEntryKind.POLICY_ON if on else SecurityEntryKind.POLICY_OFF
                 work.record_security_entry(kind, provider=provider, policy=policy)
 
 
-async def _list_accounts_to_warn_of_switch_off(work: UnitOfWork, provider: str) -> tuple[UUID, ...]:
+async def _list_accounts_to_warn_of_disabled_policy(work: UnitOfWork, provider: str) -> tuple[UUID, ...]:
     """Return the provider's heads and the auditors, who must learn that a policy was switched off."""
     roles = (
         AccountRoleGrant(role=Role.HEAD, provider=provider),

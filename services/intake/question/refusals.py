@@ -1,11 +1,12 @@
-"""Errors of asking and answering questions."""
+"""Errors raised when an official asks outside agencies about an applicant, or when an agency answers."""
 
 from shared.refusal import Forbidden, NotFound, Refused
 
 
 class QuestionDoesNotApply(Refused):
-    """Agencies cannot be asked this question: it does not fit the kind of applicant, or the case has no unconfirmed fee to ask
-    about.
+    """This question to outside agencies does not apply to the case.
+
+    For example, it is meant for another kind of applicant, or it asks about a fee that is already paid.
     """
 
     field = "/question"

@@ -1,4 +1,4 @@
-"""The response that lists a case's questions."""
+"""The response schema for the questions that outside agencies were asked about an applicant."""
 
 from pydantic import BaseModel, Field
 

@@ -1,4 +1,4 @@
-"""Lists the values that a reader of the register can choose for its filters."""
+"""Builds the options for the filters of the register of cases: providers, procedures, places, steps and executors."""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,4 @@
-"""The requests that read the register. Filters are sent in the URL, but search text never is."""
+"""Request models for listing and searching the register of cases. Search text is never sent in the URL."""
 
 from typing import Literal
 

@@ -29,7 +29,10 @@ RegisterReader = Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_o
 
 
 class PeriodAndServiceFilters(BaseModel):
-    """The filters that select both cases and complaints. An omitted or empty filter matches everything."""
+    """Filters by period, provider, procedure and settlement, shared by the lists of cases and of complaints.
+
+    An omitted or empty filter matches everything.
+    """
 
     model_config = ConfigDict(populate_by_name=True)
 
@@ -50,7 +53,7 @@ class PeriodAndServiceFilters(BaseModel):
 
     @field_validator("last_day")
     @classmethod
-    def require_ordered_period(cls, last_day: date | None, info: ValidationInfo) -> date | None:
+    def require_last_day_not_before_first_day(cls, last_day: date | None, info: ValidationInfo) -> date | None:
         if last_day and (first_day := info.data.get("first_day")) and last_day < first_day:
             raise PeriodReversed
         return last_day
@@ -77,7 +80,7 @@ class RegisterFilters(PeriodAndServiceFilters):
     anew: bool | None = Field(None, description="Whether an earlier decision on the application was cancelled")
 
     @property
-    def selects_only_period_and_service(self) -> bool:
+    def has_only_period_and_service_filters(self) -> bool:
         own_names = RegisterFilters.model_fields.keys() - PeriodAndServiceFilters.model_fields.keys()
         return all(getattr(self, name) is None for name in own_names)
 

@@ -74,7 +74,10 @@ create index on {{table}} using gin (earlier_cases) where earlier_cases is not n
 create index on {{table}}(received_at);
 create index on {{table}} using gin (offices);
 create index on {{table}}(person)"""
-"""The register's table. Its first index has few distinct keys, so it is small, and totals are counted from it alone."""
+"""The SQL that creates the table and indexes of the register of cases.
+
+The first index has few distinct keys, so it is small. Totals are counted from that index alone.
+"""
 
 REGISTER_PROJECTION = Projection(
     "register",
@@ -206,7 +209,10 @@ async def count_cases_matching_filters(store: EventStore, predicate: RegisterPre
 async def fetch_ids_of_matching_cases(
     store: EventStore, predicate: RegisterPredicate, sort: RegisterSort, named_sql: str
 ) -> tuple[list[str], list[str]]:
-    """Return the ids of all matching cases in sort order, and the ids of those among them that also meet `named_sql`."""
+    """Return two lists of case ids: all matching cases in sort order, and the subset that also meets `named_sql`.
+
+    `named_sql` selects the cases whose applicant's name will be shown, which the caller must write to the access log.
+    """
     statement = SELECT_IDS_SQL.format(order=SORT_ORDERS[sort].sql, named=named_sql, matches=predicate.sql)
     [row] = await store.pool.fetch(statement, *predicate.params)
     return row["matched"] or [], row["named"] or []

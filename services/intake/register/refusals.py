@@ -1,4 +1,4 @@
-"""Errors of the register."""
+"""Errors raised when the register of cases is filtered or exported."""
 
 from shared.refusal import Refused
 

@@ -104,7 +104,10 @@ def _build_action_duration_columns(case: Case) -> dict[str, list[Any]]:
 
 
 def get_register_outcome(case: Case) -> RegisterOutcome:
-    """Return how the case ended. A contract that was declined or never signed counts as withdrawn."""
+    """Return the case's status for the register of cases: `running`, `granted`, `refused` or `withdrawn`.
+
+    A case whose contract was declined or never signed counts as withdrawn.
+    """
     ended = case.progress.ended
     if ended is None:
         return "running"
@@ -166,9 +169,10 @@ def _get_business_grant_sum(case: Case) -> str | None:
 
 
 def _calculate_sum_proposed_by_commission(case: Case, context: RegisterContext) -> str | None:
-    """Return the sum in tenge that a commission has voted for, or None if it has not or an official has already decided.
+    """Return the sum in tenge that a commission has voted to grant and that still awaits the final decision.
 
-    A benefit is converted to tenge with the monthly calculation index of the day of the vote.
+    Return None if there is no such sum. A benefit is converted to tenge with the monthly calculation index of the day
+    of the vote.
     """
     events = [event for done in case.progress.done for event in done.events]
     vote = next((e for e in reversed(events) if isinstance(e.body, ApplicationDecided)), None)

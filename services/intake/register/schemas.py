@@ -1,4 +1,4 @@
-"""Response schemas of the register."""
+"""Response schemas of the register, which is the table of all cases of an office."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -24,7 +24,7 @@ from shared.texts.texts import get_display_name_for_code
 
 
 class MissedTimeLimit(BaseModel):
-    """A time limit whose deadline passed while the case ran and the action was incomplete."""
+    """A deadline that was missed in a case, with the time at which the late action was completed, if it was."""
 
     action: str = Field(description="The action's code, or `total` for the whole service", examples=["decision"])
     due: AwareDatetime
@@ -72,13 +72,13 @@ class RegisterRow(BaseModel):
 
 
 class RegisterPage(Page[RegisterRow]):
-    """A page of the register."""
+    """One page of the register of cases, with the total number of matching cases."""
 
     total: int = Field(description="The exact number of matching cases on all pages")
 
 
 class RegisterCounts(BaseModel):
-    """The exact numbers of matching cases."""
+    """The numbers of cases that match the register's filters: in total, by outcome, overdue and so on."""
 
     all: int
     running: int

@@ -1,4 +1,4 @@
-"""Builds the report on one service's actions: how many cases wait at each, and how long it has taken lately."""
+"""Builds a report that shows, for each action of a procedure, the number of waiting cases and the median duration."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta
@@ -50,7 +50,7 @@ async def build_report_on_procedure_actions(
         last_day=today,
         working_day_minutes=_count_minutes_in_working_day(current.edition),
         actions=actions,
-        elsewhere=_list_report_lines_for_other_steps(
+        elsewhere=_list_report_lines_for_steps_outside_current_actions(
             [row for row in waiting if row["step"] not in listed_steps], procedures, language
         ),
     )
@@ -75,7 +75,7 @@ def _list_report_line_for_each_action(
     return lines
 
 
-def _list_report_lines_for_other_steps(
+def _list_report_lines_for_steps_outside_current_actions(
     waiting: Sequence[EventRow], procedures: Mapping[str, Procedure], language: Language
 ) -> list[WaitingCasesLine]:
     titles = {

@@ -10,7 +10,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.register.filters import RegisterFilters, RegisterReader
 from services.intake.report.actions import build_report_on_procedure_actions
 from services.intake.report.lines import build_report
-from services.intake.report.projections import query_report_groups
+from services.intake.report.projections import query_grouped_report_rows
 from services.intake.report.schemas import ActionReportResponse, PublicStatisticsResponse, RegisterReportResponse
 from services.intake.report.statistics import STATISTICS_CACHE_LIFETIME, build_statistics_response
 from services.intake.report.workbook import render_report_workbook
@@ -24,7 +24,7 @@ from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 from shared.web.read_your_writes import ReadYourWrites
 
-AWAIT_REGISTER_PROJECTION = [Depends(ReadYourWrites("register")), Depends(ReadYourWrites("complaints"))]
+READ_YOUR_WRITES_DEPENDENCIES = [Depends(ReadYourWrites("register")), Depends(ReadYourWrites("complaints"))]
 OptionalYear = Annotated[
     Annotated[int, Field(ge=1991, le=9999)] | None, BeforeValidator(lambda year: None if year == "" else year)
 ]
@@ -32,13 +32,15 @@ OptionalYear = Annotated[
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["register"])
 
 
-@router.get("/register/report", summary="Count and sum the register's cases", dependencies=AWAIT_REGISTER_PROJECTION)
+@router.get(
+    "/register/report", summary="Count and sum the register's cases", dependencies=READ_YOUR_WRITES_DEPENDENCIES
+)
 async def get_register_report(
     request: Request, caller: RegisterReader, language: RequestLanguage, filters: Annotated[RegisterFilters, Query()]
 ) -> RegisterReportResponse:
     """Return counts and sums of the cases that the register lists under the same filters. No applicant is named."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await build_report(work, await query_report_groups(work, caller, filters), language)
+    return await build_report(work, await query_grouped_report_rows(work, caller, filters), language)
 
 
 @router.get(
@@ -54,7 +56,10 @@ async def get_action_report(
     procedure: str,
     provider: Annotated[FilterText | None, Query(description="Only this provider's cases")] = None,
 ) -> ActionReportResponse:
-    """Report on the cases that the caller can list in the register. Median durations cover the last 90 days."""
+    """Return the number of waiting cases and the median duration for each action of a procedure.
+
+    Only cases that the caller can list in the register are counted. Median durations cover the last 90 days.
+    """
     work = await begin_unit_of_work_for_reading(request, caller)
     return await build_report_on_procedure_actions(work, caller, f"{act}/{procedure}", provider, language)
 
@@ -62,7 +67,7 @@ async def get_action_report(
 @router.get(
     "/register/report/export",
     summary="The report on the register's cases, as XLSX",
-    dependencies=AWAIT_REGISTER_PROJECTION,
+    dependencies=READ_YOUR_WRITES_DEPENDENCIES,
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
@@ -70,7 +75,7 @@ async def export_register_report(
     request: Request, caller: RegisterReader, language: RequestLanguage, filters: Annotated[RegisterFilters, Query()]
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
-    report = await build_report(work, await query_report_groups(work, caller, filters), language)
+    report = await build_report(work, await query_grouped_report_rows(work, caller, filters), language)
     content = await asyncio.to_thread(render_report_workbook, report, filters, work.now, language)
     days = [day for day in (filters.first_day, filters.last_day) if day] or [date_in_default_zone(work.now)]
     headers = {"Content-Disposition": f"attachment; filename=report_{'_'.join(map(str, days))}.xlsx"}
@@ -80,7 +85,7 @@ async def export_register_report(
 @router.get(
     "/statistics",
     summary="Public statistics of each service for a year",
-    dependencies=[Depends(allow_anyone), *AWAIT_REGISTER_PROJECTION],
+    dependencies=[Depends(allow_anyone), *READ_YOUR_WRITES_DEPENDENCIES],
 )
 async def get_public_statistics(
     request: Request,

@@ -10,7 +10,7 @@ from uuid import UUID
 from babel.dates import format_date, format_interval
 
 from services.intake.register.filters import FILTER_VALUE_FOR_EMPTY_FIELD
-from services.intake.report.projections import ReportGroups
+from services.intake.report.projections import GroupedReportRows
 from services.intake.report.schemas import (
     ComplaintReport,
     ComplaintReportLine,
@@ -48,7 +48,7 @@ MAX_CACHED_WEEK_AND_MONTH_TITLES = 2048
 """The cache size for formatted weeks and months: enough for ten years in three languages. Babel formats them slowly."""
 
 
-async def build_report(work: UnitOfWork, groups: ReportGroups, language: Language) -> RegisterReportResponse:
+async def build_report(work: UnitOfWork, groups: GroupedReportRows, language: Language) -> RegisterReportResponse:
     rows, locale = groups.by_edition_step_executor_and_unit, BABEL_LOCALES[language]
     digests = {row["edition"] for row in (*rows, *(groups.complaints or ()))}
     editions = {p.digest: p.edition for p in await load_published_editions(work.store) if p.digest in digests}

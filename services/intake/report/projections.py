@@ -42,7 +42,7 @@ group by edition, step, executor, unit, is_running, week, month"""
 FORCE_CUSTOM_QUERY_PLAN_SQL = f"{ALLOW_SEQSCAN_SQL}; set local plan_cache_mode = force_custom_plan"
 """Makes PostgreSQL plan each report query anew, because an index suits a short period and a table scan suits a long one."""
 MIN_DECISIONS_FOR_PUBLIC_STATISTICS = 10
-"""A service's yearly statistics are published only from this many decisions, because smaller counts could identify people."""
+"""The fewest decisions in a year for which a service's statistics are published. Fewer could identify people."""
 YEARLY_DECISIONS_SQL = f"""select extract(year from ended_on)::int as year, provider, procedure, count(*) as decisions,
     count(*) filter (where outcome = 'granted') as grants, count(*) filter (where late_after is null) as on_time,
     percentile_cont(0.5) within group (order by working_days) as median_working_days
@@ -50,7 +50,7 @@ YEARLY_DECISIONS_SQL = f"""select extract(year from ended_on)::int as year, prov
   group by year, provider, procedure having count(*) >= {MIN_DECISIONS_FOR_PUBLIC_STATISTICS}
   order by provider, decisions desc, procedure"""
 
-WAITING_CASES_SQL = """select edition, step, count(*) as waiting, count(*) filter (where {overdue}) as overdue
+COUNT_WAITING_CASES_SQL = """select edition, step, count(*) as waiting, count(*) filter (where {overdue}) as overdue
 from views.register where {predicate} and outcome = 'running' group by edition, step"""
 ACTION_MEDIANS_SQL = """select action, count(*) as completed, percentile_cont(0.5) within group (order by minutes) as minutes
 from (
@@ -62,7 +62,7 @@ where day between {first_day} and {last_day} group by action"""
 """Selects the median duration of each action completed in a period. Cases that ended before the period are skipped."""
 
 
-class ReportGroups(NamedTuple):
+class GroupedReportRows(NamedTuple):
     """The grouped SQL rows from which a report is built.
 
     `by_week_and_month` omits running cases if the report is grouped by the date on which cases ended. `complaints`
@@ -74,8 +74,8 @@ class ReportGroups(NamedTuple):
     complaints: list[EventRow] | None
 
 
-async def query_report_groups(work: UnitOfWork, caller: Caller, filters: RegisterFilters) -> ReportGroups:
-    """Group the cases that the register would list for this caller and these filters."""
+async def query_grouped_report_rows(work: UnitOfWork, caller: Caller, filters: RegisterFilters) -> GroupedReportRows:
+    """Query grouped counts and sums of the cases that match the filters and that the caller may see."""
     predicate = await build_register_predicate(work, caller, filters)
     now, offices = predicate.bind(work.now), list_offices_with_readable_cases(caller, CasePart.SUMMARY)
     readable = "true"
@@ -94,11 +94,11 @@ async def query_report_groups(work: UnitOfWork, caller: Caller, filters: Registe
     async with work.store.pool.acquire() as connection, connection.transaction():
         await connection.execute(FORCE_CUSTOM_QUERY_PLAN_SQL)
         rows = await connection.fetch(sql, *predicate.params)
-    complaints = await count_complaints(work, caller, filters) if filters.selects_only_period_and_service else None
-    return ReportGroups([row for row in rows if row["edition"]], [row for row in rows if row["week"]], complaints)
+    complaints = await count_complaints(work, caller, filters) if filters.has_only_period_and_service_filters else None
+    return GroupedReportRows([row for row in rows if row["edition"]], [row for row in rows if row["week"]], complaints)
 
 
-async def query_yearly_decisions(store: EventStore) -> list[EventRow]:
+async def query_yearly_decision_statistics(store: EventStore) -> list[EventRow]:
     """Return the statistics of each service and year that has enough decisions to be published."""
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(ALLOW_SEQSCAN_SQL)
@@ -111,7 +111,9 @@ async def query_waiting_cases_and_median_durations(
 ) -> tuple[list[EventRow], list[EventRow]]:
     """Count the running cases by edition and step, and find the median time of the actions completed in a period."""
     now, days = predicate.copy(), predicate.copy()
-    waiting_sql = WAITING_CASES_SQL.format(predicate=now.sql, overdue=format_case_is_overdue_sql(now.bind(work.now)))
+    waiting_sql = COUNT_WAITING_CASES_SQL.format(
+        predicate=now.sql, overdue=format_case_is_overdue_sql(now.bind(work.now))
+    )
     medians_sql = ACTION_MEDIANS_SQL.format(
         predicate=days.sql, first_day=days.bind(first_day), last_day=days.bind(last_day)
     )

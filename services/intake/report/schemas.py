@@ -48,7 +48,10 @@ class ComplaintReportLine(ComplaintTotals):
 
 
 class ComplaintReport(BaseModel):
-    """The complaints that were received, or that ended, in the period, whenever their applications were filed."""
+    """Counts of the complaints that were received (or ended) in a period: in total, by provider and by procedure.
+
+    The period applies to the complaint's dates, not to those of its application.
+    """
 
     totals: ComplaintTotals
     by_provider: list[ComplaintReportLine]
@@ -90,7 +93,10 @@ class ActionReportLine(WaitingCasesLine):
 
 
 class ActionReportResponse(BaseModel):
-    """Where one service's cases wait now, and how long each action took from `first_day` to `last_day`."""
+    """A report on each action of a procedure: how many cases wait at the action now, and its median duration.
+
+    The durations cover the period from `first_day` to `last_day`.
+    """
 
     procedure: str = Field(examples=["sozak-2015/hardship"])
     edition: str = Field(description="The digest of today's edition, whose actions are listed")
@@ -104,7 +110,7 @@ class ActionReportResponse(BaseModel):
 
 
 class ServiceStatistics(BaseModel):
-    """How one service's cases ended in a year."""
+    """One public service's statistics for a year: decisions, grants, median duration and share decided on time."""
 
     procedure: str = Field(examples=["sozak-2015/hardship"])
     title: str

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from services.intake.report.projections import query_yearly_decisions
+from services.intake.report.projections import query_yearly_decision_statistics
 from services.intake.report.schemas import PublicStatisticsResponse, ServiceStatistics
 from shared.calendar.today import date_in_default_zone
 from shared.case.loading import load_regulation_edition_contents
@@ -39,7 +39,7 @@ class StatisticsCache:
     async def load(self, store: EventStore, now: datetime) -> StatisticsSnapshot:
         async with self._lock:
             if self._counted is None or abs(now - self._counted.at) >= STATISTICS_CACHE_LIFETIME:
-                rows = await query_yearly_decisions(store)
+                rows = await query_yearly_decision_statistics(store)
                 editions = {edition.code: edition for edition in await load_regulation_edition_contents(store)}
                 self._counted = StatisticsSnapshot(now, rows, editions)
             return self._counted

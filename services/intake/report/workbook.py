@@ -16,9 +16,11 @@ from shared.tables.xlsx import new_workbook, set_column_widths, workbook_to_byte
 from shared.texts.languages import Language
 from shared.texts.texts import format_value_in_language, get_display_name_for_code, load_display_names
 
-BREAKDOWNS_THAT_ARE_ALSO_FILTERS = ("provider", "procedure", "unit", "executor", "step")
-REPORT_BREAKDOWN_NAMES = (*BREAKDOWNS_THAT_ARE_ALSO_FILTERS, "month", "week")
-TITLE_WIDTH, COUNT_WIDTH, SUM_WIDTH = 52, 13, 20
+FILTERABLE_REPORT_GROUPINGS = ("provider", "procedure", "unit", "executor", "step")
+REPORT_GROUPINGS = (*FILTERABLE_REPORT_GROUPINGS, "month", "week")
+TITLE_COLUMN_WIDTH = 52
+COUNT_COLUMN_WIDTH = 13
+MONEY_COLUMN_WIDTH = 20
 TENGE_CELL_FORMAT = "#,##0.00"
 SECTION_HEADING_BACKGROUND = PatternFill("solid", fgColor="E4F0F0")
 HEADING_ALIGNMENT = Alignment(wrap_text=True, horizontal="right", vertical="top")
@@ -32,17 +34,20 @@ def render_report_workbook(
     notes = (*_describe_filters(report, filters, language), f"{texts['as-of']} {counted_at}")
     book = new_workbook()
     sheet = book.create_sheet(texts["sheet"])
-    _start_sheet(
+    _write_sheet_header(
         sheet, texts["title"], notes, [texts[name] for name in (*CASE_COUNT_FIELD_NAMES, *MONEY_TOTAL_FIELD_NAMES)]
     )
     set_column_widths(
-        sheet, TITLE_WIDTH, *[COUNT_WIDTH] * len(CASE_COUNT_FIELD_NAMES), *[SUM_WIDTH] * len(MONEY_TOTAL_FIELD_NAMES)
+        sheet,
+        TITLE_COLUMN_WIDTH,
+        *[COUNT_COLUMN_WIDTH] * len(CASE_COUNT_FIELD_NAMES),
+        *[MONEY_COLUMN_WIDTH] * len(MONEY_TOTAL_FIELD_NAMES),
     )
     _write_report_line(sheet, texts["total"], report.totals, bold=True)
-    for name in REPORT_BREAKDOWN_NAMES if report.totals.all else ():
-        _start_section(sheet, texts[f"by-{name}"])
+    for name in REPORT_GROUPINGS if report.totals.all else ():
+        _write_section_heading(sheet, texts[f"by-{name}"])
         for line in getattr(report, f"by_{name}"):
-            _write_report_line(sheet, _capitalise(line.title), line)
+            _write_report_line(sheet, _capitalise_first_letter(line.title), line)
     if report.complaints:
         _write_complaint_report(book.create_sheet(texts["complaints-sheet"]), report.complaints, notes, texts)
     return workbook_to_bytes(book)
@@ -52,17 +57,17 @@ def _write_complaint_report(
     sheet: Worksheet, report: ComplaintReport, notes: Sequence[str], texts: Mapping[str, str]
 ) -> None:
     headings = [texts[f"complaints-{name}"] for name in COMPLAINT_COUNT_FIELD_NAMES]
-    _start_sheet(sheet, texts["complaints-title"], notes, headings)
-    set_column_widths(sheet, TITLE_WIDTH, *[SUM_WIDTH] * len(headings))
+    _write_sheet_header(sheet, texts["complaints-title"], notes, headings)
+    set_column_widths(sheet, TITLE_COLUMN_WIDTH, *[MONEY_COLUMN_WIDTH] * len(headings))
     write_row(sheet, sheet.max_row + 1, [texts["total"], *report.totals.model_dump().values()], bold=True)
     for name in ("provider", "procedure") if report.totals.all else ():
-        _start_section(sheet, texts[f"by-{name}"])
+        _write_section_heading(sheet, texts[f"by-{name}"])
         for line in getattr(report, f"by_{name}"):
             counts = (getattr(line, count) for count in COMPLAINT_COUNT_FIELD_NAMES)
-            write_row(sheet, sheet.max_row + 1, [_capitalise(line.title), *counts])
+            write_row(sheet, sheet.max_row + 1, [_capitalise_first_letter(line.title), *counts])
 
 
-def _start_sheet(sheet: Worksheet, title: str, notes: Sequence[str], headings: Sequence[str]) -> None:
+def _write_sheet_header(sheet: Worksheet, title: str, notes: Sequence[str], headings: Sequence[str]) -> None:
     """Write a worksheet's title, notes and column headings, which stay in view when scrolling and are printed on every page."""
     sheet.cell(1, 1, title).font = Font(bold=True, size=14)
     for note in notes:
@@ -76,13 +81,13 @@ def _start_sheet(sheet: Worksheet, title: str, notes: Sequence[str], headings: S
     sheet.page_setup.fitToHeight, sheet.sheet_properties.pageSetUpPr = 0, PageSetupProperties(fitToPage=True)
 
 
-def _start_section(sheet: Worksheet, title: str) -> None:
+def _write_section_heading(sheet: Worksheet, title: str) -> None:
     write_row(sheet, sheet.max_row + 2, [title], bold=True)
     for cell in sheet[sheet.max_row]:
         cell.fill = SECTION_HEADING_BACKGROUND
 
 
-def _capitalise(title: str) -> str:
+def _capitalise_first_letter(title: str) -> str:
     return title[:1].upper() + title[1:]
 
 
@@ -111,7 +116,7 @@ def _describe_filters(report: RegisterReportResponse, filters: RegisterFilters, 
     ]
     chosen = [
         line.title
-        for name in BREAKDOWNS_THAT_ARE_ALSO_FILTERS
+        for name in FILTERABLE_REPORT_GROUPINGS
         if getattr(filters, name)
         for line in getattr(report, f"by_{name}")
     ]

@@ -1,4 +1,7 @@
-"""Loads the data that intake's read models need to build a case. They share this loader, so each case is built only once."""
+"""Loads the extra data that intake's projections need for a case, such as encryption keys and earlier cases.
+
+The projections share this loader, so each case is built from its events only once.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

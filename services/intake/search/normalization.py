@@ -15,7 +15,10 @@ APPLICATION_SERIAL_DIGIT_COUNT = 6
 IIN_PATTERN = re.compile(r"\D*([0-9]{12})\D*")
 APPLICATION_NUMBER_PATTERN = re.compile(r"#?(.+)[-/\\]([0-9]{4})[-/\\]([0-9]+)\.?")
 _IYA_OR_YA_SPELLING_PATTERN = re.compile("(?<=[^аеиоуюя])и?я")
-"""Matches «ия» or «я» after a consonant. Ілияс and Ильяс are one name, and so are Наталия and Наталья."""
+"""Matches the Cyrillic «ия» (iya) or «я» (ya) after a consonant, so that search finds both spellings of a name.
+
+For example, Ілияс and Ильяс are one name, and so are Наталия and Наталья.
+"""
 _INITIAL_D_BEFORE_ZH_PATTERN = re.compile(r"^д(?=ж)")
 """Matches the «д» of an initial «дж», which only some spellings of a name have, as in Джумабаев for Жұмабаев."""
 _FEMININE_ENDING_PATTERN = re.compile(r"(?<=н[ау]р)$")

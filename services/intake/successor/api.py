@@ -1,4 +1,4 @@
-"""The REST route with which the head cancels a refusal."""
+"""The REST route with which an office's head cancels a refusal, so that the application is decided again."""
 
 from typing import Annotated
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""The command with which the head cancels a refusal."""
+"""Builds the command with which an office's head cancels a refusal, so that the application is decided again."""
 
 from services.intake.successor import api
 from shared.case.case import Case

@@ -9,6 +9,6 @@ from shared.web.printed_text import VisibleText
 
 
 class CancelRefusal(BackdatableCommand):
-    """Cancel a refusal although nobody has complained. `reason` is shown to the applicant."""
+    """Cancel the refusal of an application on the office's own initiative. `reason` is shown to the applicant."""
 
     reason: Annotated[VisibleText, Field(max_length=2000, examples=["The income was counted twice."])]

@@ -47,13 +47,12 @@ async def cancel_refusal(work: UnitOfWork, acting: ActorContext, application: UU
 
 
 async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, complaint: UUID, at: datetime) -> None:
-    """Cancel a case's decision because the applicant's complaint against it has succeeded. The caller must have set `work.actor`.
+    """Cancel a case's decision after a successful complaint, and register a new case for the same application.
 
     Do nothing yet if the case is still running in the commission service, because its contract may be signed at this
-    very moment. When that service has ended the case, `cancel_decision_if_complaint_succeeded` cancels the decision. Raises the
-    errors of `_require_cancellable_decision`, or StatedTimeInFuture.
+    very moment. When the case has ended, `cancel_decision_if_complaint_succeeded` cancels the decision.
 
-    Raises the errors of `_require_cancellable_decision`, or StatedTimeInFuture.
+    The caller must have set `work.actor`. Raise the errors of `_require_cancellable_decision`, or StatedTimeInFuture.
     """
     ended = case.progress.ended
     if ended is None and case.progress.custodian == "commission":
@@ -65,7 +64,10 @@ async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, c
 
 
 async def cancel_decision_if_complaint_succeeded(work: UnitOfWork, case: Case) -> None:
-    """Cancel the decision and register a new case, if a complaint succeeded while this case ran and the case has now ended."""
+    """Cancel an ended case's decision and register a new case, if a successful complaint still requires that.
+
+    This handles a complaint that succeeded while the case was running, when the decision could not be cancelled yet.
+    """
     ended = case.progress.ended
     if ended is None or ended.outcome == "withdrawn" or case.is_erased:
         return

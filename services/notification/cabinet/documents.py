@@ -81,7 +81,7 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
         "remedies": describe_how_to_complain_or_reapply(case, UUID(event_id)),
     }
     document = PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
-    is_refusal = _find_outcome_told_to_applicant(case.events[UUID(event_id)]) == "refused"
+    is_refusal = _find_outcome_announced_to_applicant(case.events[UUID(event_id)]) == "refused"
     return add_stored_objection_answers(document, case) if is_refusal else document
 
 
@@ -91,7 +91,7 @@ def describe_how_to_complain_or_reapply(case: Case, event_id: UUID) -> dict[str,
     If the notice was originally sent without the text on complaints, that text is not added afterwards.
     """
     event = case.events.get(event_id)
-    outcome = event and _find_outcome_told_to_applicant(event)
+    outcome = event and _find_outcome_announced_to_applicant(event)
     if event is None or outcome not in DECISION_OUTCOMES:
         return None
     refusal, decision = find_refusal(case), find_contestable_decision(case)
@@ -101,7 +101,7 @@ def describe_how_to_complain_or_reapply(case: Case, event_id: UUID) -> dict[str,
     return texts or None
 
 
-def _find_outcome_told_to_applicant(event: CaseEvent) -> str | None:
+def _find_outcome_announced_to_applicant(event: CaseEvent) -> str | None:
     if isinstance(event.body, ApplicationRefused):
         return event.body.ends
     return event.step.outcome if event.step and isinstance(event.body, ApplicantNotified | ResultIssued) else None

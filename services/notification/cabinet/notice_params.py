@@ -95,7 +95,7 @@ def get_decision_maker_title(case: Case) -> dict[str, str]:
 
 
 def _find_latest_effective_case_event(case: Case, kind: type[Any]) -> Any:
-    """Return the newest event of this type that is in effect, or None."""
+    """Return the body of the case's newest event of this type that is still in effect, or None."""
     matching = [
         f for f in case.progress.effective_events if isinstance(f.body, kind) and f not in case.progress.late_events
     ]

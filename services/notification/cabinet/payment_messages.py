@@ -1,4 +1,4 @@
-"""The messages to the applicant about where their money goes, or why it cannot be sent."""
+"""Selects the messages that tell the applicant about a payment, a returned payment or changed payment details."""
 
 from collections.abc import Mapping
 from typing import Any

@@ -1,4 +1,4 @@
-"""What became of the applicant's money, as the cabinet shows it: sent, paid or returned.
+"""Builds the payment history that the applicant sees: which payments were sent, paid or returned.
 
 A payment is shown as paid once the treasury has confirmed it. If the money is returned later, it no longer counts as
 paid.

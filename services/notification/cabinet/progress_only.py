@@ -4,11 +4,11 @@ from typing import Any
 
 from shared.case.read_access import CasePart
 
-MESSAGES_WITH_BANK_ACCOUNT = ("payment-made", "account-changed")
+MESSAGE_TEMPLATES_WITH_BANK_ACCOUNT = ("payment-made", "account-changed")
 MESSAGES_WITH_COMPLAINT_REASONS = ("complaint-extended", "complaint-decided", "complaint-decision-retracted")
 DECISION_NOTICE_EVENT_NAMES = ("ApplicantNotified", "ResultIssued")
 
-PROGRESS_FIELDS = frozenset(
+STATE_FIELDS_WITHOUT_PERSONAL_DATA = frozenset(
     {
         *("id", "version", "number", "provider", "procedure", "edition", "zone", "channel", "status", "withdrawal"),
         *("pauses", "total_due", "total_because", "total_why", "sitting", "way", "open", "actions", "timeline"),
@@ -28,7 +28,10 @@ def hide_unreadable_state_fields(state: dict[str, Any], part: CasePart) -> dict[
 
 
 def _withhold_complaint_reasons(state: dict[str, Any]) -> dict[str, Any]:
-    """Return the application's state with the messages that quote a complaint's reasons cut down to their titles."""
+    """Return the application's state with the reasons for decisions on complaints hidden.
+
+    Each message that quotes such reasons has its text replaced by its title.
+    """
     messages = [
         {**message, "text": message["title"]} if message["template"] in MESSAGES_WITH_COMPLAINT_REASONS else message
         for message in state["messages"]
@@ -63,7 +66,9 @@ def _withhold_payment_details(state: dict[str, Any]) -> dict[str, Any]:
         "payment": None,
         "given": given and {**given, "payments": [{**payment, "to": None} for payment in given["payments"]]},
         "messages": [
-            {**message, "text": message["title"]} if message["template"] in MESSAGES_WITH_BANK_ACCOUNT else message
+            {**message, "text": message["title"]}
+            if message["template"] in MESSAGE_TEMPLATES_WITH_BANK_ACCOUNT
+            else message
             for message in state["messages"]
         ],
     }
@@ -75,7 +80,7 @@ def withhold_personal_data(state: dict[str, Any]) -> dict[str, Any]:
     asked, result = state["corrections_asked"], state["result"]
     return {
         **emptied,
-        **{name: state[name] for name in PROGRESS_FIELDS},
+        **{name: state[name] for name in STATE_FIELDS_WITHOUT_PERSONAL_DATA},
         "applicant": {"kind": state["applicant"]["kind"], "name": None},
         "project": {"title": None},
         "corrections_asked": asked

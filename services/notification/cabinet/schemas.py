@@ -93,7 +93,10 @@ class PendingWithdrawalResponse(BaseModel):
 
 @published_as("CorrectionsAsked")
 class RequestedCorrectionsResponse(BaseModel):
-    """Documents that the applicant must correct by `until`. Time limits are paused until the answer or that time."""
+    """The office's request that the applicant correct some documents by the deadline `until`.
+
+    The case's time limits are paused until the applicant responds or that deadline passes.
+    """
 
     documents: str
     reasons: str | None

@@ -9,7 +9,7 @@ from shared.case.case import Case
 
 
 class StandingResponse(BaseModel):
-    """The application's result in a competition by points."""
+    """An application's points, rank and outcome in a competition between applications."""
 
     points: str = Field(examples=["14.67"])
     place: int = Field(description="Within its lot, if each lot has one winner")

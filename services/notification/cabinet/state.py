@@ -21,7 +21,7 @@ from services.notification.cabinet.placeholders import (
     build_display_name_placeholder,
 )
 from services.notification.cabinet.standing import describe_competition_result
-from services.notification.cabinet.succession import describe_succession
+from services.notification.cabinet.succession import describe_predecessor_and_successor_cases
 from services.notification.deadline.domain import is_step_escalated
 from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
@@ -82,7 +82,7 @@ def build_application_state(case: Case) -> JsonObject:
             {"start": case.format_local_time(p.start), "end": case.format_local_time(p.end)} for p in progress.pauses
         ],
         **_build_overall_deadline_fields(case),
-        "succession": describe_succession(case),
+        "succession": describe_predecessor_and_successor_cases(case),
         "sitting": build_scheduled_sitting_json(case),
         "way": build_action_timeline(case, build_display_name_placeholder),
         "path": describe_case_path(case),
@@ -149,7 +149,7 @@ def _build_applicant_fields(case: Case) -> JsonObject:
 
 def _build_overall_deadline_fields(case: Case) -> JsonObject:
     total, (due, because) = case.procedure.total, get_overall_case_deadline(case)
-    short_reasons = _build_short_explanation_placeholders(
+    short_reasons = _build_short_deadline_explanation_placeholders(
         decode_deadline_reasons(because), total.paragraph if total else None
     )
     limits = list_time_limits(case)
@@ -290,7 +290,7 @@ def build_open_step_json(case: Case, opened: OpenStep) -> JsonObject:
         "since": _format_local_time_or_none(case, opened.since) if due else None,
         "due": _format_local_time_or_none(case, due.at) if due else None,
         "because": build_deadline_reason_placeholders(encode_deadline_reasons(due)) if due else [],
-        "why": _build_short_explanation_placeholders(due.because, opened.action.paragraph) if due else [],
+        "why": _build_short_deadline_explanation_placeholders(due.because, opened.action.paragraph) if due else [],
         "by_outcome": serialize_outcome_deadlines(
             case, opened, partial(build_display_name_placeholder, "outcome"), build_deadline_reason_placeholders
         ),
@@ -402,7 +402,7 @@ def _build_step_identity_fields(step: str, action: str, case: Case) -> JsonObjec
     return {"step": step, "kind": kind, "action": action, "title": build_display_name_placeholder("action", action)}
 
 
-def _build_short_explanation_placeholders(
+def _build_short_deadline_explanation_placeholders(
     full_reasons: Sequence[DeadlineReason], paragraph: str | None
 ) -> list[TranslationPlaceholder]:
     """Return placeholders for the short version of a deadline's explanation."""

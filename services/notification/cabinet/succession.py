@@ -28,7 +28,7 @@ class LinkedCaseResponse(BaseModel):
 
 
 class CancellationResponse(BaseModel):
-    """When and why a case's decision was cancelled, and the case in which it is made again."""
+    """When and why a case's decision was cancelled, with a link to the new case that decides the application again."""
 
     at: AwareDatetime
     successor: LinkedCaseResponse
@@ -47,7 +47,7 @@ class SuccessionResponse(BaseModel):
     cancelled: CancellationResponse | None
 
 
-def describe_succession(case: Case) -> dict[str, Any] | None:
+def describe_predecessor_and_successor_cases(case: Case) -> dict[str, Any] | None:
     """Return `SuccessionResponse` data for a case that replaces another or was replaced. Return None for any other case."""
     cancellation, held = find_decision_cancelled_event(case), case.registered.held
     if not (cancellation or case.registered.anew_of):

@@ -46,7 +46,7 @@ async def _render_agenda(work: UnitOfWork, agenda: Sequence[UUID], language: Lan
 
 
 def _describe_agenda_item(case: Case, language: Language) -> str:
-    """Return the application's number and service, with the title of a business's project.
+    """Return one line of an e-mailed agenda: the application's number, its service and a business's project title.
 
     An e-mail cannot be erased later, and reading it leaves no entry in the access log. So the text names no person and
     no sum. It also omits the title of a citizen's application, which may reveal a medical diagnosis.

@@ -1,4 +1,7 @@
-"""The read model of letters about sittings. Members read their letters from it, and the mail loop finds unsent ones."""
+"""The read model of letters to commission members about sittings (meetings), such as invitations and reminders.
+
+It serves each member's list of letters, and tells the mail loop which letters are still unsent.
+"""
 
 from dataclasses import asdict
 from datetime import UTC, datetime
@@ -37,7 +40,7 @@ EMAIL_DELIVERY_EVENT_TYPES: dict[str, type[ConvocationDelivered | ConvocationNot
 }
 
 
-def affects_letters_to_members(row: EventRow) -> bool:
+def does_event_affect_member_letters(row: EventRow) -> bool:
     return row.type in SITTING_SCHEDULE_EVENT_TYPES or row.type in EMAIL_DELIVERY_EVENT_TYPES
 
 
@@ -61,7 +64,7 @@ def build_letter_read_model_rows(subject: str, rows: list[EventRow], _context: N
 MEMBER_LETTERS_PROJECTION = Projection(
     "letters",
     CREATE_TABLE_SQL,
-    affects_letters_to_members,
+    does_event_affect_member_letters,
     load_empty_projection_context,
     build_letter_read_model_rows,
     fold_version=3,

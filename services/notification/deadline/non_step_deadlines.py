@@ -78,7 +78,10 @@ def _iter_complaint_deadlines(case: Case, complaint: CaseComplaint) -> Iterator[
 
 
 def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> NonStepDeadline | None:
-    """Return the deadline for resuming a stopped benefit after a successful complaint. Usually it is resumed automatically."""
+    """Return the deadline for resuming a stopped benefit after a successful complaint.
+
+    Return None if no resumption is pending. That is usual, because most benefits are resumed automatically.
+    """
     if case.is_erased or not is_benefit_resumption_awaited(case, complaint):
         return None
     decided = complaint.decisions[-1]
@@ -99,14 +102,17 @@ def find_non_step_deadline_as_of(
 
 
 def _starts_or_moves_deadline(event: CaseEvent) -> bool:
-    """Return whether the event starts or moves a deadline. Such an event counts even if it came after that deadline."""
+    """Return whether the event can start or move the deadline for a complaint or a payment.
+
+    When a past deadline is reconstructed, such an event is included even if it happened later.
+    """
     kinds = ComplaintRegistered | ComplaintExtended | ComplaintDecisionRetracted
     return event.step is not None or isinstance(event.body, kinds)
 
 
 def get_step_code_for_non_step_deadline(case: Case) -> str:
-    """Return the code of the case's last completed step, for an escalation or reminder whose deadline has no step of its own.
+    """Return the step code to put in a reminder or escalation about a complaint's or a payment's deadline.
 
-    Consumers of those events expect every one to name a step of the procedure.
+    Such a deadline belongs to no step, but consumers of these events require one. The last completed step is used.
     """
     return case.progress.done[-1].step.code

@@ -1,4 +1,4 @@
-"""HTTP routes that say whether the cabinet and e-mail reach the applicant of a case."""
+"""HTTP routes that report whether an applicant can be notified on their personal account page and by e-mail."""
 
 from uuid import UUID
 

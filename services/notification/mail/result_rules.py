@@ -17,7 +17,7 @@ from shared.contracts.result_mail import ResultByEmailChosen, ResultCopyOrdered,
 from shared.procedure.kinds import DECISION_OUTCOMES
 
 ResultMailState = Literal["not-asked", "asked", "sending", "sent", "failed"]
-OUTCOMES_WITHOUT_RESULT = ("withdrawn", "declined", "closed")
+OUTCOMES_WITHOUT_RESULT_DOCUMENTS = ("withdrawn", "declined", "closed")
 
 
 def list_case_events_of_type(case: Case, event_type: type[CaseFact]) -> list[CaseEvent]:
@@ -36,7 +36,7 @@ def find_service_holding_result(case: Case) -> ResultIssuer | None:
     If a commission's decision has no document of its own, the notice to the applicant serves as the result.
     """
     ended = case.progress.ended
-    if ended is None or ended.outcome in OUTCOMES_WITHOUT_RESULT or is_result_void(case):
+    if ended is None or ended.outcome in OUTCOMES_WITHOUT_RESULT_DOCUMENTS or is_result_void(case):
         return None
     bodies = [event.body for event in case.progress.effective_events]
     if any(isinstance(body, ApplicationRefused) for body in (*bodies, ended.ending_event.body)):
@@ -47,7 +47,10 @@ def find_service_holding_result(case: Case) -> ResultIssuer | None:
 
 
 def find_open_result_mail_request(case: Case) -> CaseEvent | None:
-    """Return the applicant's request for the result by e-mail, unless it was withdrawn or the documents were already ordered."""
+    """Return the applicant's pending request to get the case's result by e-mail.
+
+    Return None if there is no request, if it was withdrawn, or if sending has already begun.
+    """
     choice, order = case.get_latest_event(ResultByEmailChosen), case.get_latest_event(ResultCopyOrdered)
     if choice is None or not choice.wanted:
         return None

@@ -51,7 +51,7 @@ class NewTasksEmailRecipient(NamedTuple):
     last_mailed_at: datetime | None
 
 
-def affects_new_task_emails(row: EventRow) -> bool:
+def does_event_affect_new_task_emails(row: EventRow) -> bool:
     return row.type in (OfficialNamed.name(), ContactGiven.name(), *EMAIL_DELIVERY_EVENT_TYPES)
 
 
@@ -86,7 +86,7 @@ def build_email_recipient_row(subject: str, rows: list[EventRow], _context: None
 EMAIL_RECIPIENTS_PROJECTION = Projection(
     "correspondents",
     CREATE_TABLE_SQL,
-    affects_new_task_emails,
+    does_event_affect_new_task_emails,
     load_empty_projection_context,
     build_email_recipient_row,
 )

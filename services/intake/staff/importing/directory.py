@@ -41,7 +41,7 @@ class OfficeDirectory:
     current: frozenset[str]
 
     def find_role_grant_at_named_office(self, role: Role, office: str) -> AccountRoleGrant:
-        """Return the grant of a role at the office that a spreadsheet cell names.
+        """Look up the office that a spreadsheet cell names, and return an `AccountRoleGrant` for the role there.
 
         Raise a TableImportError if the office is missing, unknown or ambiguous, or does not fit the role.
         """

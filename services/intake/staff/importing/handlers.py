@@ -85,7 +85,9 @@ async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImpor
 async def _find_conflicts_with_account(
     work: UnitOfWork, acting: ActorContext, table: StaffImport, rows: Sequence[StaffRow]
 ) -> list[TableErrorWithLocation]:
-    """Return the errors in one person's spreadsheet rows that only a comparison with the existing account reveals.
+    """Compare one person's spreadsheet rows with their existing account, and return the errors.
+
+    The errors are a role that the operator may not grant to themselves, and a name that differs from the account's.
 
     A citizen's name is not compared here. A refused import is not logged, so the operator could otherwise use it to
     guess a name that they may not read.

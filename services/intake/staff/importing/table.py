@@ -51,20 +51,20 @@ class StaffRow(RegulationModel):
     role_at: people.NameLocation
 
 
-class _ColumnsFile(RegulationModel):
+class _StaffColumnsConfig(RegulationModel):
     columns: tuple[ColumnDefinition, ...]
     also: dict[str, tuple[str, ...]]
     roles: dict[Role, tuple[str, ...]]
 
 
 @cache
-def _load_columns_file() -> _ColumnsFile:
-    return _ColumnsFile.model_validate(load_bundled_yaml(Path(__file__).with_name("columns.yaml")))
+def _load_staff_columns_config() -> _StaffColumnsConfig:
+    return _StaffColumnsConfig.model_validate(load_bundled_yaml(Path(__file__).with_name("columns.yaml")))
 
 
 @cache
 def _load_table_definition() -> TableDefinition:
-    table, own = people.load_people_table_definition(), _load_columns_file()
+    table, own = people.load_people_table_definition(), _load_staff_columns_config()
     shared = [c.model_copy(update={"also": c.also + own.also.get(c.code, ())}) for c in table.columns]
     person = [column for column in shared if column.code in ("iin", *people.NAME_COLUMN_CODES)]
     numbering = [column for column in shared if column.code == "position"]
@@ -74,7 +74,7 @@ def _load_table_definition() -> TableDefinition:
 
 @cache
 def _load_roles_by_name() -> dict[str, Role]:
-    titles, others = load_display_names("roles"), _load_columns_file().roles
+    titles, others = load_display_names("roles"), _load_staff_columns_config().roles
     return {
         normalize_role_or_office_title(name): role
         for role in ACCOUNT_ROLES
