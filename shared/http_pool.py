@@ -16,7 +16,10 @@ from ssl import SSLContext
 import httpcore
 
 KEEPALIVE_SECONDS = 3.0
-"""Shorter than the servers' keep-alive, so that a request rarely uses a connection that was just closed."""
+"""How long an idle connection may be reused.
+
+It is shorter than the servers' keep-alive, so that a request rarely uses a connection that was just closed.
+"""
 
 
 class HttpConnectionPool(httpcore.AsyncConnectionInterface, AbstractAsyncContextManager["HttpConnectionPool"]):
@@ -58,7 +61,7 @@ class HttpConnectionPool(httpcore.AsyncConnectionInterface, AbstractAsyncContext
             raise httpcore.PoolTimeout from None
 
     async def _close_expired_connections(self) -> None:
-        """Close the connections that a burst of requests has left over, and those to servers that are no longer used."""
+        """Close the idle connections whose keep-alive time has passed, such as those left after a burst of requests."""
         for origin, idle in list(self._idle_by_origin.items()):
             while idle and idle[0].has_expired():
                 await idle.popleft().aclose()

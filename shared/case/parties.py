@@ -31,7 +31,7 @@ COUNT_BATCHES_OF_RECIPIENTS_SQL = (
 
 @dataclass(frozen=True, slots=True)
 class CallerIdentity:
-    """Checks whether an IIN (identification number) is the caller's own.
+    """The logged-in user, with the secret needed to check whether an IIN (identification number) is theirs.
 
     It uses the digest in their access token, not a query.
     """
@@ -44,7 +44,10 @@ class CallerIdentity:
 
 
 def get_accounts_of_case_parties(case: Case) -> set[UUID]:
-    """Return the accounts of the applicant and of those representatives who had one when they were named."""
+    """Return the account ids of the case's applicant and representatives.
+
+    A representative is included only if they already had an account when they were appointed.
+    """
     return {case.registered.applicant.account, *(r.account for r in list_representatives(case) if r and r.account)}
 
 
@@ -75,7 +78,7 @@ async def require_caller_not_party_to_case(work: UnitOfWork, identity: CallerIde
 
 
 async def select_officials_who_are_parties(work: UnitOfWork, case: Case, officials: Collection[UUID]) -> set[UUID]:
-    """Return the accounts among `officials` whose holders are parties to the case, such as the applicant or a relative."""
+    """Return the officials who are personally involved in the case, such as the applicant or a household member."""
     parties = get_accounts_of_case_parties(case).intersection(officials) | await _select_accounts_on_recipient_list(
         work, case, officials
     )

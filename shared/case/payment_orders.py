@@ -10,7 +10,7 @@ from shared.contracts.payment_orders import build_contract_order_path, build_rec
 from shared.contracts.people import ListPaid
 
 
-class CaseOrder(NamedTuple):
+class CasePaymentOrder(NamedTuple):
     """The payment order for one case: its URL path, its number of lines and their total in tenge."""
 
     path: str
@@ -18,7 +18,7 @@ class CaseOrder(NamedTuple):
     sum: str | None
 
 
-def find_payment_order_of_case(case: Case) -> CaseOrder | None:
+def find_payment_order_of_case(case: Case) -> CasePaymentOrder | None:
     """Return the payment order for the case's signed contract or for its paid list of recipients.
 
     Return None if no money is to be paid: the grant is in goods, the contract has no sum, or earlier contracts cover
@@ -29,8 +29,10 @@ def find_payment_order_of_case(case: Case) -> CaseOrder | None:
     """
     if case.get_latest_event(ContractSigned) and case.procedure.asks_for_amount:
         amount = None if case.is_erased else get_contract_sum(case)
-        return None if amount == ZERO_TENGE else CaseOrder(build_contract_order_path(case.application), 1, amount)
+        return (
+            None if amount == ZERO_TENGE else CasePaymentOrder(build_contract_order_path(case.application), 1, amount)
+        )
     paid = case.get_latest_event(ListPaid)
     if paid is None or not paid.people or is_granted_in_kind(case):
         return None
-    return CaseOrder(build_recipient_list_order_path(case.application), paid.people, paid.sum)
+    return CasePaymentOrder(build_recipient_list_order_path(case.application), paid.people, paid.sum)

@@ -32,8 +32,9 @@ def list_payment_months(gives: Giving) -> list[date]:
 
 
 def get_granted_benefit(case: Case) -> Giving | None:
-    """Return the benefit granted to the applicant personally (not through a list of recipients), once the case has
-    ended.
+    """Return the benefit that an ended case granted to its applicant.
+
+    Return None if the case is still running, was annulled, or grants to a list of recipients.
     """
     determination = case.get_latest_event(ApplicationDetermined)
     is_final = case.progress.ended is not None and not case.progress.ended.is_annulment
@@ -113,8 +114,7 @@ def calculate_overpayment_debt(status: Standing, paid_sums: Mapping[date, Decima
 
 
 def get_latest_payment_change_per_recipient(rows: Iterable[EventRow], keys: KeyRing) -> dict[UUID, ShareChanged]:
-    """Return the latest `ShareChanged` event of each person on a list of benefit recipients whose own payment was
-    changed.
+    """Return the latest payment change (`ShareChanged`) of each person on a list of benefit recipients.
 
     The payment status of a person whose key is missing is blank, even if an earlier release stored it unencrypted.
     """

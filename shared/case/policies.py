@@ -26,7 +26,10 @@ class Policy(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class PolicySettings:
-    """The latest `PolicySet` event for each pair of a provider's code and a policy's name."""
+    """Says which policies (optional, stricter rules) are switched on for each service provider.
+
+    It holds the latest `PolicySet` event for each pair of a provider's code and a policy's name.
+    """
 
     latest_events: dict[tuple[str, str], PolicySet]
 
@@ -54,6 +57,9 @@ async def load_policies(work: UnitOfWork) -> PolicySettings:
 
 
 class SelfGrantForbidden(Refused, code="self-grant"):
-    """Under the policy `separate-duties`, nobody may give themselves a role or a seat on a commission."""
+    """The request is rejected, because the user tried to give themselves a role or a seat on a commission.
+
+    This applies only under the policy `separate-duties`.
+    """
 
     status = 422

@@ -61,8 +61,8 @@ class CasePart(Enum):
     """The stored events with all their fields."""
 
 
-class Relation(Enum):
-    """The connection to a case that an official needs in order to read it, such as working at the office that handles it."""
+class RequiredRelationToCase(Enum):
+    """How an official must be related to a case to read it, such as working at the office that handles it."""
 
     ANY_CASE = auto()
     PROVIDER = auto()
@@ -79,54 +79,69 @@ class Relation(Enum):
     INVITED_MEMBER = auto()
 
 
-_AUDITOR = {Role.AUDITOR: Relation.ANY_CASE}
-_INVOLVED_OFFICIALS = dict.fromkeys(OFFICIAL_ROLES, Relation.INVOLVED_OFFICE)
-_PROVIDER_OFFICIALS = dict.fromkeys((Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY), Relation.PROVIDER)
+_AUDITOR_READ_ACCESS = {Role.AUDITOR: RequiredRelationToCase.ANY_CASE}
+_INVOLVED_OFFICIALS_READ_ACCESS = dict.fromkeys(OFFICIAL_ROLES, RequiredRelationToCase.INVOLVED_OFFICE)
+_PROVIDER_OFFICIALS_READ_ACCESS = dict.fromkeys(
+    (Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY), RequiredRelationToCase.PROVIDER
+)
 _CASE_SUMMARY_READERS = {
-    **_INVOLVED_OFFICIALS,
-    Role.FINANCIAL_AGENCY: Relation.CONTRACT_PARTY,
-    Role.INSTITUTE_HEAD: Relation.CONTRACT_PARTY,
-    **_AUDITOR,
+    **_INVOLVED_OFFICIALS_READ_ACCESS,
+    Role.FINANCIAL_AGENCY: RequiredRelationToCase.CONTRACT_PARTY,
+    Role.INSTITUTE_HEAD: RequiredRelationToCase.CONTRACT_PARTY,
+    **_AUDITOR_READ_ACCESS,
 }
-READER_ROLES_BY_CASE_PART: Mapping[CasePart, Mapping[Role, Relation]] = {
-    CasePart.PROGRESS: {**_CASE_SUMMARY_READERS, Role.OPERATOR: Relation.ANY_CASE},
+READER_ROLES_BY_CASE_PART: Mapping[CasePart, Mapping[Role, RequiredRelationToCase]] = {
+    CasePart.PROGRESS: {**_CASE_SUMMARY_READERS, Role.OPERATOR: RequiredRelationToCase.ANY_CASE},
     CasePart.SUMMARY: _CASE_SUMMARY_READERS,
     CasePart.FILE: {
-        **_INVOLVED_OFFICIALS,
-        Role.MEMBER: Relation.INVITED_MEMBER,
-        Role.CHAIR: Relation.INVITED_MEMBER,
-        Role.INSTITUTE_HEAD: Relation.EXAMINING_INSTITUTE,
-        Role.INSTITUTE_EXPERT: Relation.ASSIGNED_EXPERT,
-        **_AUDITOR,
+        **_INVOLVED_OFFICIALS_READ_ACCESS,
+        Role.MEMBER: RequiredRelationToCase.INVITED_MEMBER,
+        Role.CHAIR: RequiredRelationToCase.INVITED_MEMBER,
+        Role.INSTITUTE_HEAD: RequiredRelationToCase.EXAMINING_INSTITUTE,
+        Role.INSTITUTE_EXPERT: RequiredRelationToCase.ASSIGNED_EXPERT,
+        **_AUDITOR_READ_ACCESS,
     },
-    CasePart.CONVERSATION: {**_INVOLVED_OFFICIALS, **_AUDITOR},
-    CasePart.EARLIER_HELP: {**dict.fromkeys(OFFICIAL_ROLES, Relation.PROVIDER), **_AUDITOR},
-    CasePart.WAY_OF_PAYMENT: {**dict.fromkeys(OFFICIAL_ROLES, Relation.PROVIDER), **_AUDITOR},
-    CasePart.RECIPIENTS: {**_INVOLVED_OFFICIALS, **_AUDITOR},
+    CasePart.CONVERSATION: {**_INVOLVED_OFFICIALS_READ_ACCESS, **_AUDITOR_READ_ACCESS},
+    CasePart.EARLIER_HELP: {**dict.fromkeys(OFFICIAL_ROLES, RequiredRelationToCase.PROVIDER), **_AUDITOR_READ_ACCESS},
+    CasePart.WAY_OF_PAYMENT: {**dict.fromkeys(OFFICIAL_ROLES, RequiredRelationToCase.PROVIDER), **_AUDITOR_READ_ACCESS},
+    CasePart.RECIPIENTS: {**_INVOLVED_OFFICIALS_READ_ACCESS, **_AUDITOR_READ_ACCESS},
     CasePart.EXAMINATION: {
-        **dict.fromkeys((Role.INSTITUTE_HEAD, Role.EXECUTOR, Role.HEAD), Relation.PROVIDER),
-        Role.INSTITUTE_EXPERT: Relation.ASSIGNED_EXPERT,
-        **_AUDITOR,
+        **dict.fromkeys((Role.INSTITUTE_HEAD, Role.EXECUTOR, Role.HEAD), RequiredRelationToCase.PROVIDER),
+        Role.INSTITUTE_EXPERT: RequiredRelationToCase.ASSIGNED_EXPERT,
+        **_AUDITOR_READ_ACCESS,
     },
-    CasePart.SITTINGS: {**_PROVIDER_OFFICIALS, **_AUDITOR},
-    CasePart.DECISION: {**_INVOLVED_OFFICIALS, **_AUDITOR},
-    CasePart.RESULT_DOCUMENTS: {**_PROVIDER_OFFICIALS, Role.SECRETARY: Relation.PROVIDER, **_AUDITOR},
+    CasePart.SITTINGS: {**_PROVIDER_OFFICIALS_READ_ACCESS, **_AUDITOR_READ_ACCESS},
+    CasePart.DECISION: {**_INVOLVED_OFFICIALS_READ_ACCESS, **_AUDITOR_READ_ACCESS},
+    CasePart.RESULT_DOCUMENTS: {
+        **_PROVIDER_OFFICIALS_READ_ACCESS,
+        Role.SECRETARY: RequiredRelationToCase.PROVIDER,
+        **_AUDITOR_READ_ACCESS,
+    },
     CasePart.CONTRACT: {
-        **dict.fromkeys((Role.HEAD, Role.FINANCIAL_AGENCY, Role.INSTITUTE_HEAD, Role.CHANCELLERY), Relation.PROVIDER),
-        **_AUDITOR,
+        **dict.fromkeys(
+            (Role.HEAD, Role.FINANCIAL_AGENCY, Role.INSTITUTE_HEAD, Role.CHANCELLERY), RequiredRelationToCase.PROVIDER
+        ),
+        **_AUDITOR_READ_ACCESS,
     },
-    CasePart.PAYMENTS: {**_PROVIDER_OFFICIALS, **_AUDITOR},
+    CasePart.PAYMENTS: {**_PROVIDER_OFFICIALS_READ_ACCESS, **_AUDITOR_READ_ACCESS},
     CasePart.BANK_ACCOUNTS: {
-        Role.EXECUTOR: Relation.PROVIDER,
-        Role.HEAD: Relation.PROVIDER,
-        Role.CHANCELLERY: Relation.PAYING_OFFICE,
-        **_AUDITOR,
+        Role.EXECUTOR: RequiredRelationToCase.PROVIDER,
+        Role.HEAD: RequiredRelationToCase.PROVIDER,
+        Role.CHANCELLERY: RequiredRelationToCase.PAYING_OFFICE,
+        **_AUDITOR_READ_ACCESS,
     },
-    CasePart.PAYMENT_REVIEW: {Role.HEAD: Relation.PROVIDER, **_AUDITOR},
-    CasePart.EVENTS: {Role.HEAD: Relation.PROVIDER, **_AUDITOR},
+    CasePart.PAYMENT_REVIEW: {Role.HEAD: RequiredRelationToCase.PROVIDER, **_AUDITOR_READ_ACCESS},
+    CasePart.EVENTS: {Role.HEAD: RequiredRelationToCase.PROVIDER, **_AUDITOR_READ_ACCESS},
 }
-_RELATIONS_THAT_MAY_KNOW_CASE_EXISTS = (Relation.PROVIDER, Relation.INVOLVED_OFFICE, Relation.CONTRACT_PARTY)
-"""Officials with these relations are told that the case is another office's. Others are not told that it exists."""
+_RELATIONS_THAT_MAY_KNOW_CASE_EXISTS = (
+    RequiredRelationToCase.PROVIDER,
+    RequiredRelationToCase.INVOLVED_OFFICE,
+    RequiredRelationToCase.CONTRACT_PARTY,
+)
+"""If a role needs one of these relations, an official who is denied access learns that another office has the case.
+
+Other users are told that the case does not exist.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -193,14 +208,18 @@ def require_may_read_case_part(caller: Caller, part: CasePart, scope: CaseScope)
 
 
 async def require_read_access(store: EventStore, case: Case, caller: Caller, now: datetime) -> None:
-    """Check that the caller acts for the applicant or may read the case's file. Raises as `require_may_read_case_part` does."""
+    """Check that the caller may read the application and its documents, as an official or for the applicant.
+
+    Raises the same errors as `require_may_read_case_part`.
+    """
     if can_act_for_applicant(case, caller, now):
         return
     scope = CaseScope.from_case(case)
     if can_read_case_part(caller, CasePart.FILE, scope):
         return
     if any(
-        READER_ROLES_BY_CASE_PART[CasePart.FILE].get(grant.role) is Relation.INVITED_MEMBER for grant in caller.grants
+        READER_ROLES_BY_CASE_PART[CasePart.FILE].get(grant.role) is RequiredRelationToCase.INVITED_MEMBER
+        for grant in caller.grants
     ):
         scope = replace(scope, invited_members=await _load_members_invited_to_sittings(store, case))
     require_may_read_case_part(caller, CasePart.FILE, scope)
@@ -208,11 +227,13 @@ async def require_read_access(store: EventStore, case: Case, caller: Caller, now
 
 def can_read_every_case(caller: Caller, part: CasePart) -> bool:
     """Return whether the caller may read this part of all cases, whichever office handles them."""
-    return any(READER_ROLES_BY_CASE_PART[part].get(grant.role) is Relation.ANY_CASE for grant in caller.grants)
+    return any(
+        READER_ROLES_BY_CASE_PART[part].get(grant.role) is RequiredRelationToCase.ANY_CASE for grant in caller.grants
+    )
 
 
 def list_offices_with_readable_cases(caller: Caller, part: CasePart) -> list[str] | None:
-    """Return the offices whose cases the caller may list with this part of their data, or None for all offices."""
+    """Return the offices in which the caller may read this part of every case. None means all offices."""
     if can_read_every_case(caller, part):
         return None
     roles = list_roles_reading_all_office_cases(part)
@@ -220,32 +241,39 @@ def list_offices_with_readable_cases(caller: Caller, part: CasePart) -> list[str
 
 
 def list_roles_reading_all_office_cases(part: CasePart) -> list[Role]:
-    """Return the roles that may read this part of every case of an office, and may therefore list and search those cases."""
-    whole_office = (Relation.ANY_CASE, Relation.PROVIDER, Relation.INVOLVED_OFFICE)
+    """Return the roles that may read this part of every case of an office.
+
+    These roles may also list and search the office's cases.
+    """
+    whole_office = (
+        RequiredRelationToCase.ANY_CASE,
+        RequiredRelationToCase.PROVIDER,
+        RequiredRelationToCase.INVOLVED_OFFICE,
+    )
     return [role for role, relation in READER_ROLES_BY_CASE_PART[part].items() if relation in whole_office]
 
 
 def _has_required_relation_to_case(
-    account: UUID, grant: AccountRoleGrant, relation: Relation, scope: CaseScope
+    account: UUID, grant: AccountRoleGrant, relation: RequiredRelationToCase, scope: CaseScope
 ) -> bool:
     at_provider = grant.provider == scope.provider
     at_involved_office = at_provider or grant.provider in scope.offices
     match relation:
-        case Relation.ANY_CASE:
+        case RequiredRelationToCase.ANY_CASE:
             return True
-        case Relation.PROVIDER:
+        case RequiredRelationToCase.PROVIDER:
             return at_provider
-        case Relation.INVOLVED_OFFICE:
+        case RequiredRelationToCase.INVOLVED_OFFICE:
             return at_involved_office
-        case Relation.CONTRACT_PARTY:
+        case RequiredRelationToCase.CONTRACT_PARTY:
             return at_involved_office and scope.is_contract_open
-        case Relation.PAYING_OFFICE:
+        case RequiredRelationToCase.PAYING_OFFICE:
             return (grant.role, grant.provider) in scope.payers
-        case Relation.EXAMINING_INSTITUTE:
+        case RequiredRelationToCase.EXAMINING_INSTITUTE:
             return at_provider and scope.are_materials_sent
-        case Relation.ASSIGNED_EXPERT:
+        case RequiredRelationToCase.ASSIGNED_EXPERT:
             return at_provider and account in scope.experts
-        case Relation.INVITED_MEMBER:
+        case RequiredRelationToCase.INVITED_MEMBER:
             return account in scope.invited_members
 
 

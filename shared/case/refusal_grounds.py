@@ -21,7 +21,9 @@ from shared.texts.languages import Language
 
 
 def list_refusal_grounds(procedure: Procedure, day: date) -> list[LegalGroundForRefusal]:
-    """Return all legal grounds for refusing the application on this day: from its act, a competition's rules and general law.
+    """Return all legal grounds on which an application can be refused on this day.
+
+    They come from the procedure's act, the rules of competitions and the general law.
 
     An act's own ground replaces any other ground with the same code.
     """
@@ -34,7 +36,7 @@ def list_refusal_grounds(procedure: Procedure, day: date) -> list[LegalGroundFor
 
 
 def find_refusal_ground(procedure: Procedure, code: str | None, day: date = date.max) -> LegalGroundForRefusal | None:
-    """Return the act's or the general law's ground with this code. Without `day`, the latest general law is used."""
+    """Return the legal ground for refusal that has this code, or None. By default the latest general law is used."""
     return next((ground for ground in list_refusal_grounds(procedure, day) if ground.code == code), None)
 
 
@@ -90,9 +92,9 @@ def _explain_why_ground_does_not_apply(case: Case, shown_by: StepPrecondition, p
 
 
 def _get_step_outcome_title(case: Case, outcome: str | None) -> object:
-    """Return the office's title if a step's outcome is an office code.
+    """Return a step's outcome in the form that an error message shows.
 
-    Otherwise return the outcome, to be translated later.
+    An office code is replaced with the office's title. Any other outcome is returned unchanged and translated later.
     """
     office = case.edition.act.offices.get(outcome or "")
     return office.title if office else outcome

@@ -1,4 +1,6 @@
-"""What an applicant is told with a decision: how to complain and, if refused, the legal basis and whether to apply again.
+"""Builds the texts that tell an applicant how to complain about a decision.
+
+For a refusal, they also give its legal basis and say whether the applicant may apply again.
 
 The deciding document, the notice, the e-mail and the case's page all use these texts.
 """
@@ -28,7 +30,7 @@ REMEDY_TEXT_KEYS = ("basis", "complaint", "how", "higher_body", "term", "last_da
 
 
 class Refusal(NamedTuple):
-    """The step in which a case was refused, the code of the legal ground if one was named, and the time."""
+    """The refusal of an application: its step, the code of its legal ground (if one was named), and its time."""
 
     step: str
     ground: str | None
@@ -65,7 +67,7 @@ def describe_remedies_against_refusal(case: Case, refusal: Refusal) -> dict[str,
 
 
 def describe_how_to_complain(case: Case, decision: ContestableDecision) -> dict[str, TextByLanguage]:
-    """Return the texts that explain how to complain of a decision, under the keys `complaint`, `how`, `term` and `last_day`.
+    """Return the texts that explain how to complain about a decision: `complaint`, `how`, `term` and `last_day`.
 
     They replace the texts of `describe_remedies_against_refusal` that have the same keys. `last_day` is missing until the
     applicant has been told of the decision. The result is empty if no rule on complaints is known for the decision's date.
@@ -125,7 +127,10 @@ def _get_paragraph_of_refusal_ground(case: Case, refusal: Refusal) -> str | None
 
 
 def _describe_legal_basis(case: Case, refusal: Refusal) -> TextByLanguage:
-    """Cite the paragraph of the legal act on which a refusal rests: that of its ground, or else that of the decision step."""
+    """Return a sentence that cites the legal basis of a refusal, in each language.
+
+    It cites the paragraph of the refusal's ground. If there is none, it cites the paragraph of the refusing step.
+    """
     act = case.edition.act
     ground = find_refusal_ground(case.procedure, refusal.ground, case.calendar.to_local_date(refusal.at))
     if isinstance(ground, GeneralGroundForRefusal):

@@ -20,15 +20,17 @@ DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDe
 
 
 def find_decision_cancelled_event(case: Case) -> DecisionCancelled | None:
-    """Return the event that cancelled the case's decision and names the new case in which the application is decided again.
+    """Return the event that cancelled the case's decision, or None. A case has at most one.
 
-    A case has at most one.
+    The event names the new case in which the application is decided again.
     """
     return case.get_latest_event(DecisionCancelled)
 
 
 def find_pending_decision_cancellation(case: Case) -> ComplaintDecided | None:
-    """Return the ruling on a complaint that cancels the case's decision, unless a new case was already opened to decide again.
+    """Return the ruling on a complaint that cancels the case's decision, if it has not been carried out yet.
+
+    A ruling is carried out by opening a new case, in which the application is decided again.
 
     The new case has to wait until the responsible service has ended this one.
     """
@@ -73,14 +75,17 @@ def get_year_that_grant_counts_for(case: Case, decided_at: datetime) -> int:
 
 
 def find_grant_replaced_event(case: Case) -> GrantReplaced | None:
-    """Return the event that replaced this case's benefit with one granted in a later case, unless the replacement was undone."""
+    """Return the event that replaced this case's benefit with a later case's benefit, unless that was undone."""
     events = (e for e in case.events.values() if isinstance(e.body, GrantReplaced | GrantReinstated))
     latest = max(events, key=lambda event: event.version, default=None)
     return latest.body if latest and isinstance(latest.body, GrantReplaced) else None
 
 
 def get_contract_sum(case: Case) -> str:
-    """Return the sum of the case's contract in tenge: the grant, less what contracts under cancelled decisions already cover."""
+    """Return the sum of the case's contract in tenge.
+
+    It is the granted sum, minus the contracts that were signed under the application's cancelled decisions.
+    """
     return case.awarded and calculate_increase_over_earlier_grants(case, case.awarded)
 
 

@@ -63,8 +63,9 @@ def _collect_pauses_of_overall_time_limit(case: Case) -> tuple[TimeLimitPause, .
 
 
 def _iter_periods_waiting_for_applicant(case: Case) -> Iterator[TimeLimitPause]:
-    """Yield each period in which the case waited for the applicant, ending at the applicant's deadline at the
-    latest.
+    """Yield each period in which the case waited for the applicant to bring documents.
+
+    A period ends no later than the applicant's deadline.
     """
     for step in case.get_steps_of_kind(BRING_DOCUMENTS_STEP_KIND):
         if done := case.progress.get_step_completion(step.code):

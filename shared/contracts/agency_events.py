@@ -1,4 +1,4 @@
-"""The events of the agencies' feed. They are CloudEvents, and name nobody.
+"""The CloudEvents that outside agencies receive in their feed. They contain no person's name.
 
 Each field is listed here, so a new field of an integration event never reaches an agency by itself.
 """
@@ -44,7 +44,7 @@ class AgencyEvent(BaseModel):
 
 
 class AgencyEventData(Contract):
-    """Base class of the `data` of a feed event. An agency gets the event if it has one of the `rights`."""
+    """Base class of a feed event's `data`. An agency gets the event if it has one of the permissions in `rights`."""
 
     name: ClassVar[str]
     rights: ClassVar[tuple[str, ...]]
@@ -73,9 +73,9 @@ class CaseRegisteredData(CaseEventData):
 
 
 class CaseEndedData(CaseEventData):
-    """The case ended. This is the one way to learn its result. `sum` is what was granted in all.
+    """The case ended. Only this event reports the case's result. `sum` is the total that was granted.
 
-    A successor's sum includes what its earlier cases had granted, so it replaces theirs.
+    If the case repeats a cancelled decision, `sum` includes and replaces the sums of the earlier cases.
     """
 
     name = "case.ended"
@@ -87,7 +87,7 @@ class CaseEndedData(CaseEventData):
 
 
 class CaseReopenedData(CaseEventData):
-    """A correction undid the case's end. `outcome` and `sum` are those that no longer stand."""
+    """An ended case was reopened by a correction. `outcome` and `sum` give the earlier result, which is now void."""
 
     name = "case.reopened"
     rights = ("cases", "applications", "benefits")
@@ -159,7 +159,7 @@ class ComplaintDecidedData(ComplaintEventData):
 
 
 class ComplaintDecisionRetractedData(ComplaintEventData):
-    """The latest `complaint.decided` was recorded by mistake. The complaint stands as it did before that event."""
+    """The latest `complaint.decided` was recorded by mistake. The complaint returns to its previous state."""
 
     name = "complaint.decision-retracted"
 
@@ -172,21 +172,24 @@ class SuccessorEventData(CaseEventData):
 
 
 class DecisionCancelledData(SuccessorEventData):
-    """The case's decision was cancelled. The case stays ended, and what it granted goes on until it is replaced."""
+    """The case's decision was cancelled. The case stays ended, and its grant stays valid until it is replaced."""
 
     name = "decision.cancelled"
     rights = ("cases", "applications", "benefits")
 
 
 class GrantReplacedData(SuccessorEventData):
-    """The successor's benefit replaces this case's, under which nothing more is paid."""
+    """A benefit granted in a later case (`successor`) replaced this case's benefit. This case pays nothing more."""
 
     name = "grant.replaced"
     rights = ("money", "benefits")
 
 
 class GrantReinstatedData(CaseEventData):
-    """The successor's decision was taken back before its notice, so this case's benefit goes on."""
+    """This case's benefit is valid again, because the later decision that replaced it was taken back.
+
+    That happened before the applicant was notified of the later decision.
+    """
 
     name = "grant.reinstated"
     rights = ("money", "benefits")
@@ -215,7 +218,7 @@ class TermMissedData(CaseEventData):
 
 
 class TermClearedData(CaseEventData):
-    """An earlier `term.missed` was wrong: the action was done in time, or its deadline had moved."""
+    """A report of a missed deadline (`term.missed`) was wrong: the action was on time, or its deadline had moved."""
 
     name = "term.cleared"
     rights = ("terms",)
@@ -266,7 +269,7 @@ class GrantStoppedData(CaseEventData):
 
 
 class GrantResumedData(CaseEventData):
-    """A stop was a mistake: the benefit is valid again from `since`, the day on which it had been stopped."""
+    """A benefit that was stopped by mistake is valid again, from the day on which it was stopped (`since`)."""
 
     name = "grant.resumed"
     rights = ("money", "benefits")
@@ -275,7 +278,7 @@ class GrantResumedData(CaseEventData):
 
 
 class QuestionAskedData(CaseEventData):
-    """An official or the procedure asks one of the questions that the agency answers."""
+    """The agency is asked a question about an applicant, either by an official or automatically by the procedure."""
 
     name = "question.asked"
     rights = ("answers",)
@@ -299,9 +302,9 @@ class EvaluationApprovedData(AgencyEventData):
 
 
 class PersonErasedData(CaseEventData):
-    """A person was erased whose data the agency was given in this case. The agency must delete its copy.
+    """A person's data was erased. The agency received that data in this case, and must delete its copy.
 
-    The event needs no right, and is sent even if the agency no longer has the procedure.
+    The event needs no permission. It is sent even if the agency no longer has access to the procedure.
     """
 
     name = "person.erased"

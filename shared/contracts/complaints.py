@@ -11,11 +11,11 @@ from shared.contracts.common import Because, CaseFact, Digest, Instant
 from shared.contracts.personal import Personal
 
 ComplaintSubject = Literal["decision", "stop", "silence"]
-"""What is complained of: a refusal or too small a grant, a stop of a benefit, or no decision within the time limit."""
+"""The subject of a complaint: a refusal or too small a grant, a stopped benefit, or no decision by the deadline."""
 ComplaintOutcome = Literal["dismissed", "unconsidered", "cancelled"]
-"""`cancelled` means that the complaint was satisfied, whatever it was about."""
+"""How a complaint ended. `cancelled` means that the complaint succeeded, whatever its subject was."""
 ComplaintDecider = Literal["provider", "higher-body", "court", "applicant"]
-"""Who ended a complaint. One that the applicant takes back is left `unconsidered`."""
+"""The party that ended a complaint. If the applicant withdraws it, its outcome is `unconsidered`."""
 
 
 class ComplaintRegistered(CaseFact):
@@ -44,7 +44,7 @@ class ComplaintRegistered(CaseFact):
 
 
 class ComplaintPassedOn(CaseFact):
-    """The provider sent the complaint and the case's file to the higher body. `to` is its name, if the clerk gave one."""
+    """The provider sent the complaint and the case's file to the higher body. `to` is that body's name, if given."""
 
     complaint: UUID
     to: Personal | None = None

@@ -1,4 +1,4 @@
-"""The limits of a password that was chosen with a counter clerk's code.
+"""Limits the cases that an applicant can open with a password that was set using a code from an office clerk.
 
 The clerk saw the code and could have used it. So such a password opens only the cases that the clerk's office may read
 anyway, and the applications that were started with this password.
@@ -14,7 +14,7 @@ RANDOM_ID_PREFIX_BYTES = 10
 
 
 class CounterScope(Contract):
-    """The limits of a password that an applicant set with a code from an office's counter: which applications it can open.
+    """Says which applications a password can open, if the applicant set it using a code from an office clerk.
 
     - `offices`: the providers and other offices whose clerks have identified the holder.
     - `key`: identifies the password. It stays the same when the holder changes the password or an office is added.

@@ -1,4 +1,4 @@
-"""Integration events about the personal data that other agencies were given, so that an erasure can reach their copies."""
+"""Integration events that track which agencies received personal data, so that they can be told to erase it."""
 
 from uuid import UUID
 
@@ -16,7 +16,7 @@ class DisclosedPerson(Contract):
 
 
 class NamesDisclosed(PublicFact):
-    """An agency was given these people's data. Reading the same people again publishes nothing.
+    """An outside agency received these people's personal data. A repeated read publishes no new event.
 
     The event's `subject` is `disclosure:` followed by a digest of the agency and the people.
     """
@@ -26,7 +26,7 @@ class NamesDisclosed(PublicFact):
 
 
 class PaymentOrderRead(PublicFact):
-    """An agency read the lines of these people in a payment order, through the route `route`.
+    """An outside agency read these people's entries in a payment order, through the API route `route`.
 
     The intake service enters it in its access log, so that a person finds every agency's readings in one list. `title`
     and `ground` are the agency's at that time. The event's `subject` is `reading:` followed by an id of its own.
@@ -41,10 +41,10 @@ class PaymentOrderRead(PublicFact):
 
 
 class ErasurePassedOn(PublicFact):
-    """A person was erased whose data this agency was given in this case, so the agency must delete its copy.
+    """An outside agency must delete its copy of an erased person's data, which it received in this case.
 
-    The agency's feed gets `person.erased`, even if the agency no longer has the procedure or the right. The event is
-    no part of the case: its `subject` is `erasure:` followed by an id of its own, and it depends on no other event.
+    The agency's feed gets `person.erased`, even if the agency has since lost the procedure or the permission. The event
+    is not part of the case: its `subject` is `erasure:` followed by its own id, and it depends on no other event.
     """
 
     agency: str

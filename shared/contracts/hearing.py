@@ -39,7 +39,7 @@ class RefusalIntended(Decision, SensitiveModel):
 
 
 class AnnouncementDelivered(Decision):
-    """An official recorded when an announcement on paper reached the applicant.
+    """An official recorded when the paper notice of an intended refusal reached the applicant.
 
     `announcement` is the id of the RefusalIntended event. The instants replace that event's, and are never earlier.
     """
@@ -64,7 +64,9 @@ class ApplicantObjected(CaseFact):
 
 
 class HearingWaived(CaseFact):
-    """The applicant asked the office to decide without waiting. The waiver covers only the named announcement.
+    """The applicant waived the hearing on an intended refusal, and asked the office to decide without waiting.
+
+    The waiver covers only the RefusalIntended event whose id is `announcement`.
 
     Intake publishes it whichever service is responsible for the case.
     """
@@ -75,7 +77,9 @@ class HearingWaived(CaseFact):
 
 
 class ObjectionAnswer(Contract):
-    """An objection that a refusal saw, by the id of its ApplicantObjected event, with the answer to it.
+    """The official's answer to an applicant's objection, given as part of a refusal.
+
+    `objection` is the id of the ApplicantObjected event.
 
     `text` is null only if the policy `hearing` was switched off before the refusal, and the official gave no answer.
     """
@@ -85,10 +89,10 @@ class ObjectionAnswer(Contract):
 
 
 class AnswersObjections(CaseFact):
-    """Base class of events that can make a refusal after a hearing.
+    """Base class of events that can refuse an application and that carry the answers to the applicant's objections.
 
-    `answers` names every objection that the refusing service knew of. An objection that is missing crossed the refusal
-    on its way between the services.
+    `answers` lists every objection that the refusing service knew of. An objection is missing if it reached that
+    service only after the refusal.
     """
 
     answers: tuple[ObjectionAnswer, ...] = ()

@@ -1,10 +1,10 @@
-"""The integration event that says how the public finds and reaches an office."""
+"""The integration event that publishes an office's address, opening hours and telephone number."""
 
 from shared.contracts.common import Contract, PublicFact
 
 
 class TranslatedText(Contract):
-    """A text in Kazakh, Russian and English. A language that its author left out repeats another one."""
+    """A text in Kazakh, Russian and English. A missing translation is filled with the text in another language."""
 
     kk: str
     ru: str
@@ -12,7 +12,9 @@ class TranslatedText(Contract):
 
 
 class OfficeDetailsSet(PublicFact):
-    """The head or the operator set an office's details. They replace the earlier ones, and belong to no edition.
+    """An office's head or the operator set the office's public details, such as its address and opening hours.
+
+    They replace the earlier details, and are not part of any edition of a regulation.
 
     The event's `subject` is `office:` and the office's code, such as `office:sozak-social` or `office:akim/shu`.
 

@@ -25,7 +25,7 @@ CLOSED_LISTS = frozenset(
         ("entrepreneur", "legal-entity"),  # only in the first version of ApplicationRegistered, which never changes
     )
 )
-"""The lists of values that will never grow. Clients may rely on that, so adding a value to one is a breaking change."""
+"""The enumerations that will never get new values. Clients may rely on that, so adding one is a breaking change."""
 SUBSCHEMA_KEYS = ("items", "additionalProperties", "propertyNames")
 SUBSCHEMA_LIST_KEYS = ("anyOf", "oneOf", "allOf", "prefixItems")
 SUBSCHEMA_MAPPING_KEYS = ("properties", "patternProperties", "$defs")

@@ -33,7 +33,7 @@ class ApplicantDetailsGiven(CaseFact):
 
 
 class PaymentDetailsChanged(CaseFact):
-    """From now on, the applicant is paid as `payment` says.
+    """The applicant's bank account or choice of cash was changed. Later payments use the details in `payment`.
 
     - `by`: the official who entered the details.
     - `confirmed_by`: the second official, if the provider requires one.
@@ -47,4 +47,7 @@ class PaymentDetailsChanged(CaseFact):
 
 
 class PaymentHeld(CaseFact):
-    """The granted money stays due, because the provider has no usable account and the applicant did not choose cash."""
+    """A payment is on hold, because the applicant has no usable bank account on file and did not choose cash.
+
+    The granted money stays due.
+    """

@@ -37,7 +37,9 @@ def build_pay_list_order_path(provider: str, number: int) -> str:
 
 
 class PayListDrawn(PublicFact, SensitiveModel):
-    """A provider drew a pay list, which is the payment order at the path `order`. It belongs to no case.
+    """A provider created a pay list: a table of payments for the bank, which belongs to no single case.
+
+    `order` is the URL path at which the list is read as a payment order.
 
     `lines` and `sums` give the number of lines and their total in tenge, by procedure. The provider's key encrypts the
     totals, because a list may pay a single person. Earlier releases published no such event.
@@ -69,7 +71,7 @@ class PaymentConfirmed(CaseFact, SensitiveModel):
 
 
 class ContractPaymentReturned(CaseFact, SensitiveModel):
-    """The treasury reported that the grant under a contract came back on the day `on`. The order stays open."""
+    """The treasury reported that a contract's payment was returned on the day `on`. The payment order stays open."""
 
     order: str
     on: date

@@ -20,7 +20,7 @@ class ResultByEmailChosen(CaseFact):
 
 
 class ResultCopyOrdered(CaseFact):
-    """The case has ended with a result that the applicant wants by e-mail, and `issuer` is to send its files.
+    """The service `issuer` is asked to publish an ended case's result documents, to be e-mailed to the applicant.
 
     `choice` is the id of the applicant's request. `files` is the subject under which the files are published.
     """
@@ -31,7 +31,9 @@ class ResultCopyOrdered(CaseFact):
 
 
 class ResultFileCopied(PublicFact):
-    """One part of a result's files. The event's `subject` is the order's `files`, so loading a case never reads it.
+    """One chunk of a case's result documents, sent to the notification service to be e-mailed.
+
+    The event's `subject` is `ResultCopyOrdered.files`, so loading a case never reads the chunks.
 
     - `document`: the kind of document. Its parts are joined in the order of their events.
     - `content`: the part's bytes in base64. It is null if the result is too large to be e-mailed.

@@ -31,7 +31,7 @@ PADDING_BLOCK_BYTES = 512
 
 @dataclass(frozen=True, eq=False)
 class Sensitive:
-    """Marks a field of a `SensitiveModel`, as in `Annotated[str, Sensitive("")]`.
+    """Marks a field of a `SensitiveModel` as stored encrypted, as in `Annotated[str, Sensitive("")]`.
 
     `blank` is stored in the field's place, and is its value after an erasure. A free text is encrypted for every
     applicant; other fields only for a private person.
@@ -58,6 +58,8 @@ class DataOwner(NamedTuple):
 
 
 class PaddingKeys(Keys, Protocol):
+    """Encryption keys that can pad a text to a multiple of `block_bytes` before encrypting it, to hide its length."""
+
     def seal(self, person: UUID, text: str, block_bytes: int = 1) -> str: ...
 
 
@@ -106,7 +108,10 @@ class SensitiveModel(BaseModel):
         return None
 
     def copy_with_blanks(self, owner: DataOwner) -> Self:
-        """Return the model as it looks after an erasure. Events of earlier releases hold these fields unencrypted."""
+        """Return a copy whose sensitive fields are blank, as they are after the person's data is erased.
+
+        This is needed for events of earlier releases, which hold these fields unencrypted.
+        """
         return self.model_copy(update=get_blank_values(type(self), self.get_data_owner() or owner))
 
     @model_validator(mode="before")
@@ -143,6 +148,6 @@ def get_sensitive_fields(model: type[BaseModel]) -> Mapping[str, Sensitive]:
 
 
 def get_blank_values(model: type[BaseModel], owner: DataOwner) -> dict[str, Any]:
-    """Return the blank value of each field that is encrypted for this owner."""
+    """Return the placeholder values that are stored instead of this owner's encrypted fields, by field name."""
     marks = get_sensitive_fields(model).items()
     return {name: mark.blank for name, mark in marks if mark.is_free_text or owner.is_private}

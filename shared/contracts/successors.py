@@ -20,7 +20,7 @@ class Predecessor(Contract):
 
 
 class HeldGrant(Contract):
-    """What the applicant had been granted before they complained. The successor cannot give less.
+    """The grant that an applicant already had before their complaint. The new case (successor) cannot grant less.
 
     - `sum`: the whole sum in tenge. It is null if no money was granted.
     - `contracted`: the part of it that contracts already cover. The successor's contract is for the rest.
@@ -48,7 +48,7 @@ class DecisionCancelled(CaseFact):
 
 
 class GrantReplaced(CaseFact):
-    """The benefit of the case `successor` replaces this case's, under which nothing more is paid.
+    """A benefit granted in a later case (`successor`) replaced this case's benefit. This case pays nothing more.
 
     `number` is the successor's. The successor's sum includes what was paid in this case.
     """
@@ -58,11 +58,14 @@ class GrantReplaced(CaseFact):
 
 
 class GrantReinstated(CaseFact):
-    """The successor's decision was taken back before its notice, so this case's benefit goes on."""
+    """This case's benefit is valid again, because the later decision that replaced it was taken back.
+
+    That happened before the applicant was notified of the later decision.
+    """
 
 
 class EarlierPaymentsCounted(CaseFact, SensitiveModel):
-    """What the applicant received under the cancelled decisions counts towards this case's payments.
+    """Payments made under the application's cancelled decisions were deducted from the payments due in this case.
 
     `sums` gives the tenge that count towards each month. The event is published again when they change, such as when
     the bank returns one of those payments. Only the newest counts.

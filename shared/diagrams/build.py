@@ -1,4 +1,4 @@
-"""Builds a procedure's diagram from the regulation data that the services run, so that it always shows the real process."""
+"""Builds a procedure's diagram from the same regulation data that the services run."""
 
 from shared.diagrams.contradictions import mark_contradictions
 from shared.diagrams.directory import ActionDiagramBuilder
@@ -11,7 +11,7 @@ from shared.texts.languages import Language
 
 
 def list_diagram_kinds(edition: RegulationEdition) -> tuple[DiagramKind, ...]:
-    """Return the kinds of diagram that can be drawn for a procedure. Without portal steps, it has no interaction diagram."""
+    """Return the kinds of diagram that a procedure has. The interaction diagram needs `portal` steps."""
     return DIAGRAM_KINDS if edition.procedure.portal else ("directory",)
 
 

@@ -54,9 +54,9 @@ class TextLine:
         return self.y + self.style.line_height
 
 
-def iter_node_paragraphs(diagram: Diagram, node: Node, mark: Mark, *, names_lane: bool) -> Iterator[Paragraph]:
-    if names_lane and node.steps:
-        yield Paragraph(diagram.get_lane_title(node), replace(BOLD_TEXT_STYLE, is_quiet=True))
+def iter_node_paragraphs(diagram: Diagram, node: Node, mark: Mark, *, shows_lane_title: bool) -> Iterator[Paragraph]:
+    if shows_lane_title and node.steps:
+        yield Paragraph(diagram.get_lane_title(node), replace(BOLD_TEXT_STYLE, is_muted=True))
     if node.number:
         yield Paragraph(node.number, BOLD_TEXT_STYLE)
     if node.title:

@@ -1,4 +1,4 @@
-"""Finds the boxes at which each contradiction of the legal text occurs."""
+"""Marks the places in a procedure's diagram where the legal text contradicts itself."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -13,7 +13,7 @@ from shared.texts.paragraphs import format_paragraph_reference
 def mark_contradictions(
     procedure: Procedure, kind: DiagramKind, nodes: Sequence[Node], language: Language
 ) -> tuple[list[Node], list[Contradiction]]:
-    """Number the contradictions in the legal text that concern this diagram, and show each number on the affected nodes.
+    """Number the legal text's contradictions that concern this diagram, and put each number on the affected nodes.
 
     Contradictions that affect a node are numbered first, in reading order. The others concern the whole procedure, and
     are shown on the start node.
@@ -56,7 +56,10 @@ def _find_nodes_affected_by_contradiction(
 
 
 def _collect_node_references(procedure: Procedure, node: Node) -> set[str | None]:
-    """Return the codes, actors and paragraphs by which a note on a contradiction in the legal text can refer to this box."""
+    """Return the codes, actors and legal paragraphs that belong to a diagram's box.
+
+    They are used to match the box with the contradictions in the legal text.
+    """
     if node.action is None:
         return {node.code, *(step.paragraph for step in procedure.portal if step.code == node.code)}
     action = procedure.steps[node.code][0]

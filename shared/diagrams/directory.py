@@ -1,4 +1,4 @@
-"""Builds the diagram of who performs each action of a procedure. Legal acts call it the "directory of business processes".
+"""Builds the diagram of a procedure's actions, which legal acts call the "directory of business processes".
 
 It has a lane per actor, and shows each action with its time limit and its paragraph of the act.
 """
@@ -77,7 +77,10 @@ class ActionDiagramBuilder:
         return self.edition.procedure.actions.index(self.edition.procedure.steps[step][0]) + 1
 
     def _build_action_box(self, group: Sequence[ProcedureStep], groups: Sequence[Sequence[ProcedureStep]]) -> Node:
-        """Build one box of the diagram. An action's first box shows its title and time limit; later boxes show their own step."""
+        """Build the diagram's box for one group of an action's steps.
+
+        An action's first box shows the action's title and time limit. Its later boxes show the title of their step.
+        """
         step = group[0]
         action = self.edition.procedure.steps[step.code][0]
         parts = [other[0] for other in groups if other[0] in action.steps]

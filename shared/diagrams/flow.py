@@ -7,14 +7,14 @@ from shared.diagrams.model import Answer, Edge, Node, NodeKind
 from shared.procedure.checks import get_possible_step_outcomes
 from shared.procedure.format import Procedure, ProcedureStep, StepPrecondition
 
-Exit = tuple[str, Answer | None]
-"""Where an edge leaves: a node's code, and the answer if the node is a question."""
+EdgeStart = tuple[str, Answer | None]
+"""The start of an arrow in a flow chart: a node's code, and "yes" or "no" if the node is a question."""
 
 
 def drop_implied_preconditions(procedure: Procedure, awaited: Sequence[StepPrecondition]) -> list[StepPrecondition]:
-    """Return a step's preconditions without those that another one implies, so that the diagram has no redundant arrows."""
+    """Return a step's preconditions without those that follow from another one, to avoid redundant arrows."""
 
-    def implies(later: StepPrecondition, earlier: StepPrecondition) -> bool:
+    def implies_precondition(later: StepPrecondition, earlier: StepPrecondition) -> bool:
         if later.step == earlier.step:
             return earlier.outcome is None and later.outcome is not None
         before = procedure.preceding_steps[later.step]
@@ -25,11 +25,13 @@ def drop_implied_preconditions(procedure: Procedure, awaited: Sequence[StepPreco
         is_required = any(earlier in procedure.steps[code][1].after for code in (later.step, *before))
         return earlier.outcome is None or is_required or (reports_it and later.outcome == earlier.outcome)
 
-    return [a for a in dict.fromkeys(awaited) if not any(implies(other, a) for other in awaited)]
+    return [a for a in dict.fromkeys(awaited) if not any(implies_precondition(other, a) for other in awaited)]
 
 
 def group_steps_into_boxes(procedure: Procedure) -> list[list[ProcedureStep]]:
-    """Group a procedure's steps into the diagram's boxes. Consecutive steps of one action share a box unless the flow branches.
+    """Group a procedure's steps into the diagram's boxes.
+
+    Consecutive steps of one action share a box unless the flow branches.
 
     An automatic notice that is sent for every outcome shares the box of the step that it reports, so that the flow
     branches only once, after both.
@@ -57,7 +59,7 @@ def group_steps_into_boxes(procedure: Procedure) -> list[list[ProcedureStep]]:
 
 @dataclass
 class FlowBuilder:
-    """Connects a diagram's boxes and end nodes with edges, and adds the yes-or-no questions and parallel branches between them.
+    """Connects a diagram's nodes with edges, adding yes-or-no questions and parallel branches where needed.
 
     `ask` returns the text of the question that tests a step's outcome.
     """
@@ -65,22 +67,25 @@ class FlowBuilder:
     procedure: Procedure
     ask: Callable[[StepPrecondition], str]
     nodes: dict[str, Node]
-    targets: dict[Exit, list[str]] = field(default_factory=dict)
+    targets: dict[EdgeStart, list[str]] = field(default_factory=dict)
     entries: dict[str, str] = field(default_factory=dict)
-    exits: dict[tuple[str, str | None], Exit] = field(default_factory=dict)
-    unanswered: dict[str, Exit] = field(default_factory=dict)
+    exits: dict[tuple[str, str | None], EdgeStart] = field(default_factory=dict)
+    unanswered: dict[str, EdgeStart] = field(default_factory=dict)
 
     def connect_nodes(self, start: str, ends: Sequence[str]) -> tuple[list[Node], list[Edge]]:
-        """Return all nodes and edges. `ends` are the codes of the nodes of the procedure's ends, in their order."""
+        """Connect the flow chart's nodes, and return all its nodes and edges.
+
+        `ends` holds the codes of the end nodes, in the order of `procedure.ends`.
+        """
         boxes = [(node, self.procedure.steps[node.code][1]) for node in self.nodes.values() if node.steps]
         for box, step in boxes:
             self._add_bypass_around_optional_step(box, step.only)
         for box, step in boxes:
             self._join_branches_at_node(
-                self._find_exits_of_awaited_steps(step.after) or [(start, None)], self.entries[box.code]
+                self._find_edge_starts_for_preconditions(step.after) or [(start, None)], self.entries[box.code]
             )
         for code, end in zip(ends, self.procedure.ends, strict=True):
-            self._join_branches_at_node(self._find_exits_of_awaited_steps(end.after), code)
+            self._join_branches_at_node(self._find_edge_starts_for_preconditions(end.after), code)
         edges = self._drop_needless_merge_nodes(list(self._split_parallel_branches()))
         return list(self.nodes.values()), edges
 
@@ -89,27 +94,32 @@ class FlowBuilder:
         self.nodes[code] = Node(code, kind, self.nodes[beside].lane, title)
         return code
 
-    def _link_exit_to_node(self, source: Exit, target: str) -> None:
+    def _add_edge_to_node(self, source: EdgeStart, target: str) -> None:
         self.targets.setdefault(source, []).append(target)
 
     def _add_bypass_around_optional_step(self, box: Node, conditions: Sequence[StepPrecondition]) -> None:
-        """Put a yes-or-no question before an optional step's box for each of its conditions, with "no" leading around the box."""
+        """Add a path that skips an optional step's box.
+
+        Each condition becomes a yes-or-no question before the box. The answer "no" leads around the box.
+        """
         entry, last = box.code, self._add_node("merge", box.code) if conditions else box.code
         if conditions:
-            self._link_exit_to_node((box.code, None), last)
+            self._add_edge_to_node((box.code, None), last)
         for condition in reversed(conditions):
             question = self._add_node("decision", box.code, self.ask(condition))
-            self._link_exit_to_node((question, "yes"), entry)
-            self._link_exit_to_node((question, "no"), last)
+            self._add_edge_to_node((question, "yes"), entry)
+            self._add_edge_to_node((question, "no"), last)
             entry = question
         self.entries[box.code], self.exits[box.code, None] = entry, (last, None)
 
-    def _find_exits_of_awaited_steps(self, awaited: Sequence[StepPrecondition]) -> list[Exit]:
+    def _find_edge_starts_for_preconditions(self, awaited: Sequence[StepPrecondition]) -> list[EdgeStart]:
         return list(
-            dict.fromkeys(map(self._find_exit_for_step_outcome, drop_implied_preconditions(self.procedure, awaited)))
+            dict.fromkeys(
+                map(self._find_edge_start_for_step_outcome, drop_implied_preconditions(self.procedure, awaited))
+            )
         )
 
-    def _find_exit_for_step_outcome(self, after: StepPrecondition) -> Exit:
+    def _find_edge_start_for_step_outcome(self, after: StepPrecondition) -> EdgeStart:
         """Return where the diagram continues after this outcome of a step, adding a yes-or-no question if needed."""
         box = next(node.code for node in self.nodes.values() if after.step in node.steps)
         step = self.procedure.steps[after.step][1]
@@ -122,19 +132,19 @@ class FlowBuilder:
                 possible if len(possible) == 2 and after.outcome in possible and not step.only else [after.outcome]
             )
             question = self._add_node("decision", box, self.ask(StepPrecondition(step=step.code, outcome=outcomes[0])))
-            self._link_exit_to_node(self.unanswered.get(box, self.exits[box, None]), question)
+            self._add_edge_to_node(self.unanswered.get(box, self.exits[box, None]), question)
             self.exits[box, outcomes[0]] = (question, "yes")
             self.unanswered[box] = (question, "no")
             self.exits.update({(box, other): (question, "no") for other in outcomes[1:]})
         return self.exits[box, after.outcome]
 
-    def _join_branches_at_node(self, sources: Sequence[Exit], target: str) -> None:
+    def _join_branches_at_node(self, sources: Sequence[EdgeStart], target: str) -> None:
         if len(sources) > 1:
             join = self._add_node("parallel", target if self.nodes[target].lane else sources[0][0])
-            self._link_exit_to_node((join, None), target)
+            self._add_edge_to_node((join, None), target)
             target = join
         for source in sources:
-            self._link_exit_to_node(source, target)
+            self._add_edge_to_node(source, target)
 
     def _split_parallel_branches(self) -> Iterator[Edge]:
         for (source, answer), targets in self.targets.items():

@@ -24,7 +24,7 @@ class Cell:
 
 
 def place_nodes_in_one_column(diagram: Diagram) -> dict[str, Cell]:
-    """Lay out a narrow diagram: give each node its own row, and indent side branches so that the main path runs past them."""
+    """Give each node of a narrow diagram its own row. Side branches are indented, so the main path can pass them."""
     main_line = find_main_path(diagram.nodes, diagram.edges)
     cells = {}
     for row, node in enumerate(diagram.nodes):
@@ -35,7 +35,9 @@ def place_nodes_in_one_column(diagram: Diagram) -> dict[str, Cell]:
 
 
 def place_nodes_in_lanes(diagram: Diagram) -> dict[str, Cell]:
-    """Put each node into its lane's column, in the highest row that an edge from the previous node can reach unobstructed.
+    """Assign each node of a diagram to a grid cell in the column of its swimlane.
+
+    The node gets the highest row that an edge from the previous node can reach without obstacles.
 
     An end node stays in the lane that leads to it, so that a refusal never seems to be another actor's.
     """
@@ -60,7 +62,7 @@ def place_nodes_in_lanes(diagram: Diagram) -> dict[str, Cell]:
 
 
 def _must_edge_enter_node_from_above(diagram: Diagram, node: Node, direction: int) -> bool:
-    """Return whether an incoming arrow must enter the node from above, because an outgoing arrow needs the node's side."""
+    """Return whether an arrow must enter the node from above, because an outgoing arrow needs the node's side."""
     lanes = [lane.code for lane in diagram.lanes]
     targets = {edge.target for edge in diagram.edges if edge.source == node.code}
     turns = {

@@ -9,7 +9,7 @@ from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import format_value_in_language
 
-NUMBERED_CODE_PATTERN = re.compile(r"[pc](\d+)")
+NUMBERED_PORTAL_STEP_CODE_PATTERN = re.compile(r"[pc](\d+)")
 END_NODE_KIND_BY_OUTCOME: dict[str | None, NodeKind] = {"refusal": "error", "result": "message-end", None: "end"}
 
 
@@ -33,7 +33,7 @@ def build_interaction_graph(procedure: Procedure, language: Language) -> tuple[l
 
 def _build_portal_step_box(step: PortalStep, language: Language) -> Node:
     title = format_value_in_language(step.title, language)
-    numbered = NUMBERED_CODE_PATTERN.fullmatch(step.code)
+    numbered = NUMBERED_PORTAL_STEP_CODE_PATTERN.fullmatch(step.code)
     return Node(
         step.code,
         "document" if step.ends == "result" else step.kind,

@@ -1,4 +1,4 @@
-"""Calculates the position in pixels of a diagram's nodes, edges and lines of text. SVG, PDF and BPMN all use the result.
+"""Calculates the positions in pixels of a diagram's nodes, edges and text, for SVG, PDF and BPMN.
 
 The wide layout has a column per lane. The narrow one fits a phone: it has one box per row, and each box names its lane.
 """
@@ -29,24 +29,24 @@ from shared.diagrams.model import (
     Node,
     translate,
 )
-from shared.diagrams.routing import GridPoint, Router, route_edges
-from shared.diagrams.stacking import Block, stack_blocks_vertically
+from shared.diagrams.routing import EdgeRouter, GridPoint, route_edges
+from shared.diagrams.stacking import OccupiedGridSpan, stack_blocks_vertically
 from shared.diagrams.text import BOLD_TEXT_STYLE, measure_text
 
 Point = tuple[float, float]
-Corners = dict[Edge, list[GridPoint]]
+CornerPointsByEdge = dict[Edge, list[GridPoint]]
 NARROW_LAYOUT_WIDTH_PX = 300
 NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX = 44
 WIDE_LAYOUT_WIDTH_PX = 880
 MIN_COLUMN_PX, MAX_COLUMN_PX = 108, 240
-SQUARE_BOX_LINE_PX = 22
+AVERAGE_TEXT_LINE_HEIGHT_PX = 22
 """The average height of a line of text in a box, with padding. It is used to find the width that makes a box square."""
 NODE_PADDING_PX = 7
 QUESTION_NODE_TIP_WIDTH_PX = 10
 """How far the pointed left and right sides of a question's hexagon stand out."""
 SYMBOL_SIZE_PX = 28
 LANE_MARGIN_PX = 9
-COLUMN_GAP_PX, ROW_GAP_PX, TRACK_GAP_PX, ANSWER_GAP_PX = 24, 22, 10, 42
+COLUMN_GAP_PX, ROW_GAP_PX, PARALLEL_EDGE_GAP_PX, YES_NO_LABEL_GAP_PX = 24, 22, 10, 42
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,7 +101,7 @@ class Layout:
 
 
 @dataclass(frozen=True)
-class Columns:
+class GridColumnWidths:
     """The widths of the columns in a diagram's grid, and of the gaps between them. Gap `i` lies before column `i`."""
 
     gaps: Sequence[float]
@@ -128,18 +128,23 @@ class Columns:
         return (
             self.get_column_left_edge(column)
             - self.gaps[column] / 2
-            + (used.index(line) - (len(used) - 1) / 2) * TRACK_GAP_PX
+            + (used.index(line) - (len(used) - 1) / 2) * PARALLEL_EDGE_GAP_PX
         )
 
 
 def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, width: int = WIDE_LAYOUT_WIDTH_PX) -> Layout:
-    """Lay a diagram out in lanes, or in one column if `width` is NARROW_LAYOUT_WIDTH_PX. Many lanes may exceed the width."""
+    """Calculate the positions and sizes of a diagram's lanes, nodes and edges.
+
+    A `width` of NARROW_LAYOUT_WIDTH_PX or less gives a single column. A diagram with many lanes may exceed `width`.
+    """
     narrow = width <= NARROW_LAYOUT_WIDTH_PX
     cells = place_nodes_in_one_column(diagram) if narrow else place_nodes_in_lanes(diagram)
     router = route_edges(tuple(cells.items()), diagram.edges)
     corners = {edge: _list_route_corners(route) for edge, route in router.routes.items()}
     mark = {node.code: select_most_important_node_mark(node, marks) for node in diagram.nodes}
-    texts = {n.code: list(iter_node_paragraphs(diagram, n, mark[n.code], names_lane=narrow)) for n in diagram.nodes}
+    texts = {
+        n.code: list(iter_node_paragraphs(diagram, n, mark[n.code], shows_lane_title=narrow)) for n in diagram.nodes
+    }
     columns = (
         _size_columns_of_narrow_layout(router, corners)
         if narrow
@@ -170,7 +175,9 @@ def _list_route_corners(route: Sequence[GridPoint]) -> list[GridPoint]:
     return [route[0], *bends, route[-1]]
 
 
-def _widen_gaps_between_columns(router: Router, corners: Corners, gaps: list[float]) -> tuple[list[float], set[int]]:
+def _widen_gaps_between_columns(
+    router: EdgeRouter, corners: CornerPointsByEdge, gaps: list[float]
+) -> tuple[list[float], set[int]]:
     """Widen the gaps between columns to fit the edges and their "yes" and "no" labels.
 
     Also return the x positions in the routing grid at which some edge has a corner.
@@ -178,30 +185,32 @@ def _widen_gaps_between_columns(router: Router, corners: Corners, gaps: list[flo
     used = {x for points in corners.values() for x, _ in points}
     step = router.tracks + 1
     tracks = [sum(line in used for line in range(i * step, i * step + router.tracks)) for i in range(len(gaps))]
-    gaps = [max(gap, 3 * TRACK_GAP_PX + 2) if count else gap for gap, count in zip(gaps, tracks, strict=True)]
+    gaps = [max(gap, 3 * PARALLEL_EDGE_GAP_PX + 2) if count else gap for gap, count in zip(gaps, tracks, strict=True)]
     taken = {point for route in router.routes.values() for point in route}
     for edge, ((start, y), (bend, _), *_) in corners.items():
         if edge.answer and start != bend:
             index = start // step + (bend > start)
             is_passed = any((index * step + track, y - 1) in taken for track in range(router.tracks))
-            gaps[index] = max(gaps[index], 2 * ANSWER_GAP_PX - TRACK_GAP_PX if is_passed else ANSWER_GAP_PX)
-    return [gap + max(count - 1, 0) * TRACK_GAP_PX for gap, count in zip(gaps, tracks, strict=True)], used
+            gaps[index] = max(
+                gaps[index], 2 * YES_NO_LABEL_GAP_PX - PARALLEL_EDGE_GAP_PX if is_passed else YES_NO_LABEL_GAP_PX
+            )
+    return [gap + max(count - 1, 0) * PARALLEL_EDGE_GAP_PX for gap, count in zip(gaps, tracks, strict=True)], used
 
 
-def _size_columns_of_narrow_layout(router: Router, corners: Corners) -> Columns:
+def _size_columns_of_narrow_layout(router: EdgeRouter, corners: CornerPointsByEdge) -> GridColumnWidths:
     gaps, used = _widen_gaps_between_columns(router, corners, [2, 0, 0, 2])
     rest = max(
         NARROW_LAYOUT_WIDTH_PX - sum(gaps) - 2 * NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX,
         MIN_COLUMN_PX - NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX,
     )
-    return Columns(
+    return GridColumnWidths(
         gaps, [NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX, NARROW_LAYOUT_SIDE_COLUMN_WIDTH_PX, rest], used, router.tracks
     )
 
 
 def _calculate_lane_widths(
-    diagram: Diagram, texts: dict[str, list[Paragraph]], router: Router, corners: Corners, width: int
-) -> Columns:
+    diagram: Diagram, texts: dict[str, list[Paragraph]], router: EdgeRouter, corners: CornerPointsByEdge, width: int
+) -> GridColumnWidths:
     """Return the widths of the lanes.
 
     Each fits its longest word and fullest box, and spare width goes to those with most text.
@@ -218,32 +227,34 @@ def _calculate_lane_widths(
         column = router.cells[node.code].column
         needs[column] = max(needs[column], measure_min_text_width(texts[node.code]) + 2 * _get_node_padding(node))
         lengths[column] = max(lengths[column], sum(measure_text(p.text, p.style) for p in texts[node.code]))
-    squares = [sqrt(length * SQUARE_BOX_LINE_PX) for length in lengths]
+    squares = [sqrt(length * AVERAGE_TEXT_LINE_HEIGHT_PX) for length in lengths]
     sizes = [min(2 * ceil(max(pair) / 2), MAX_COLUMN_PX) for pair in zip(needs, squares, strict=True)]
     for _ in range(int(width - sum(sizes) - sum(gaps)) // 2):
         if growing := [column for column in range(count) if sizes[column] < MAX_COLUMN_PX]:
             sizes[max(growing, key=lambda column: lengths[column] / sizes[column] ** 3)] += 2
-    return Columns(gaps, sizes, used, router.tracks)
+    return GridColumnWidths(gaps, sizes, used, router.tracks)
 
 
-def _list_blocks_to_stack(nodes: Sequence[PlacedNode], router: Router, corners: Corners) -> Iterator[Block]:
-    """Yield the space that each node and each horizontal piece of an edge occupies, so that they can be stacked vertically."""
+def _list_blocks_to_stack(
+    nodes: Sequence[PlacedNode], router: EdgeRouter, corners: CornerPointsByEdge
+) -> Iterator[OccupiedGridSpan]:
+    """Yield the space that each node and each horizontal edge segment needs, for stacking them vertically."""
     answers_below = {edge.source for edge, (start, bend, *_) in corners.items() if edge.answer and start[0] == bend[0]}
     for placed in nodes:
         code = placed.node.code
-        (left, y), right = router.locate_node(code), router.get_line(router.cells[code].last_column)
+        (left, y), right = router.locate_node(code), router.get_grid_line_through_cell(router.cells[code].last_column)
         above = -min([placed.bounds.y, *(line.y for line in placed.lines)])
         below = max([placed.bounds.bottom, *(line.bottom for line in placed.lines)])
-        room_for_answer = TRACK_GAP_PX if code in answers_below else 0
-        yield Block(y, left, right, above + ROW_GAP_PX / 2, below + ROW_GAP_PX / 2 + room_for_answer)
+        room_for_answer = PARALLEL_EDGE_GAP_PX if code in answers_below else 0
+        yield OccupiedGridSpan(y, left, right, above + ROW_GAP_PX / 2, below + ROW_GAP_PX / 2 + room_for_answer)
     for edge, points in corners.items():
         for number, ((x1, y1), (x2, y2)) in enumerate(pairwise(points)):
             if y1 == y2:
                 above = ROW_GAP_PX if edge.answer and not number else NODE_PADDING_PX
-                yield Block(y1, min(x1, x2), max(x1, x2), above, NODE_PADDING_PX)
+                yield OccupiedGridSpan(y1, min(x1, x2), max(x1, x2), above, NODE_PADDING_PX)
 
 
-def _place_lanes(diagram: Diagram, columns: Columns, corners: Corners) -> list[PlacedLane]:
+def _place_lanes(diagram: Diagram, columns: GridColumnWidths, corners: CornerPointsByEdge) -> list[PlacedLane]:
     """Return the diagram's swimlanes with their titles and horizontal positions. Their height is set later.
 
     A border lies at one side of the gap between two columns, so that it crosses no "yes" or "no" label.
@@ -275,7 +286,9 @@ def _get_node_padding(node: Node) -> int:
     )
 
 
-def _calculate_node_size(node: Node, mark: Mark, text: Sequence[Paragraph], cell: Cell, columns: Columns) -> PlacedNode:
+def _calculate_node_size(
+    node: Node, mark: Mark, text: Sequence[Paragraph], cell: Cell, columns: GridColumnWidths
+) -> PlacedNode:
     """Calculate a node's size and wrap its text, with the middle of its row at y = 0."""
     left = columns.get_column_left_edge(cell.column)
     width = columns.get_column_left_edge(cell.last_column) + columns.widths[cell.last_column] - left

@@ -11,7 +11,7 @@ from shared.diagrams.marks import NODE_MARK_STATES, Marks, MarkState, select_mos
 from shared.diagrams.model import BOX_NODE_KINDS, Diagram, NodeKind, translate
 from shared.diagrams.svg import create_svg, serialise_svg
 
-SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX = 44, 30
+LEGEND_SYMBOL_WIDTH_PX, LEGEND_SYMBOL_HEIGHT_PX = 44, 30
 LEGEND_STATES: tuple[MarkState, ...] = (
     "done",
     "refused",
@@ -57,15 +57,15 @@ def build_legend_of_step_states(diagram: Diagram, marks: Marks) -> list[LegendEn
 
 @cache
 def _build_legend_entry(code: str, title: str) -> LegendEntry:
-    svg = create_svg(SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX)
+    svg = create_svg(LEGEND_SYMBOL_WIDTH_PX, LEGEND_SYMBOL_HEIGHT_PX)
     svg.set("aria-hidden", "true")
     draw_legend_symbol(svg, code)
     return LegendEntry(code, title, serialise_svg(svg))
 
 
 def draw_legend_symbol(parent: Element, code: str) -> None:
-    box = Rectangle(2, 4, SAMPLE_WIDTH_PX - 4, SAMPLE_HEIGHT_PX - 8)
-    x, y = SAMPLE_WIDTH_PX / 2, SAMPLE_HEIGHT_PX / 2
+    box = Rectangle(2, 4, LEGEND_SYMBOL_WIDTH_PX - 4, LEGEND_SYMBOL_HEIGHT_PX - 8)
+    x, y = LEGEND_SYMBOL_WIDTH_PX / 2, LEGEND_SYMBOL_HEIGHT_PX / 2
     if code in NODE_MARK_STATES:
         shapes.draw_shape(parent, "action", box, code)
     if code in shapes.ICONS:
@@ -74,7 +74,7 @@ def draw_legend_symbol(parent: Element, code: str) -> None:
         symbol = Rectangle(x - SYMBOL_SIZE_PX / 2, y - SYMBOL_SIZE_PX / 2, SYMBOL_SIZE_PX, SYMBOL_SIZE_PX)
         shapes.draw_shape(parent, cast("NodeKind", code), box if code in BOX_NODE_KINDS else symbol)
     elif code == "system":
-        for height, fill in ((SAMPLE_HEIGHT_PX - 2, shapes.PAPER), (9, shapes.LANE_HEADER)):
-            shapes.draw_rectangle(parent, Rectangle(8, 1, 28, height), fill=fill, stroke=shapes.LANE_BORDER)
+        for height, fill in ((LEGEND_SYMBOL_HEIGHT_PX - 2, shapes.BACKGROUND_COLOUR), (9, shapes.LANE_HEADER_COLOUR)):
+            shapes.draw_rectangle(parent, Rectangle(8, 1, 28, height), fill=fill, stroke=shapes.LANE_BORDER_COLOUR)
     else:
         shapes.draw_arrow(parent, [(box.x, y), (box.right, y)], is_message=code == "message-flow")

@@ -13,14 +13,14 @@ NODE_MARK_STATES: tuple[MarkState, ...] = get_args(MarkState)
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """The progress that is shown on one node of a diagram: a state, and one or two short lines of text, such as a date."""
+    """The progress shown on a diagram's node: a state, and one or two short lines of text, such as a date."""
 
     state: MarkState | None = None
     notes: tuple[str, ...] = ()
 
 
 Marks = Mapping[str, Mark]
-"""Marks by the code of a step or of a node. The procedure's ends are the nodes `end_1`, `end_2` and so on."""
+"""The progress marks of a diagram, by step code or node code. End nodes have the codes `end_1`, `end_2` and so on."""
 
 
 def select_most_important_node_mark(node: Node, marks: Marks | None) -> Mark:

@@ -25,8 +25,8 @@ NodeKind = Literal[
     "error",
 ]
 START_NODE_KINDS = ("start", "message-start")
-RESULT_NODE_KINDS = ("end", "message-end")
-END_NODE_KINDS = (*RESULT_NODE_KINDS, "refusal", "error")
+SUCCESSFUL_END_NODE_KINDS = ("end", "message-end")
+END_NODE_KINDS = (*SUCCESSFUL_END_NODE_KINDS, "refusal", "error")
 QUESTION_NODE_KINDS = ("decision", "condition")
 BOX_NODE_KINDS = ("action", "process", "document", *QUESTION_NODE_KINDS)
 """The nodes that have their text inside. The others are small symbols, with their title as a caption."""

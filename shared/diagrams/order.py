@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from shared.diagrams.model import RESULT_NODE_KINDS, Edge, Node
+from shared.diagrams.model import SUCCESSFUL_END_NODE_KINDS, Edge, Node
 
 
 def find_main_path(nodes: Sequence[Node], edges: Sequence[Edge]) -> set[str]:
@@ -15,12 +15,15 @@ def find_main_path(nodes: Sequence[Node], edges: Sequence[Edge]) -> set[str]:
             if edge.source == code and edge.target not in ways:
                 ways[edge.target] = ways[code] | {edge.target}
                 reached.append(edge.target)
-    results = [ways[node.code] for node in nodes if node.kind in RESULT_NODE_KINDS and node.code in ways]
+    results = [ways[node.code] for node in nodes if node.kind in SUCCESSFUL_END_NODE_KINDS and node.code in ways]
     return max(results or ways.values(), key=len)
 
 
 def sort_nodes_for_reading(nodes: Sequence[Node], edges: Sequence[Edge]) -> list[Node]:
-    """Sort the nodes so that each follows those that lead to it, and each side branch ends before the main path continues."""
+    """Sort a flow chart's nodes into reading order.
+
+    Each node follows the nodes that lead to it. A side branch is finished before the main path continues.
+    """
     main_line = find_main_path(nodes, edges)
     sources = {node.code: {edge.source for edge in edges if edge.target == node.code} for node in nodes}
     position: dict[str, int] = {}

@@ -17,7 +17,10 @@ from shared.diagrams.model import (
 
 @dataclass(frozen=True, slots=True)
 class OutlineItem:
-    """The text version of one diagram node. `facts` are short sentences: who acts, the time limit, the state, the next step."""
+    """The text version of one diagram node, for screen readers.
+
+    `facts` are short sentences that give the actor, the time limit, the state and the next step.
+    """
 
     code: str
     steps: tuple[str, ...]

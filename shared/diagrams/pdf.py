@@ -1,4 +1,4 @@
-"""Writes a diagram as an annex on A4, ready to print: PDF/A with a heading, the legend and the notes on contradictions."""
+"""Renders a diagram as a printable A4 annex in PDF/A, with a heading, a legend and notes on contradictions."""
 
 import json
 import unicodedata
@@ -14,7 +14,7 @@ from shared.diagrams.layout import NARROW_LAYOUT_WIDTH_PX, Layout, lay_out_diagr
 from shared.diagrams.legend import build_symbol_legend
 from shared.diagrams.model import Diagram, translate
 from shared.diagrams.shapes import add_element
-from shared.diagrams.svg import create_svg, describe_diagram, draw_lanes, draw_nodes_and_edges, serialise_svg
+from shared.diagrams.svg import build_diagram_alt_text, create_svg, draw_lanes, draw_nodes_and_edges, serialise_svg
 from shared.documents.fonts import list_font_folders, replace_unprintable_characters
 from shared.documents.typst_compiler import CompileError, CompileJob, compile_pdf
 
@@ -23,9 +23,9 @@ PORTRAIT_AREA_PX, LANDSCAPE_AREA_PX = (695, 880), (1024, 570)
 """The room for a picture below the heading, at 96 pixels per inch."""
 LEGEND_HEIGHT_PX = 130
 SHORT_EDGE_LENGTH_PX = 100
-USUAL_SCALE, MIN_SCALE = 0.8, 0.67
-"""At MIN_SCALE, the smallest text has 6 points. A diagram that does not fit at that scale continues on further pages."""
-FALLBACK_PRINT_SCALES = (0.75, 0.71, MIN_SCALE)
+DEFAULT_PRINT_SCALE, MIN_PRINT_SCALE = 0.8, 0.67
+"""At MIN_PRINT_SCALE, the smallest text has 6 points. A diagram that still does not fit continues on further pages."""
+FALLBACK_PRINT_SCALES = (0.75, 0.71, MIN_PRINT_SCALE)
 LETTERS_WITH_COMBINING_MARKS = frozenset(map(chr, (*range(0x1E00, 0x1F00), 0x0EB3)))
 """Rare accented Latin letters, such as ṣ, and a Lao vowel. The fonts draw many of them as a letter and a separate mark."""
 DIAGRAM_TYPE_ADAPTER = TypeAdapter(Diagram)
@@ -37,12 +37,12 @@ def render_diagram_as_pdf_annex(diagram: Diagram, day: date) -> bytes:
         replace_unprintable_characters(DIAGRAM_TYPE_ADAPTER.dump_python(diagram))
     )
     layout = _choose_layout_for_printing(diagram)
-    is_landscape = layout.width * MIN_SCALE > PORTRAIT_AREA_PX[0]
+    is_landscape = layout.width * MIN_PRINT_SCALE > PORTRAIT_AREA_PX[0]
     values = {
         **{name: getattr(diagram, name) for name in ("language", "title", "service", "official_name", "act", "total")},
         **{key: translate(key, diagram.language) for key in ("annex", "heading-legend", "heading-contradictions")},
         "landscape": is_landscape,
-        "description": describe_diagram(diagram),
+        "description": build_diagram_alt_text(diagram),
         "pictures": list(_split_diagram_into_pages(layout, *(LANDSCAPE_AREA_PX if is_landscape else PORTRAIT_AREA_PX))),
         "legend": [{"svg": entry.svg, "title": entry.title} for entry in build_symbol_legend(diagram)],
         "contradictions": [note.text for note in diagram.contradictions],
@@ -56,19 +56,19 @@ def render_diagram_as_pdf_annex(diagram: Diagram, day: date) -> bytes:
 
 
 def _choose_layout_for_printing(diagram: Diagram) -> Layout:
-    """Return the layout in which the diagram can be printed at the largest scale. Widening a long diagram makes it shorter.
+    """Return the layout that can be printed at the largest scale. Widening a long diagram makes it shorter.
 
     If the lanes are too many for any page, use one column instead.
     """
     width, height = PORTRAIT_AREA_PX
-    layouts = [lay_out_diagram(diagram, width=int(width / USUAL_SCALE))]
-    if layouts[0].width * MIN_SCALE > LANDSCAPE_AREA_PX[0]:
+    layouts = [lay_out_diagram(diagram, width=int(width / DEFAULT_PRINT_SCALE))]
+    if layouts[0].width * MIN_PRINT_SCALE > LANDSCAPE_AREA_PX[0]:
         return lay_out_diagram(diagram, width=NARROW_LAYOUT_WIDTH_PX)
-    if layouts[0].height * USUAL_SCALE > height - LEGEND_HEIGHT_PX:
+    if layouts[0].height * DEFAULT_PRINT_SCALE > height - LEGEND_HEIGHT_PX:
         layouts += [lay_out_diagram(diagram, width=int(width / scale)) for scale in FALLBACK_PRINT_SCALES]
     for room in (height - LEGEND_HEIGHT_PX, height):
         scales = [min(width / layout.width, room / layout.height) for layout in layouts]
-        if max(scales) >= MIN_SCALE:
+        if max(scales) >= MIN_PRINT_SCALE:
             return layouts[scales.index(max(scales))]
     return layouts[len(layouts) // 2]
 
@@ -80,8 +80,8 @@ def _split_diagram_into_pages(
 
     Cut between rows where the fewest arrows pass, and repeat the lanes' titles.
     """
-    fits = layout.height * MIN_SCALE <= page_height
-    scale = 1 if fits else min(page_width / layout.width, USUAL_SCALE)
+    fits = layout.height * MIN_PRINT_SCALE <= page_height
+    scale = 1 if fits else min(page_width / layout.width, DEFAULT_PRINT_SCALE)
     room = layout.height if fits else page_height / scale - layout.header_height
     spans = [(n.bounds.y, n.bounds.bottom) for n in layout.nodes]
     spans += [(line.y, line.bottom) for n in layout.nodes for line in n.lines]
@@ -101,7 +101,10 @@ def _split_diagram_into_pages(
 
 
 def _calculate_page_break_cost(layout: Layout, y: float) -> float:
-    """Return how bad it is to break a printed diagram at this height, judged by the arrows cut. Short arrows count more."""
+    """Return the penalty for a page break at this height of a diagram.
+
+    Each arrow that the break cuts adds to the penalty, and a short arrow adds more.
+    """
     heights = [[point[1] for point in placed.points] for placed in layout.edges]
     return sum(1 + SHORT_EDGE_LENGTH_PX / (max(ys) - min(ys)) for ys in heights if min(ys) < y < max(ys))
 
@@ -119,7 +122,7 @@ def _draw_page_picture(layout: Layout, top: float, bottom: float) -> str:
 
 
 def _drop_combining_marks(svg: str) -> str:
-    """Remove accents and other combining marks from an SVG, because Typst fails to write them to PDF/A inside a picture."""
+    """Remove accents and other combining marks from an SVG picture, because Typst cannot write them to PDF/A."""
     for sign in set(svg):
         if unicodedata.category(sign).startswith("M") or sign in LETTERS_WITH_COMBINING_MARKS:
             parts = unicodedata.normalize("NFKD", sign)

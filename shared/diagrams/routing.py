@@ -17,8 +17,8 @@ GridPoint = tuple[int, int]
 DOWN, RIGHT, LEFT, UP = DIRECTIONS = ((0, 1), (1, 0), (-1, 0), (0, -1))
 EDGE_BEND_COST = 3.0
 EDGE_CROSSING_COST = 6.0
-SIDE_PORT_COST = 0.5
-EXTRA_TRACK_COST = 0.4
+EDGE_AT_NODE_SIDE_COST = 0.5
+ROUTE_THROUGH_GAP_COST = 0.4
 """The extra cost of each step that a route takes in the gap between two rows or columns, because that widens the gap."""
 EDGE_OVERLAP_COST = 1000.0
 """The cost of running along another edge, which happens only if there is no other way."""
@@ -26,7 +26,7 @@ MAX_PARALLEL_TRACKS_PER_GAP = 5
 
 
 @dataclass
-class Router:
+class EdgeRouter:
     """Finds a route on the diagram's grid for each edge (arrow), one edge after another.
 
     A route starts and ends at a grid point inside its nodes.
@@ -42,18 +42,22 @@ class Router:
 
     def __post_init__(self) -> None:
         self._blocked = {
-            (x, self.get_line(cell.row))
+            (x, self.get_grid_line_through_cell(cell.row))
             for cell in self.cells.values()
-            for x in range(self.get_line(cell.column), self.get_line(cell.last_column) + 1)
+            for x in range(
+                self.get_grid_line_through_cell(cell.column), self.get_grid_line_through_cell(cell.last_column) + 1
+            )
         }
         self._width = max(x for x, _ in self._blocked) + self.tracks + 1
         self._height = max(y for _, y in self._blocked) + self.tracks + 1
 
-    def get_line(self, index: int) -> int:
+    def get_grid_line_through_cell(self, index: int) -> int:
         return index * (self.tracks + 1) + self.tracks
 
     def locate_node(self, code: str) -> GridPoint:
-        return self.get_line(self.cells[code].column), self.get_line(self.cells[code].row)
+        return self.get_grid_line_through_cell(self.cells[code].column), self.get_grid_line_through_cell(
+            self.cells[code].row
+        )
 
     def add_route(self, edge: Edge) -> None:
         cost, route = self._find_cheapest_route(edge)
@@ -69,15 +73,18 @@ class Router:
     ) -> Iterator[tuple[GridPoint, GridPoint, float]]:
         """Yield each place where an edge can meet the node, with its outward direction and its cost."""
         cell = self.cells[code]
-        y = self.get_line(cell.row)
+        y = self.get_grid_line_through_cell(cell.row)
         for number, column in enumerate(cell.ports):
-            yield (self.get_line(column), y), vertical, number * 0.1
-        yield (self.get_line(cell.column), y), LEFT, SIDE_PORT_COST
+            yield (self.get_grid_line_through_cell(column), y), vertical, number * 0.1
+        yield (self.get_grid_line_through_cell(cell.column), y), LEFT, EDGE_AT_NODE_SIDE_COST
         if cell.column == cell.last_column:
-            yield (self.get_line(cell.last_column), y), RIGHT, SIDE_PORT_COST
+            yield (self.get_grid_line_through_cell(cell.last_column), y), RIGHT, EDGE_AT_NODE_SIDE_COST
 
     def _has_outgoing_edge_on_side(self, code: str, side: int) -> bool:
-        """Return whether an edge leaves the node on this side (-1 for left), so that incoming edges should avoid that side."""
+        """Return whether the node has an edge to a column on this side (-1 for left, 1 for right).
+
+        Incoming edges should avoid that side.
+        """
         column = self.cells[code].column
         return any(edge.source == code and (self.cells[edge.target].column - column) * side > 0 for edge in self.edges)
 
@@ -88,11 +95,11 @@ class Router:
             (point, (-x, -y)): cost + EDGE_BEND_COST * self._has_outgoing_edge_on_side(edge.target, x)
             for point, (x, y), cost in ports
         }
-        goal_y = self.get_line(self.cells[edge.target].row)
+        goal_y = self.get_grid_line_through_cell(self.cells[edge.target].row)
         queue: list[tuple[float, float, list[GridPoint], GridPoint]] = []
         seen: set[tuple[GridPoint, GridPoint]] = set()
 
-        def advance(cost: float, route: list[GridPoint], direction: GridPoint, is_bend: bool) -> None:
+        def queue_next_route_step(cost: float, route: list[GridPoint], direction: GridPoint, is_bend: bool) -> None:
             point = (route[-1][0] + direction[0], route[-1][1] + direction[1])
             is_free = point not in self._blocked and 0 <= point[0] < self._width and 0 <= point[1] < self._height
             if (point, direction) not in seen and (is_free or (point, direction) in goals):
@@ -102,7 +109,7 @@ class Router:
                 heappush(queue, (cost + abs(goal_y - point[1]) / (self.tracks + 1), cost, [*route, point], direction))
 
         for point, direction, cost in self._list_edge_attachment_points(edge.source, DOWN):
-            advance(cost, [point], direction, False)
+            queue_next_route_step(cost, [point], direction, False)
         while True:
             _, cost, route, direction = heappop(queue)
             if (route[-1], direction) in goals:
@@ -111,11 +118,11 @@ class Router:
                 seen.add((route[-1], direction))
                 for turn in DIRECTIONS:
                     if turn != (-direction[0], -direction[1]):
-                        advance(cost, route, turn, turn != direction)
+                        queue_next_route_step(cost, route, turn, turn != direction)
 
     def _calculate_route_segment_cost(self, edge: Edge, start: GridPoint, end: GridPoint, is_bend: bool) -> float:
         line = start[0] if start[0] == end[0] else start[1]
-        cost = (1 + EXTRA_TRACK_COST * (line % (self.tracks + 1) != self.tracks)) / (
+        cost = (1 + ROUTE_THROUGH_GAP_COST * (line % (self.tracks + 1) != self.tracks)) / (
             self.tracks + 1
         ) + EDGE_BEND_COST * is_bend
         alongside = self._edges_by_segment.get((start, end), [])
@@ -140,7 +147,7 @@ def _can_edges_overlap(edge: Edge, others: Sequence[Edge], is_first_step: bool) 
 
 
 @lru_cache(maxsize=128)
-def route_edges(cell_by_node: tuple[tuple[str, Cell], ...], edges: tuple[Edge, ...]) -> Router:
+def route_edges(cell_by_node: tuple[tuple[str, Cell], ...], edges: tuple[Edge, ...]) -> EdgeRouter:
     """Route a diagram's edges, shortest first, with the fewest parallel tracks per gap that keep all edges apart.
 
     The routes do not depend on the language, width or marks, so the result is cached. Do not modify it.
@@ -154,7 +161,7 @@ def route_edges(cell_by_node: tuple[tuple[str, Cell], ...], edges: tuple[Edge, .
     shortest_first = sorted(edges, key=measure_distance)
     answers_first = sorted(shortest_first, key=lambda edge: not edge.answer)  # Each needs a side of its question.
     for tracks, order in product(range(1, MAX_PARALLEL_TRACKS_PER_GAP + 1), (shortest_first, answers_first)):
-        router = Router(cells, edges, tracks)
+        router = EdgeRouter(cells, edges, tracks)
         for edge in order:
             router.add_route(edge)
         if not router.has_conflict:

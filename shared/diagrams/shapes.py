@@ -1,4 +1,4 @@
-"""The SVG elements of each symbol. Every state has its own icon, word and border, so colour is never the only sign.
+"""Draws a diagram's symbols in SVG. Each state has its own icon, label and border, and not only its own colour.
 
 Only presentation attributes are used, and no ids, so that a page with a strict content security policy can inline several
 diagrams.
@@ -14,11 +14,11 @@ from shared.diagrams.marks import MarkState
 from shared.diagrams.model import QUESTION_NODE_KINDS, START_NODE_KINDS, NodeKind
 from shared.diagrams.text import BOLD_WEIGHT
 
-INK, QUIET_INK, PAPER = "#16252b", "#46575f", "#ffffff"
+TEXT_COLOUR, MUTED_TEXT_COLOUR, BACKGROUND_COLOUR = "#16252b", "#46575f", "#ffffff"
 BLUE, GREEN, RED, AMBER, VIOLET = "#0a5563", "#17693a", "#a12a13", "#714800", "#5b3a94"
-LANE_BORDER, LANE_HEADER, LANE_STRIPE = "#aab7ba", "#e4eeee", "#f7f9f8"
+LANE_BORDER_COLOUR, LANE_HEADER_COLOUR, ALTERNATE_LANE_COLOUR = "#aab7ba", "#e4eeee", "#f7f9f8"
 ARROWHEAD_LENGTH_PX = 8
-Attributes = dict[str, str | float | None]
+SvgAttributes = dict[str, str | float | None]
 
 
 class ShapeStyle(NamedTuple):
@@ -33,7 +33,7 @@ SHAPE_STYLE_BY_STATE: dict[MarkState, ShapeStyle] = {
     "refused": ShapeStyle(RED, "#fbe9e4"),
     "current": ShapeStyle(BLUE, "#dcecf7", 3),
     "overdue": ShapeStyle(RED, "#fbe9e4", 3),
-    "stopped": ShapeStyle(QUIET_INK, "#e6eaeb", 3),
+    "stopped": ShapeStyle(MUTED_TEXT_COLOUR, "#e6eaeb", 3),
     "not-taken": ShapeStyle("#75868d", "#f3f4f4", 1.2, "4 3"),
     "added": ShapeStyle(GREEN, "#e2f2e7", 3),
     "changed": ShapeStyle(VIOLET, "#efe9f8", 3, "8 3"),
@@ -47,8 +47,8 @@ ICONS: dict[str, tuple[str, str, str]] = {
     "refused": (RED, "none", "M2 2L10 10M10 2L2 10"),
     "current": (BLUE, BLUE, "M2.5 1.5L10.5 6L2.5 10.5Z"),
     "overdue": (RED, "none", f"{CIRCLE_SVG_PATH}M6 3V6.6M6 8.8v.1"),
-    "stopped": (QUIET_INK, QUIET_INK, "M2 2H10V10H2Z"),
-    "not-taken": (QUIET_INK, "none", f"{CIRCLE_SVG_PATH}M2.2 9.8L9.8 2.2"),
+    "stopped": (MUTED_TEXT_COLOUR, MUTED_TEXT_COLOUR, "M2 2H10V10H2Z"),
+    "not-taken": (MUTED_TEXT_COLOUR, "none", f"{CIRCLE_SVG_PATH}M2.2 9.8L9.8 2.2"),
     "added": (GREEN, "none", "M6 1V11M1 6H11"),
     "changed": (VIOLET, "none", "M1 11L1.8 7.8L8.6 1L11 3.4L4.2 10.2Z"),
     "bottleneck": (AMBER, AMBER, "M2 1H10L2 11H10Z"),
@@ -65,7 +65,7 @@ INNER_SVG_PATH_BY_NODE_KIND = {
 
 
 def add_element(parent: Element, tag: str, **attributes: str | float | None) -> Element:
-    """Add a child XML element. Underscores in attribute names become hyphens, and attributes set to None are left out."""
+    """Add a child XML element. Underscores in attribute names become hyphens, and None values are left out."""
     values = {
         name.replace("_", "-"): value if isinstance(value, str) else format_number(value)
         for name, value in attributes.items()
@@ -99,9 +99,9 @@ def draw_shape(parent: Element, kind: NodeKind, bounds: Rectangle, state: MarkSt
     look = (
         SHAPE_STYLE_BY_STATE[state]
         if state
-        else ShapeStyle(colour, "#fffaeb" if kind in QUESTION_NODE_KINDS else PAPER)
+        else ShapeStyle(colour, "#fffaeb" if kind in QUESTION_NODE_KINDS else BACKGROUND_COLOUR)
     )
-    paint: Attributes = {
+    paint: SvgAttributes = {
         "fill": look.fill,
         "stroke": look.stroke,
         "stroke_width": look.width,
@@ -133,8 +133,8 @@ def draw_shape(parent: Element, kind: NodeKind, bounds: Rectangle, state: MarkSt
 def _draw_inner_symbol(parent: Element, kind: NodeKind, middle: Point, colour: str) -> None:
     if path := INNER_SVG_PATH_BY_NODE_KIND.get(kind):
         fill = colour if kind in ("message-end", "error") else "none"
-        pen: Attributes = {
-            "stroke": PAPER if kind == "message-end" else colour,
+        pen: SvgAttributes = {
+            "stroke": BACKGROUND_COLOUR if kind == "message-end" else colour,
             "stroke_width": 2.2 if kind in ("refusal", "parallel") else 1.1,
         }
         add_element(parent, "path", d=path, transform=format_svg_translate(*middle), fill=fill, **pen)
@@ -142,7 +142,7 @@ def _draw_inner_symbol(parent: Element, kind: NodeKind, middle: Point, colour: s
 
 def draw_icon(parent: Element, name: str, x: float, y: float) -> None:
     stroke, fill, path = ICONS[name]
-    pen: Attributes = {
+    pen: SvgAttributes = {
         "stroke_width": 2 if name in ("done", "refused", "added") else 1.2,
         "stroke_linecap": "round",
         "stroke_linejoin": "round",
@@ -156,13 +156,21 @@ def draw_arrow(parent: Element, points: Sequence[Point], *, is_message: bool) ->
     dx, dy = ARROWHEAD_LENGTH_PX * ((x > from_x) - (x < from_x)), ARROWHEAD_LENGTH_PX * ((y > from_y) - (y < from_y))
     line = _format_svg_points([*points[:-1], (x - dx, y - dy)])
     dashes = "5 3" if is_message else None
-    add_element(parent, "polyline", points=line, fill="none", stroke=INK, stroke_width=1.2, stroke_dasharray=dashes)
+    add_element(
+        parent, "polyline", points=line, fill="none", stroke=TEXT_COLOUR, stroke_width=1.2, stroke_dasharray=dashes
+    )
     head = [(x - dx / 8, y - dy / 8), (x - dx - dy * 0.4, y - dy - dx * 0.4), (x - dx + dy * 0.4, y - dy + dx * 0.4)]
-    add_element(parent, "polygon", points=_format_svg_points(head), fill=PAPER if is_message else INK, stroke=INK)
+    add_element(
+        parent,
+        "polygon",
+        points=_format_svg_points(head),
+        fill=BACKGROUND_COLOUR if is_message else TEXT_COLOUR,
+        stroke=TEXT_COLOUR,
+    )
 
 
 def draw_text(parent: Element, lines: Sequence[TextLine]) -> None:
-    """Draw lines of text in SVG. Each line has a fixed length, so that it still fits if a device substitutes another font."""
+    """Draw lines of text in SVG. Each line has a fixed length, so it still fits if a device uses another font."""
     for line in lines:
         if line.icon:
             draw_icon(parent, line.icon, line.x - ICON_INDENT_PX, line.y + 2)
@@ -173,7 +181,7 @@ def draw_text(parent: Element, lines: Sequence[TextLine]) -> None:
             y=line.y + line.style.size + 0.4,
             font_size=line.style.size,
             font_weight=BOLD_WEIGHT if line.style.is_bold else None,
-            fill=QUIET_INK if line.style.is_quiet else INK,
+            fill=MUTED_TEXT_COLOUR if line.style.is_muted else TEXT_COLOUR,
             textLength=line.width,
             lengthAdjust="spacingAndGlyphs",
         ).text = line.text

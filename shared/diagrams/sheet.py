@@ -6,7 +6,12 @@ from xml.etree.ElementTree import Element
 from shared.diagrams import shapes
 from shared.diagrams.content import Paragraph, measure_text_block_height, shift_text_lines, wrap_paragraphs
 from shared.diagrams.layout import Rectangle, lay_out_diagram
-from shared.diagrams.legend import SAMPLE_HEIGHT_PX, SAMPLE_WIDTH_PX, build_symbol_legend, draw_legend_symbol
+from shared.diagrams.legend import (
+    LEGEND_SYMBOL_HEIGHT_PX,
+    LEGEND_SYMBOL_WIDTH_PX,
+    build_symbol_legend,
+    draw_legend_symbol,
+)
 from shared.diagrams.model import Diagram, translate
 from shared.diagrams.svg import create_titled_svg, draw_lanes, draw_nodes_and_edges, serialise_svg
 from shared.diagrams.text import HEADING_STYLE, MUTED_TEXT_STYLE, PLAIN_TEXT_STYLE, TextStyle
@@ -14,7 +19,7 @@ from shared.diagrams.text import HEADING_STYLE, MUTED_TEXT_STYLE, PLAIN_TEXT_STY
 MARGIN_PX = 16
 SECTION_GAP_PX = 12
 MIN_TEXT_WIDTH_PX = 520
-LEGEND_COLUMN_PX = 260
+LEGEND_COLUMN_WIDTH_PX = 260
 
 
 def render_svg_sheet(diagram: Diagram) -> str:
@@ -38,7 +43,7 @@ def render_svg_sheet(diagram: Diagram) -> str:
         y = _draw_text_paragraphs(page, [title, *notes], width, y)
     paper = Rectangle(0, 0, width + 2 * MARGIN_PX, y - SECTION_GAP_PX + 2 * MARGIN_PX)
     svg = create_titled_svg(diagram, paper.width, paper.height)
-    shapes.draw_rectangle(svg, paper, fill=shapes.PAPER)
+    shapes.draw_rectangle(svg, paper, fill=shapes.BACKGROUND_COLOUR)
     svg.append(page)
     return serialise_svg(svg).replace("><g ", ">\n<g ") + "\n"
 
@@ -52,14 +57,14 @@ def _draw_text_paragraphs(page: Element, paragraphs: Sequence[Paragraph], width:
 
 def _draw_legend(page: Element, diagram: Diagram, width: float, y: float) -> float:
     y = _draw_text_paragraphs(page, [Paragraph(translate("heading-legend", diagram.language), HEADING_STYLE)], width, y)
-    entries, columns = build_symbol_legend(diagram), int(width // LEGEND_COLUMN_PX)
-    indent, row_height = SAMPLE_WIDTH_PX + 8, SAMPLE_HEIGHT_PX + 6
+    entries, columns = build_symbol_legend(diagram), int(width // LEGEND_COLUMN_WIDTH_PX)
+    indent, row_height = LEGEND_SYMBOL_WIDTH_PX + 8, LEGEND_SYMBOL_HEIGHT_PX + 6
     for number, entry in enumerate(entries):
         row, column = divmod(number, columns)
         group = shapes.add_svg_group(page, column * width / columns, y - 6 + row * row_height)
         draw_legend_symbol(group, entry.code)
         lines = wrap_paragraphs([Paragraph(entry.title, PLAIN_TEXT_STYLE)], width / columns - indent)
         shapes.draw_text(
-            group, shift_text_lines(lines, indent, (SAMPLE_HEIGHT_PX - measure_text_block_height(lines)) / 2)
+            group, shift_text_lines(lines, indent, (LEGEND_SYMBOL_HEIGHT_PX - measure_text_block_height(lines)) / 2)
         )
     return y + ((len(entries) - 1) // columns + 1) * row_height

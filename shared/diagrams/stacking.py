@@ -7,8 +7,8 @@ from shared.diagrams.routing import GridPoint
 
 
 @dataclass(frozen=True, slots=True)
-class Block:
-    """A node or a horizontal piece of an edge, on the grid line `y` from `left` to `right`.
+class OccupiedGridSpan:
+    """The space that a diagram's node or horizontal edge segment takes on the grid line `y`, from `left` to `right`.
 
     `above` and `below` are the pixels that it needs on each side of that line, including its distance from others.
     """
@@ -20,14 +20,14 @@ class Block:
     below: float
 
 
-def stack_blocks_vertically(blocks: Iterable[Block], top: float) -> tuple[dict[GridPoint, float], float]:
+def stack_blocks_vertically(blocks: Iterable[OccupiedGridSpan], top: float) -> tuple[dict[GridPoint, float], float]:
     """Stack a diagram's nodes and horizontal edge pieces from top to bottom without overlaps.
 
     Return the y in pixels of each grid point that a block covers, and the y of the bottom of the lowest block.
 
     Blocks that touch move together, and none passes another, so the diagram's edges keep their corners and crossings.
     """
-    runs: list[list[Block]] = []
+    runs: list[list[OccupiedGridSpan]] = []
     for block in sorted(blocks, key=lambda block: (block.y, block.left)):
         if runs and runs[-1][0].y == block.y and block.left <= max(other.right for other in runs[-1]):
             runs[-1].append(block)

@@ -39,11 +39,11 @@ def create_titled_svg(diagram: Diagram, width: float, height: float) -> Element:
     svg = create_svg(width, height)
     svg.attrib |= {"role": "img", "lang": diagram.language}
     add_element(svg, "title").text = clean_text(f"{diagram.title}: {diagram.service}")
-    add_element(svg, "desc").text = describe_diagram(diagram)
+    add_element(svg, "desc").text = build_diagram_alt_text(diagram)
     return svg
 
 
-def describe_diagram(diagram: Diagram) -> str:
+def build_diagram_alt_text(diagram: Diagram) -> str:
     """Return the text that screen readers read in place of the diagram: the titles of its lanes and of its steps."""
     lanes = "; ".join(lane.title for lane in diagram.lanes)
     steps = "; ".join(node.full_title for node in diagram.nodes if node.steps)
@@ -58,10 +58,10 @@ def draw_lanes(parent: Element, layout: Layout, height: float) -> None:
     for number, placed in enumerate(layout.lanes):
         group = add_element(parent, "g", data_lane=placed.lane.code)
         left, right = max(placed.bounds.x, 0.5), min(placed.bounds.right, layout.width - 0.5)
-        fill = shapes.LANE_STRIPE if number % 2 else shapes.PAPER
-        for bottom, colour in ((height - 0.5, fill), (layout.header_height, shapes.LANE_HEADER)):
+        fill = shapes.ALTERNATE_LANE_COLOUR if number % 2 else shapes.BACKGROUND_COLOUR
+        for bottom, colour in ((height - 0.5, fill), (layout.header_height, shapes.LANE_HEADER_COLOUR)):
             bounds = Rectangle(left, 0.5, right - left, bottom - 0.5)
-            shapes.draw_rectangle(group, bounds, fill=colour, stroke=shapes.LANE_BORDER, stroke_width=0.8)
+            shapes.draw_rectangle(group, bounds, fill=colour, stroke=shapes.LANE_BORDER_COLOUR, stroke_width=0.8)
         shapes.draw_text(group, placed.lines)
 
 

@@ -27,7 +27,7 @@ HIDDEN_UNICODE_CATEGORIES = ("Cc", "Cf", "Cs", "Cn")
 class TextStyle:
     size: int
     is_bold: bool = False
-    is_quiet: bool = False
+    is_muted: bool = False
 
     @property
     def line_height(self) -> int:
@@ -38,7 +38,7 @@ TITLE_STYLE = TextStyle(13)
 HEADING_STYLE = TextStyle(13, is_bold=True)
 BOLD_TEXT_STYLE = TextStyle(12, is_bold=True)
 PLAIN_TEXT_STYLE = TextStyle(12)
-MUTED_TEXT_STYLE = TextStyle(12, is_quiet=True)
+MUTED_TEXT_STYLE = TextStyle(12, is_muted=True)
 
 
 @lru_cache(maxsize=4096)

@@ -30,7 +30,11 @@ MAX_INPUT_CHARACTERS_FOR_REUSE = 100_000
 """A subprocess that has compiled a document with more input than this is stopped, to free its memory."""
 LIMIT_EXCEEDED_EXIT_CODES = -signal.SIGPROF, -signal.SIGABRT
 """Exit codes of a subprocess that ran out of CPU time or memory."""
-COMPILER_COMMAND = (sys.executable, "-c", f"from {typst_compiler.__name__} import serve_jobs; serve_jobs()")
+COMPILER_COMMAND = (
+    sys.executable,
+    "-c",
+    f"from {typst_compiler.__name__} import serve_compile_jobs; serve_compile_jobs()",
+)
 
 _idle_processes: deque[Popen[bytes]] = deque()
 _process_returned = Event()
@@ -85,14 +89,14 @@ def _stop_process(process: Popen[bytes]) -> int:
 
 @cache
 def _start_thread_that_stops_idle_processes() -> None:
-    def stop_surplus_forever() -> None:
+    def stop_surplus_processes_forever() -> None:
         while True:
             if _process_returned.wait(SURPLUS_PROCESS_IDLE_TIMEOUT_SECONDS):
                 _process_returned.clear()
             else:
                 _stop_idle_processes(keep=1)
 
-    Thread(target=stop_surplus_forever, name="surplus-compilers", daemon=True).start()
+    Thread(target=stop_surplus_processes_forever, name="surplus-compilers", daemon=True).start()
 
 
 @atexit.register

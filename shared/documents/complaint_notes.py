@@ -1,4 +1,4 @@
-"""Adds the body that hears complaints to a decision's text on how to complain, and checks that a template prints that text."""
+"""Completes and checks the part of a decision document that tells the applicant how to complain."""
 
 import asyncio
 from collections.abc import Mapping
@@ -45,7 +45,9 @@ async def load_and_add_appeal_body(
 
 
 async def does_document_say_how_to_complain(work: UnitOfWork, document: PdfDocument) -> bool:
-    """Return whether the document will say where and by when to complain. If it does not, the law allows longer to complain.
+    """Return whether the document will say where and by when to complain.
+
+    If it does not, the law gives the applicant more time to complain.
 
     The built-in templates always say it. An act's own template is rendered, and the result is searched for the
     sentences.

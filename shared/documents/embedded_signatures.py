@@ -19,7 +19,7 @@ PDF_END_MARKER = b"%%EOF"
 
 
 class EmbeddedSignatures(NamedTuple):
-    """The digital signatures in a PDF, each with the time at which the certificate authority confirmed the certificate.
+    """The digital signatures in a PDF, each with the time at which its certificate was confirmed as not revoked.
 
     `covers_pages` is true if the signed text contains the digest of the document's pages (without the appended list of
     signers). It is false for old documents, which were signed before the system stored PDFs.

@@ -52,13 +52,16 @@ def replace_unprintable_characters(data: Any) -> Any:
 
 
 def find_unprintable_characters(text: str) -> list[str]:
-    """Return the distinct characters of the text that a document could show only by their code."""
+    """Return the distinct characters of the text that the fonts lack and that have no printable equivalent."""
     characters = dict.fromkeys("" if text.isascii() else unicodedata.normalize("NFC", text))
     return [character for character in characters if _find_printable_equivalent(character) is None]
 
 
 def describe_unprintable_characters(text: str) -> str:
-    """Return the first few characters of the text that no font can print, with their codes, for an error message, or else ""."""
+    """List the text's first few unprintable characters with their Unicode codes, for an error message.
+
+    Return an empty string if every character can be printed.
+    """
     signs = find_unprintable_characters(text)[:MAX_REPORTED_UNPRINTABLE_CHARACTERS]
     return ", ".join(f"{sign} ({_format_code_point(sign)})" for sign in signs)
 
@@ -69,7 +72,10 @@ def _format_code_point(character: str) -> str:
 
 @cache
 def _load_supported_code_points() -> frozenset[int]:
-    """Return the characters of the two fallback fonts. Private-use characters have no agreed meaning, so they are left out."""
+    """Return the Unicode code points that the two fallback fonts can print.
+
+    Private-use characters have no agreed meaning, so they are left out.
+    """
     code_points: set[int] = set()
     for path in (fontpkg.path(SANS_FONT), SYMBOL_FONT_FILE):
         with TTFont(path, lazy=True) as font:

@@ -1,4 +1,4 @@
-"""Builds the documents of a hearing: the notice of an intended refusal, and the answers to the applicant's objections."""
+"""Builds a hearing's documents: the notice of an intended refusal, and the answers to the applicant's objections."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -64,7 +64,7 @@ def record_refusal_announcement(work: UnitOfWork, case: Case, intent: RefusalInt
 async def issue_preliminary_decision(
     work: UnitOfWork, issuer: DocumentIssuer, case: Case, intent: RefusalIntended, signature: str | None
 ) -> None:
-    """Store the document that announces a refusal, with the acting official's signature, and record the announcement's event."""
+    """Sign and store the document that announces an intended refusal, and record the announcement as an event."""
     official = await load_official_name(work, work.actor.account)
     document = build_preliminary_decision(case, intent, official, issuer.specimens)
     location = build_location_of_preliminary_decision(case, intent.refusing_step)

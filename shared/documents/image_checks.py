@@ -8,7 +8,7 @@ from itertools import islice
 
 MAX_SEGMENTS_PER_IMAGE = 100_000
 """No real image has more JPEG segments or PNG chunks."""
-INFLATE_STEP_BYTES = 16_000
+DECOMPRESSION_CHUNK_BYTES = 16_000
 """Compressed data is unpacked in pieces of this size. A piece grows at most about a thousandfold."""
 MAX_INFLATED_BYTES = 200_000_000
 """Compressed data beyond this unpacked size is not checked."""
@@ -19,17 +19,17 @@ JPEG_FRAME_MARKERS = frozenset(range(0xC0, 0xD0)) - {0xC4, 0xC8, 0xCC}
 JPEG_SEGMENT_MARKERS = frozenset(range(0xC0, 0xF0)) - {0xC8, 0xD8} | {0xFE}
 JPEG_RESTART_PATTERN = re.compile(rb"\xff[\xd0-\xd7]")
 JPEG_SEQUENTIAL_FRAME_MARKERS = frozenset({0xC0, 0xC1})
-JPEG_HUFFMAN_TABLES = 0xC4
+JPEG_HUFFMAN_TABLES_MARKER = 0xC4
 JPEG_START_OF_SCAN = 0xDA
 JPEG_END_OF_IMAGE = 0xD9
 JPEG_MAX_HUFFMAN_TABLES = 8
 JPEG_HUFFMAN_TABLE_HEADER_BYTES = 17
-JPEG_FIRST_AC_TABLE = 0x10
+JPEG_FIRST_AC_HUFFMAN_TABLE_ID = 0x10
 JPEG_END_OF_BLOCK = 0
 ZEROED_DISK_SECTOR = bytes(512)
 """What a failing memory card or an unfinished download leaves in place of data."""
 
-PNG_SIGNATURE_BYTES = 8
+PNG_SIGNATURE_LENGTH_BYTES = 8
 PNG_HEADER = struct.Struct(">IIBB3x")
 PNG_CHANNELS_BY_COLOUR_TYPE = {0: 1, 2: 3, 3: 1, 4: 2, 6: 4}
 
@@ -60,26 +60,29 @@ def is_complete_jpeg(content: bytes) -> bool:
             return False
         frame = marker if marker in JPEG_FRAME_MARKERS else frame
         position = found.end() + int.from_bytes(content[found.end() : found.end() + 2])
-        if marker == JPEG_HUFFMAN_TABLES:
+        if marker == JPEG_HUFFMAN_TABLES_MARKER:
             may_have_zeros &= _can_jpeg_encode_blank_area_as_zeros(content[found.end() + 2 : position])
     return False
 
 
 def _has_lost_jpeg_restart_markers(picture: bytes) -> bool:
-    """Return True if the picture's restart markers, which many cameras write, do not count from 0 to 7 over and over."""
+    """Return True if some of a JPEG's restart markers are missing, which shows that picture data was lost.
+
+    Many cameras write these markers. They are numbered from 0 to 7 in a repeating cycle.
+    """
     markers = islice(JPEG_RESTART_PATTERN.finditer(picture), MAX_SEGMENTS_PER_IMAGE)
     return any(marker[0][1] % 8 != number % 8 for number, marker in enumerate(markers))
 
 
 def _can_jpeg_encode_blank_area_as_zeros(tables: bytes) -> bool:
-    """Return whether a long run of zero bytes can be real picture data under these JPEG Huffman tables, rather than damage.
+    """Return whether a long run of zero bytes can be valid picture data with these JPEG Huffman tables.
 
     The first symbol of a table has the code of all zeros. Tables that are optimised for a nearly blank page give that
     code to "end of block". With any other first symbol, a run of zeros would decode to noise.
     """
     for _ in range(JPEG_MAX_HUFFMAN_TABLES):
         header, tables = tables[:JPEG_HUFFMAN_TABLE_HEADER_BYTES], tables[JPEG_HUFFMAN_TABLE_HEADER_BYTES:]
-        if tables and header[0] == JPEG_FIRST_AC_TABLE:
+        if tables and header[0] == JPEG_FIRST_AC_HUFFMAN_TABLE_ID:
             return tables[0] == JPEG_END_OF_BLOCK
         tables = tables[sum(header[1:]) :]
     return True
@@ -107,8 +110,8 @@ def count_inflated_bytes(parts: Iterable[memoryview], enough_bytes: int, window_
     """
     inflater, size = zlib.decompressobj(window_bits), 0
     for part in parts:
-        for start in range(0, len(part), INFLATE_STEP_BYTES):
-            size += len(inflater.decompress(part[start : start + INFLATE_STEP_BYTES]))
+        for start in range(0, len(part), DECOMPRESSION_CHUNK_BYTES):
+            size += len(inflater.decompress(part[start : start + DECOMPRESSION_CHUNK_BYTES]))
             if size >= enough_bytes or inflater.eof:
                 return size
     return size
@@ -116,7 +119,7 @@ def count_inflated_bytes(parts: Iterable[memoryview], enough_bytes: int, window_
 
 def _iter_critical_png_chunks(content: memoryview) -> Iterator[tuple[bytes, memoryview]]:
     """Yield the type and data of each chunk that a viewer needs, up to the end chunk or the first damaged one."""
-    position = PNG_SIGNATURE_BYTES
+    position = PNG_SIGNATURE_LENGTH_BYTES
     for _ in range(MAX_SEGMENTS_PER_IMAGE):
         kind = bytes(content[position + 4 : position + 8])
         end = position + 8 + int.from_bytes(content[position : position + 4])

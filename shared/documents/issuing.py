@@ -64,7 +64,7 @@ class StoredDocument(NamedTuple):
 
 
 class DocumentToStore(NamedTuple):
-    """A document with the id of the key that will encrypt it, and its location."""
+    """A document that is about to be stored, with its location and the id of its encryption key (`owner`)."""
 
     owner: UUID
     document: PdfDocument
@@ -176,7 +176,7 @@ class DocumentIssuer:
 
 
 async def add_act_templates_and_office_details(work: UnitOfWork, document: PdfDocument) -> PdfDocument:
-    """Return the document with its legal act's templates, its office's current contact details and the appeal body filled in."""
+    """Return a copy of the document with its act's templates, its office's contacts and the appeal body added."""
     act, office = document.edition.act.code, document.office or document.edition.procedure.provider.code
     await work.prefetch_events([build_subject_id_for_legal_act(act), build_subject_id_for_office(office)])
     settings = await load_act_document_settings(work, act)

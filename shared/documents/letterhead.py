@@ -1,4 +1,4 @@
-"""Template values shared by all of an office's documents: its contacts, its head's job title and its term for "application"."""
+"""Builds the template values that all of an office's documents share, such as its contacts and its head's title."""
 
 from typing import Any
 

@@ -27,7 +27,9 @@ def is_pdf_cut_off(content: bytes) -> bool:
 
 
 def check_pdf_and_send_verdicts(content: bytes, send: Callable[[PdfVerdict], None]) -> None:
-    """Check a PDF. Call `send` with "opens" once its page list is read, and with the final verdict once each page is checked.
+    """Check whether a PDF can be opened, and report the result through `send`.
+
+    A preliminary "opens" is sent once the page list is read. The final verdict is sent when the check ends.
 
     Run it in a subprocess with resource limits, because parsing a hostile PDF may never end.
     """
@@ -69,7 +71,7 @@ def _has_lost_pages(node: Any) -> bool:
 
 
 def _is_page_readable(page: PageObject) -> bool:
-    """Return whether a PDF page's content, pictures and fonts are all present in the file. A blank page has none of them.
+    """Return whether a PDF page's content, pictures and fonts are present and intact. A blank page is readable.
 
     Editors leave references to deleted objects behind, so a page is unreadable only if all objects of one kind are lost.
     """
@@ -110,7 +112,7 @@ def _resolve_font_file(reference: Any) -> Any:
 
 
 def _is_pdf_stream_intact(stream: StreamObject) -> bool:
-    """Return False if the stream's compressed data cannot be unpacked. Viewers ignore its checksum, and so does this."""
+    """Return False if a PDF stream's data cannot be decompressed. Its checksum is ignored, as in PDF viewers."""
     filters = _resolve_pdf_reference(stream.get("/Filter"))
     if (filters[0] if isinstance(filters, list) and filters else filters) != "/FlateDecode":
         return True

@@ -25,17 +25,20 @@ MAX_FILE_BYTES_PER_EVENT = 120_000
 """How many bytes of a file one event carries. Encoding in base64 twice makes it 16/9 as large, which still fits an event."""
 
 ResultDocumentsLoader = Callable[[UnitOfWork, Case, bytes, bool], Awaitable[dict[str, PdfDocument]]]
-"""Returns a service's documents of an ended case's result, by location. It also gets the secret and `specimen`."""
+"""A function that loads an ended case's result documents, keyed by location.
+
+Its last two arguments are the document secret and whether to mark the documents as specimens.
+"""
 
 
 def add_result_copy_reaction(node: ServiceNode, load_documents: ResultDocumentsLoader) -> None:
-    """Make a service that issues result documents publish them when a copy is ordered for e-mail."""
-    reaction = _ResultCopier(node, load_documents).when_copy_is_ordered_then_publish_files
+    """Register the event handler that publishes a case's result documents when they are needed for an e-mail."""
+    reaction = _ResultDocumentPublisher(node, load_documents).when_copy_is_ordered_then_publish_files
     node.reactions = {**node.reactions, ResultCopyOrdered.name(): reaction}
 
 
 @dataclass(frozen=True, slots=True)
-class _ResultCopier:
+class _ResultDocumentPublisher:
     """Handles `ResultCopyOrdered` by publishing a case's result documents as events.
 
     They are the same files as a download.
@@ -59,7 +62,7 @@ class _ResultCopier:
             work.record_integration_event(str(order.files), part)
 
     async def _build_result_pdf(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
-        """Return the PDF of a case's result document. If it was never issued before, also register its verification code."""
+        """Return the PDF of a case's result document. If it is issued for the first time, register its lookup code."""
         secret = self.node.document_secret
         code = derive_document_lookup_code(secret, location)
         digest = hash_document_lookup_code(secret, code)

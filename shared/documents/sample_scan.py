@@ -13,7 +13,7 @@ def make_scan_pdf(text: str) -> bytes:
 
 
 def is_sample_scan(content: bytes) -> bool:
-    """Return whether the file is exactly one that `make_scan_pdf` makes. It is known to open, so it need not be parsed."""
+    """Return whether the file is a sample PDF made by `make_scan_pdf`. Such a file is known to be valid."""
     mark = EMBEDDED_DIGEST_PATTERN.search(content, 0, MAX_SAMPLE_SCAN_BYTES)
     return mark is not None and content == _build_pdf(mark[1])
 

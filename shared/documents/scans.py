@@ -62,7 +62,10 @@ ERROR_BY_SCAN_VERDICT: dict[PdfVerdict, type[Refused]] = {
 
 
 async def require_readable_scan(content: bytes, field: str = "/file") -> None:
-    """Raise ScanDamaged, ScanNeedsPassword, ScanHasNoPages or an error of `detect_media_type` for this form field."""
+    """Check that an uploaded scan can be opened. Errors refer to the form field `field`.
+
+    Raise ScanDamaged, ScanNeedsPassword, ScanHasNoPages or an error of `detect_media_type`.
+    """
     try:
         media_type = detect_media_type(content)
     except UnsupportedDocumentFormat as refused:
@@ -88,7 +91,10 @@ def _check_file_structure(content: bytes, media_type: str) -> PdfVerdict | None:
 
 
 async def _parse_pdf(content: bytes) -> PdfVerdict:
-    """Parse the PDF in a subprocess. If it opens but has too many pages to check within the limits, it is accepted."""
+    """Parse an uploaded PDF in a subprocess, and return a verdict on whether it can be opened.
+
+    A PDF that opens but has too many pages to check within the resource limits is accepted.
+    """
     verdicts: list[PdfVerdict] = ["damaged"]
 
     async def collect_verdict(message: list[Any]) -> None:

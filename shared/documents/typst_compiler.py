@@ -30,7 +30,7 @@ class CompileJob(NamedTuple):
 
 
 class CompileError(NamedTuple):
-    """Typst's message about a template that does not compile, and its excerpt with the position."""
+    """A Typst compilation error: its message, and an excerpt of the template that shows the error's position."""
 
     message: str
     diagnostic: str
@@ -57,8 +57,8 @@ def compile_pdf(job: CompileJob) -> bytes | CompileError:
     return pdf
 
 
-def serve_jobs() -> None:
-    """Run the compiler subprocess: read pickled compile jobs and write back pickled results, until the parent closes the pipe.
+def serve_compile_jobs() -> None:
+    """Read pickled compile jobs from standard input and write back the results, until the parent closes the pipe.
 
     The operating system ends the process if a job exceeds its CPU time or memory.
     """

@@ -85,7 +85,10 @@ def iterate_der_elements(der: bytes, parent: DerElement | None = None) -> Iterat
 
 
 def join_octet_strings(encoded: bytes) -> bytes:
-    """Return the bytes of consecutive octet strings. BER may split each into nested parts, in either form of length."""
+    """Decode consecutive ASN.1 octet strings and return their joined contents.
+
+    BER may split each string into nested parts, of definite or indefinite length.
+    """
     parts = []
     while encoded:
         _, is_constructed, _, header, contents, trailer = parser.parse(encoded)

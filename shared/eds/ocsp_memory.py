@@ -11,7 +11,7 @@ from datetime import timedelta
 from shared.eds.verification import OcspStatus
 from shared.kernel.postgres.pool import DbPool
 
-STORED_STATUS_LIFETIME = timedelta(days=30)
+STORED_OCSP_STATUS_LIFETIME = timedelta(days=30)
 """How long a bad OCSP status is stored. We assume that after this time every revocation list includes the certificate."""
 SAVE_STATUS_SQL = """insert into unconfirmed_certificates(digest, status) values($1, $2)
   on conflict (digest) do update set status = excluded.status, at = now()"""
@@ -40,9 +40,9 @@ class NegativeOcspStatusStore:
             self._status_by_digest[digest] = status
             if pool:
                 await pool.execute(SAVE_STATUS_SQL, digest, status)
-                await pool.execute(DELETE_OLD_STATUSES_SQL, STORED_STATUS_LIFETIME)
+                await pool.execute(DELETE_OLD_STATUSES_SQL, STORED_OCSP_STATUS_LIFETIME)
 
     async def find_status(self, pool: DbPool | None, ocsp_request: bytes) -> OcspStatus | None:
         digest = hashlib.sha256(ocsp_request).digest()
-        stored = await pool.fetchval(SELECT_STATUS_SQL, digest, STORED_STATUS_LIFETIME) if pool else None
+        stored = await pool.fetchval(SELECT_STATUS_SQL, digest, STORED_OCSP_STATUS_LIFETIME) if pool else None
         return stored or self._status_by_digest.get(digest)

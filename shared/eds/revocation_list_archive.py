@@ -1,4 +1,6 @@
-"""Store the revocation lists that are too large for a signature's evidence, and re-check the signatures that rely on lists.
+"""Archive large certificate revocation lists, and re-check the signatures that were verified against lists.
+
+A list is archived if it is too large to include in a signature's evidence.
 
 Each list is stored once, among the service's documents. It is public and belongs to nobody, so it is not encrypted and
 no erasure deletes it.

@@ -37,7 +37,7 @@ class RevocationListSource:
         self._next_download_at = 0.0
 
     def refresh(self) -> asyncio.Task[None]:
-        """Start checking the source for a newer revocation list, unless a check is already running, and return the task."""
+        """Start a task that checks for a newer revocation list, unless one is already running. Return the task."""
         if self._loading is None or self._loading.done():
             self._loading = asyncio.create_task(self._load_revocation_list())
         return self._loading
@@ -101,7 +101,9 @@ RevocationListSources = tuple[RevocationListSource, ...]
 async def load_revocation_lists(
     all_sources: Sequence[RevocationListSources], issuer: Certificate
 ) -> list[RevocationList]:
-    """Return the issuer's newest base revocation list and, if configured, its delta list. The result is empty if one is missing.
+    """Return the issuer's newest base revocation list, followed by its delta list if one is configured.
+
+    The result is empty if either list is missing.
 
     All sources are refreshed, but those known to serve another issuer are not waited for.
     """

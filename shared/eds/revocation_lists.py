@@ -21,7 +21,7 @@ MAX_CLOCK_DIFFERENCE = timedelta(minutes=10)
 MAX_FIELDS_IN_REVOCATION_LIST_BODY = 7
 INTEGER_TAG = 0x02
 EXTENSIONS_TAG = 0xA0
-TIME_TAGS = (0x17, 0x18)
+ASN1_TIME_TAGS = (0x17, 0x18)
 SUPPORTED_X509_EXTENSIONS = ("crl_number", "delta_crl_indicator", "authority_key_identifier")
 
 
@@ -61,7 +61,7 @@ class RevocationList:
         return self.this_update <= other.this_update and numbers <= other_numbers and not is_same
 
     def is_compatible_with_delta_list(self, delta: "RevocationList") -> bool:
-        """Return whether the delta list covers all revocations since this base list, so that the two can be used together."""
+        """Return whether the delta list covers all revocations since this base list, so the two can be combined."""
         numbers_fit = delta.base_number is not None and self.number is not None and delta.base_number <= self.number
         return numbers_fit and delta.issuer == self.issuer
 
@@ -109,7 +109,9 @@ def verify_revocation_list(content: bytes, issuers: Iterable[Certificate]) -> Re
 def require_not_on_revocation_lists(
     certificate: Certificate, issuer: Certificate, lists: Sequence[RevocationList], at: datetime
 ) -> None:
-    """Check that the certificate is not revoked according to `lists`: a current base list, optionally followed by its delta list.
+    """Check that the certificate is not revoked according to these revocation lists.
+
+    `lists` holds a current base list, optionally followed by its delta list.
 
     Raise CertificateRevoked, or CertificateRevocationStatusUnknown if the lists cannot tell.
     """
@@ -134,9 +136,9 @@ def require_not_on_revocation_lists(
 
 
 def _parse_verified_revocation_list(der: bytes, issuer: Certificate, fields: Sequence[DerElement]) -> RevocationList:
-    """Build a RevocationList from the fields that follow the issuer's name, once the list's signature has been verified."""
+    """Parse a revocation list whose signature was verified. `fields` are its DER fields after the issuer's name."""
     times = [
-        _parse_der_element(x509.Time, der, each).native.astimezone(UTC) for each in fields if each.tag in TIME_TAGS
+        _parse_der_element(x509.Time, der, each).native.astimezone(UTC) for each in fields if each.tag in ASN1_TIME_TAGS
     ]
     if len(times) == 1:
         raise InvalidRevocationList("it does not say when the next list is due")

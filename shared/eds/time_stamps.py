@@ -17,7 +17,10 @@ from shared.eds.signed_data import SignedData, find_cms_attribute_values
 
 
 class TimeStamp(NamedTuple):
-    """The statement of a time-stamping service, certified by `issuer`, that a signature existed at the time `at`."""
+    """A verified time stamp, which proves that a signature existed at the time `at`.
+
+    `service` is the time-stamping service's certificate, and `issuer` is the certificate of its authority.
+    """
 
     at: datetime
     service: Certificate

@@ -130,7 +130,9 @@ def verify_ocsp_status(
 
 
 def require_good_ocsp_status(status: OcspStatus) -> None:
-    """Raise CertificateRevoked, CertificateUnknownToAuthority or CertificateRevocationStatusUnknown unless the status is "good".
+    """Check that a certificate's revocation (OCSP) status is "good".
+
+    Otherwise raise CertificateRevoked, CertificateUnknownToAuthority or CertificateRevocationStatusUnknown.
 
     "Unknown" gives a temporary error: the authority's responder may not know a new key yet, and the holder can try
     again.

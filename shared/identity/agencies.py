@@ -1,4 +1,4 @@
-"""What every service knows about an agency: an outside organisation whose program uses the agencies' API."""
+"""The identity and permissions of an agency: an outside organisation whose program uses the agencies' API."""
 
 from enum import StrEnum
 
@@ -6,7 +6,7 @@ from pydantic import BaseModel, ConfigDict
 
 
 class AgencyRight(StrEnum):
-    """What an agency may read or do. The values are stored, so never change one."""
+    """A permission that an outside agency can have. The values are stored, so never change one."""
 
     CASES = "cases"
     TERMS = "terms"

@@ -1,4 +1,7 @@
-"""Decide whether two written names can be the same person's, to notice an identification number entered with the wrong name."""
+"""Decide whether two written names can belong to the same person.
+
+This detects an identification number that was entered with the wrong name.
+"""
 
 import re
 
@@ -35,7 +38,7 @@ _NAME_PARTICLES = (
     "фон",
     "ип",
 )
-"""Words that unrelated people have in their names."""
+"""Name particles, such as "son of" or "von". Comparisons ignore them, because unrelated people share them."""
 _WORD_DIGEST_LENGTH = 12
 
 

@@ -1,4 +1,4 @@
-"""The identity of the token in the server's home folder, which the command line uses on the installation's machine."""
+"""The account id of the server token: the access token in the home folder that the local command line uses."""
 
 from uuid import UUID
 

@@ -45,7 +45,7 @@ def build_source_address_headers() -> list[tuple[bytes, bytes]]:
 
 
 def get_signed_source_address() -> str | None:
-    """Return the client's IP address with a signature, so that the installation's other processes can trust the address."""
+    """Return the client's IP address with a signature, so that the installation's other processes can trust it."""
     source = _current_source.get()
     return source.header_value.decode() if source else None
 

@@ -25,7 +25,7 @@ class DatabaseDiskMonitor:
 
     @property
     def is_full(self) -> bool:
-        """True if any process of the service has found the database's disk full, and no test write has succeeded since."""
+        """True if a process of the service found the database's disk full, and no test write has succeeded since."""
         store = self._store
         if self._is_full_here or store.pool.disk_full_signal.is_set():
             return True

@@ -88,7 +88,7 @@ async def find_oldest_transaction(store: EventStore) -> OldestOpenTransaction | 
 
 
 async def _find_events_lost_by_restore(store: EventStore) -> list[EventProcessingDelay]:
-    """Report how many of this service's events were lost by a restore from backup and survive only in other services."""
+    """Report how many of this service's events were lost by restoring a backup, but still exist in other services."""
     missing = await store.pool.fetchval(COUNT_MISSING_EVENTS_SQL)
     return [EventProcessingDelay("log", str(missing), None, None)] if missing else []
 

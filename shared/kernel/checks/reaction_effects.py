@@ -61,13 +61,13 @@ async def find_missing_event_handler_results(
         if h.subscription == reactor
     }
     async with _open_read_only_store(node) as read_only_store:
-        problems = await _find_missing_results_per_subject(
+        problems = await _find_missing_handler_results_by_subject(
             node, read_only_store, [s for s in subjects if s not in held_subjects]
         )
         for _ in range(RECHECK_ATTEMPTS):
             if problems:
                 await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the reaction may be just about to run
-                problems = await _find_missing_results_per_subject(node, read_only_store, sorted(problems))
+                problems = await _find_missing_handler_results_by_subject(node, read_only_store, sorted(problems))
     return [*await _report_dead_letters(node, subjects), *(d for wrong in problems.values() for d in wrong)], last
 
 
@@ -80,7 +80,7 @@ async def _report_dead_letters(node: ServiceNode, subjects: Sequence[str]) -> li
     return [ConsistencyProblem("effect", str(h.event_id), f"its reaction is parked: {h.error}") for h in dead_letters]
 
 
-async def _find_missing_results_per_subject(
+async def _find_missing_handler_results_by_subject(
     node: ServiceNode, store: EventStore, subjects: Iterable[str]
 ) -> dict[str, list[ConsistencyProblem]]:
     problems_by_subject = {subject: await _rerun_event_handlers(node, store, subject) for subject in subjects}

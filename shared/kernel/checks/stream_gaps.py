@@ -32,7 +32,10 @@ _last_search_by_store = WeakKeyDictionary[EventStore, _LastGapSearchResult]()
 
 
 async def find_stream_gaps(store: EventStore) -> list[EventRow]:
-    """Return the copied events that follow a missing version, oldest first. `before` is the last version before it."""
+    """Find missing versions in the event streams copied from other services, oldest first.
+
+    Each row is the first event after a gap. Its column `before` is the last version before the gap.
+    """
     head, last = await store.get_head_position(), _last_search_by_store.get(store)
     if last and last.position <= head:  # The head moves back when the database is restored.
         rows = await store.pool.fetch(GAPS_SINCE_POSITION_SQL, *last.position, last.streams_with_gaps)

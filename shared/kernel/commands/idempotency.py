@@ -51,7 +51,8 @@ async def read_events_unless_duplicate_command(
 ) -> dict[str, list[EventRow]]:
     """Read the events that a command needs, and check its idempotency key in the same query.
 
-    Raises DuplicateCommand if the command has already run, or IdempotencyKeyReused if the key came with a different request body.
+    Raises DuplicateCommand if the command has already run. Raises IdempotencyKeyReused if the key came with a different
+    request body.
     """
     rows, record = await store.read_events_for_command(
         EventStoreReadRequest(subjects, streams, (key.scope, key.key) if key else None)
@@ -62,7 +63,10 @@ async def read_events_unless_duplicate_command(
 
 
 async def find_previous_command_result(store: EventStore, key: IdempotencyKey) -> CommandResult | None:
-    """Return the result stored for this idempotency key, or None. Raises IdempotencyKeyReused if the request body differs."""
+    """Return the result stored for this idempotency key, or None.
+
+    Raises IdempotencyKeyReused if the request body differs.
+    """
     row = await store.pool.fetchrow(SELECT_IDEMPOTENCY_RECORD_SQL, key.scope, key.key)
     return _parse_stored_command_result(key, row["body"], row["result"]) if row else None
 

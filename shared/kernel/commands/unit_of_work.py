@@ -390,7 +390,7 @@ class UnitOfWork:
         )
 
     def _get_applicant_of_loaded_case(self, subject: str) -> DataOwner | None:
-        """Return the person whose key encrypts a loaded case's sensitive fields, or None if the subject is not a loaded case."""
+        """Return the applicant whose key encrypts a case's sensitive fields, or None if no such case is loaded."""
         return getattr(self.loaded_subjects.get(subject), "data_owner", None)
 
     def _remember_stream_head(self, stream: str, rows: Sequence[EventRow]) -> None:

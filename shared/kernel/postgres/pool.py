@@ -88,7 +88,7 @@ class DatabaseConnectionPool(Generic[RecordT]):
         except BaseException:
             self._slots.release()
             raise
-        connection.is_spare = False
+        connection.is_idle_in_pool = False
         self._in_use.add(connection)
         return connection
 
@@ -103,7 +103,7 @@ class DatabaseConnectionPool(Generic[RecordT]):
             if self._is_terminated:  # the connection was still being opened when the others were aborted
                 connection.terminate()
             elif _is_connection_reusable_after_error(error):
-                connection.is_spare = True
+                connection.is_idle_in_pool = True
                 self._idle.append((monotonic(), connection))
             else:
                 self._close_connection_in_background(connection)

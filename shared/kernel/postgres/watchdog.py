@@ -79,7 +79,10 @@ class _Watchdog:
         self._databases.setdefault(dsn, _WatchedDatabase(dsn)).abandoned_at[session] = monotonic()
 
     def _check_connections(self) -> None:
-        """Inspect each database that has an overdue query or a session to end, and ping the connection that is idle longest."""
+        """Run one round of checks for dead connections, and schedule the next round.
+
+        Inspect each database that has an overdue query or a session to end. Ping the connection that is idle longest.
+        """
         for database in [*self._databases.values()]:
             database.drop_closed_connections_and_old_sessions()
             if database.inspection:
@@ -124,8 +127,11 @@ class _Watchdog:
                 inspector.terminate()
 
     def _close_dead_and_idle_connections(self, dead: list[WatchedConnection]) -> None:
-        """Close the dead connections and all idle pooled ones, and ping the other unused ones, because they probably died too."""
-        spare = [c for database in self._databases.values() for c in database.connections if c.is_spare]
+        """Close the dead connections and all idle pooled connections, which have probably died too.
+
+        Idle connections outside a pool are pinged instead.
+        """
+        spare = [c for database in self._databases.values() for c in database.connections if c.is_idle_in_pool]
         for connection in (*dead, *spare):
             connection.abandon()
         for connection in self._list_unused_connections():

@@ -50,10 +50,10 @@ class _ByteCountingProtocol(asyncio.Protocol):
 
 
 def _wrap_to_track_waiting_time(method: Callable[..., Coroutine[Any, Any, Any]]) -> Any:
-    """Wrap a method of asyncpg's connection, so that the connection knows since when it waits for the server."""
+    """Wrap a method of asyncpg's connection to record when the connection began waiting for the server."""
 
     @wraps(method)
-    async def tracked(self: "WatchedConnection", *args: Any, **kwargs: Any) -> Any:
+    async def call_and_track_waiting_time(self: "WatchedConnection", *args: Any, **kwargs: Any) -> Any:
         while self.ping and self.ping is not asyncio.current_task():
             await asyncio.wait([self.ping])
         if self.waiting_since is not None:  # asyncpg calls its own public methods, for example to look up a type
@@ -69,7 +69,7 @@ def _wrap_to_track_waiting_time(method: Callable[..., Coroutine[Any, Any, Any]])
         finally:
             self.waiting_since, self.last_used_at = None, monotonic()
 
-    return tracked
+    return call_and_track_waiting_time
 
 
 class WatchedConnection(asyncpg.Connection):
@@ -77,7 +77,7 @@ class WatchedConnection(asyncpg.Connection):
 
     - `waiting_since`: when the current request began, or None if there is none.
     - `was_interrupted`: True if a request was given up before its response came.
-    - `is_spare`: True while the connection lies unused in a pool, where it can be closed without harm.
+    - `is_idle_in_pool`: True while the connection lies unused in a pool, where it can be closed without harm.
     - `ping`: the watchdog's running ping. A request waits for it, because a connection does one thing at a time.
     - `on_abandoned`: called once if the connection ends in a way that the server may not have noticed.
     """
@@ -89,7 +89,7 @@ class WatchedConnection(asyncpg.Connection):
         self._watched_transport, self._counter = transport, _ByteCountingProtocol(protocol)
         transport.set_protocol(self._counter)
         self.waiting_since: float | None = None
-        self.last_used_at, self.was_interrupted, self.is_spare = monotonic(), False, False
+        self.last_used_at, self.was_interrupted, self.is_idle_in_pool = monotonic(), False, False
         self.ping: asyncio.Task[None] | None = None
         self.on_abandoned: Callable[[ServerSession], None] | None = None
 

@@ -85,7 +85,7 @@ def compute_read_model_rows_in_worker(
 ) -> tuple[JsonRows, list[EventHoldBackRequest]]:
     """Compute the read model rows of several subjects (such as applications) inside a worker process.
 
-    Return the rows as JSON, and a EventHoldBackRequest for each subject that failed.
+    Return the rows as JSON, and an EventHoldBackRequest for each subject that failed.
     """
     json_rows: JsonRows = []
     holds: list[EventHoldBackRequest] = []

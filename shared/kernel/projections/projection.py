@@ -137,7 +137,7 @@ class Projector:
     ) -> tuple[JsonRows, list[EventHoldBackRequest]]:
         """Compute the read model rows of these subjects (such as applications) from all their current events.
 
-        Return the rows as JSON, and a EventHoldBackRequest for each subject that failed.
+        Return the rows as JSON, and an EventHoldBackRequest for each subject that failed.
         """
         return await self.compute_read_model_rows(await self.load_projection_input(subjects))
 
