@@ -76,7 +76,7 @@ async def _check_kafka(settings: Settings, agencies_file: Path) -> list[ServerRe
             for name in [agency.name for agency in load_agency_entries(agencies_file) if agency.feed]:
                 password = passwords.get(name) or settings.find_secret(f"kafka-{name}") or ""
                 reader = replace(writer, user=writer.prefix + name, password=password)
-                requirements.append(await kafka.check_feed(name, reader, writer))
+                requirements.append(await kafka.check_agency_feed_topic(name, reader, writer))
     return requirements
 
 

@@ -74,7 +74,7 @@ async def check_connection(admin: KafkaCluster, timeout_seconds: float = 0.0) ->
     return _build_requirement("connection", True, f"logged in as {target}")
 
 
-async def check_feed(agency: str, reader: KafkaCluster, writer: KafkaCluster) -> ServerRequirement:
+async def check_agency_feed_topic(agency: str, reader: KafkaCluster, writer: KafkaCluster) -> ServerRequirement:
     """Check that the Kafka topic with an outside agency's events exists and has the correct permissions.
 
     The agency must be able to read the topic, and the intake service to write to it.

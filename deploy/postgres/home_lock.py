@@ -44,7 +44,7 @@ def lock_home(home: Path) -> Iterator[IO[str]]:
         yield lock
 
 
-def find_home_owner(home: Path) -> int | None:
+def find_pid_holding_home_lock(home: Path) -> int | None:
     """Return the id of the process that has locked this home directory, or None."""
     if not (home / LOCK_FILE).exists():
         return None

@@ -168,7 +168,7 @@ def _add_sample_case_creation_routes(router: APIRouter, demonstration: DemoSessi
     @router.get("/office", summary="Describe the office that can be filled, and its filling", tags=["fillings"])
     async def get_demo_office(address: ServerUrl, language: RequestLanguage) -> DemoOfficeResponse:
         demonstration.start_seeding_demo_data(address, language)
-        return DemoOfficeResponse.from_filling(await demonstration.filler.load_filling(), language)
+        return DemoOfficeResponse.from_filling(await demonstration.filler.load_filling_status(), language)
 
     @router.post("/fillings", status_code=201, summary="Fill the office with cases", tags=["fillings"])
     async def start_filling(command: FillOffice, address: ServerUrl, language: RequestLanguage) -> FillingResponse:
@@ -187,7 +187,7 @@ def _add_sample_case_creation_routes(router: APIRouter, demonstration: DemoSessi
 
     @router.get("/fillings/{filling}", summary="Get the progress of a filling", tags=["fillings"])
     async def get_filling(filling: UUID) -> FillingResponse:
-        found = await demonstration.filler.load_filling()
+        found = await demonstration.filler.load_filling_status()
         if found is None or found.checkpoint.id != filling:
             raise NotFound
         return FillingResponse.from_filling(found)

@@ -60,7 +60,7 @@ class CompetitionActions:
         """
         case, after = self.case, ""
         assert case.procedure.scores
-        totals = {application: rival.points for rival, application in case.running_rivals.items()}
+        totals = {application: rival.points for rival, application in case.active_competing_applications.items()}
         totals[case.application] = tuple(own_points or [case.procedure.scores.most] * len(case.present))
         chair = await case.stage.get_client("chair")
         for item in (await chair.get(f"/api/commission/v1/sittings/{case.sitting}/points"))["items"]:

@@ -19,7 +19,7 @@ from reglament.demo.expertise_actions import ExpertiseActions
 from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.intake_actions import IntakeActions
 from reglament.demo.legal_clock import are_overdue_steps_escalated
-from reglament.demo.policies import apply_policies
+from reglament.demo.policies import enable_policies_temporarily
 from reglament.demo.result_actions import ResultActions
 from reglament.demo.scripted_case import ScriptedCase
 from reglament.demo.sitting_actions import SittingActions
@@ -67,7 +67,9 @@ class ExampleCaseDriver(ScriptedCase):
         """
         state: dict[str, Any] = {}
         reserved_before = await self._fetch_reserved_budget()
-        async with apply_policies(self.stage.operator, self.stage.provider_code, self.example_case.policies):
+        async with enable_policies_temporarily(
+            self.stage.operator, self.stage.provider_code, self.example_case.policies
+        ):
             for act in self.example_case.acts:
                 state = await self.perform_action(act)
                 self.seen(state)
@@ -166,7 +168,11 @@ class ExampleCaseDriver(ScriptedCase):
         return other
 
     async def _repeat_for_competing_applications(self, act: ScriptedCaseAction) -> None:
-        if self.running_rivals and act.do in STEP_KINDS_SHARED_WITH_RIVALS and act.outcome not in ("refused", "missed"):
+        if (
+            self.active_competing_applications
+            and act.do in STEP_KINDS_SHARED_WITH_RIVALS
+            and act.outcome not in ("refused", "missed")
+        ):
             for rival in self._rival_drivers:
                 await rival.perform_action_now(act)
 

@@ -26,7 +26,9 @@ async def disable_provider_policies(operator: Client, paths: Iterable[str]) -> N
 
 
 @asynccontextmanager
-async def apply_policies(operator: Client, provider: str, policies: Collection[str]) -> AsyncIterator[None]:
+async def enable_policies_temporarily(
+    operator: Client, provider: str, policies: Collection[str]
+) -> AsyncIterator[None]:
     """Switch the provider's policies on for the duration of the block, and restore their previous state afterwards."""
     switched_on = await enable_provider_policies(operator, provider, policies)
     try:

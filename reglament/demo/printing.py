@@ -33,7 +33,7 @@ class ExampleCasePrinter:
                 self._printed.add(line)
                 self._console.print(f"{ASIDE}{line}", style="yellow", markup=False, highlight=False, soft_wrap=True)
 
-    def print_end(self) -> None:
+    def print_case_outcome(self) -> None:
         self._timeline.end(self._state)
 
 

@@ -58,7 +58,7 @@ class ScriptedCase:
         self.applicant = FictionalApplicant.generate_applicant(uuid4().hex, self.stage.published)
 
     @property
-    def running_rivals(self) -> dict[Rival, str]:
+    def active_competing_applications(self) -> dict[Rival, str]:
         """The ids of the competing applications that the script processes together with the example case.
 
         It is empty once a complaint has cancelled the example case's decision.

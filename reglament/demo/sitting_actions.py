@@ -32,7 +32,7 @@ class SittingActions:
     async def convene(self, act: ScriptedCaseAction) -> str:
         """Schedule a commission sitting with the application on its agenda."""
         starts_at = self.case.parse_local_time(act.sitting or act.at).isoformat()
-        items = [self.case.application, *self.case.running_rivals.values()]
+        items = [self.case.application, *self.case.active_competing_applications.values()]
         body = await self.case.stage.find_deciding_body(
             self.case.example_case.member_usernames, self.case.parse_local_time(act.at)
         )

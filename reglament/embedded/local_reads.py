@@ -13,7 +13,7 @@ from services.portal.api_client import JSON_MEDIA_TYPE
 from services.portal.http_client import PooledTransport
 
 
-class LocalReadsTransport(PooledTransport):
+class InProcessGetRequestTransport(PooledTransport):
     """An HTTP transport that passes GET requests for JSON directly to the API's ASGI app, including its middleware.
 
     Other requests use the socket. Downloads do so because httpx cannot stream in process, and commands because a

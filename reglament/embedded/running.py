@@ -235,7 +235,7 @@ async def _run_and_print_example_case(
 ) -> dict[str, Any]:
     printer = ExampleCasePrinter(console)
     result = await run_example_case(url, home.issue_operator_token(), published, example_case, printer, by_certificate)
-    printer.print_end()
+    printer.print_case_outcome()
     return result
 
 

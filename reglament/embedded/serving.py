@@ -15,7 +15,7 @@ import uvloop
 from deploy.child import ServerStartFailed
 from deploy.kafka.broker import LocalKafkaBroker
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.home_lock import PostgresAlreadyRunning, find_home_owner, lock_home
+from deploy.postgres.home_lock import PostgresAlreadyRunning, find_pid_holding_home_lock, lock_home
 from deploy.postgres.provision import PostgresCluster
 from reglament.demo.register import add_demo_register
 from reglament.embedded.system import EmbeddedSystem
@@ -51,7 +51,7 @@ def serve_installation(
     HOME_DISK_MONITOR.watch(home.path)
     stop_on_sigterm()
     raise_open_file_limit()
-    if owner := find_home_owner(home.path):
+    if owner := find_pid_holding_home_lock(home.path):
         raise PostgresAlreadyRunning(home.path, owner)
     with ExitStack() as progress, bind_port(port) as listener, ExitStack() as servers:
         progress.enter_context(track_progress("Starting the services", is_logged=not is_temporary))

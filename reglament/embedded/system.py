@@ -14,7 +14,7 @@ from deploy.kafka.feeds import create_feed_topics
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.provision import PostgresCluster
 from reglament.demo.certificate_authority import build_signature_verifier
-from reglament.embedded.local_reads import LocalReadsTransport
+from reglament.embedded.local_reads import InProcessGetRequestTransport
 from reglament.gateway.cors import add_cors
 from reglament.gateway.router import PrefixRouter
 from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app
@@ -127,6 +127,6 @@ class EmbeddedSystem:
         }
         own_app = build_health_and_demo_app(clock, self.home, self.check_readiness, self.home.issue_operator_token)
         own = dict.fromkeys(NON_PORTAL_PATH_PREFIXES, own_app)
-        http = create_http_client(transport=LocalReadsTransport(PrefixRouter(api_apps, own_app)))
+        http = create_http_client(transport=InProcessGetRequestTransport(PrefixRouter(api_apps, own_app)))
         self._close_callbacks.append(http.aclose)
         return PrefixRouter(add_cors({**api_apps, **own}), build_portal_app(http, self.home.portal_form_signing_key))

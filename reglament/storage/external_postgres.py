@@ -23,7 +23,7 @@ from reglament.storage.home_folder import InstallationHomeUnusable, write_owner_
 from reglament.storage.passwords import SECRETS_FOLDER, write_postgres_passwords
 from shared.environment import ConfigurationError
 
-SERVER_RECORD_FILE = "postgres-server"
+SAVED_SERVER_ADDRESS_FILE = "postgres-server"
 SELECT_DATABASE_OWNER_SQL = "select pg_get_userbyid(datdba)::text from pg_database where datname = $1"
 SELECT_DATABASE_COMMENT_SQL = "select shobj_description(oid, 'pg_database') from pg_database where datname = $1"
 WAS_LOGIN_AUTHENTICATED_SQL = "select coalesce(system_user ~ '^(scram-sha-256|md5|password):', false)"
@@ -89,7 +89,7 @@ def require_bundled_postgres_in_use(home: Path) -> None:
 
 
 def save_server_address_in_home(home: Path, server: Settings) -> None:
-    write_owner_only_file(home / SERVER_RECORD_FILE, _describe_server(server))
+    write_owner_only_file(home / SAVED_SERVER_ADDRESS_FILE, _describe_server(server))
 
 
 async def claim_databases_for_installation(home: Path, server: Settings) -> None:
@@ -231,5 +231,5 @@ def _describe_server(server: Settings) -> str:
 
 
 def _read_saved_server_address(home: Path) -> str | None:
-    record = home / SERVER_RECORD_FILE
+    record = home / SAVED_SERVER_ADDRESS_FILE
     return record.read_text() if record.exists() else None

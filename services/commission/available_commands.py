@@ -23,7 +23,7 @@ from services.commission.result.available_commands import offer_result_document_
 from services.commission.sitting.agenda_available_commands import (
     format_case_label_for_agenda_choice,
     offer_agenda_commands,
-    offer_convene_command,
+    offer_command_to_convene_sitting,
 )
 from services.commission.sitting.available_commands import (
     offer_agenda_item_corrections,
@@ -34,9 +34,9 @@ from services.commission.sitting.available_commands import (
 from services.commission.sitting.competition.available_commands import offer_ranking_commands, offer_scoring_commands
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.grounds import add_refusal_ground_fields
-from services.commission.sitting.hearing_available_commands import offer_item_hearing_commands
+from services.commission.sitting.hearing_available_commands import offer_refusal_hearing_commands
 from services.commission.sitting.state import AgendaItem
-from services.commission.sitting.sum_available_commands import offer_sum_proposals
+from services.commission.sitting.sum_available_commands import offer_commands_to_propose_grant_sum
 from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
 from shared.case.case import Case
 from shared.case.representation import can_act_for_applicant
@@ -51,7 +51,7 @@ from shared.web.available_commands.time_limits import list_time_limit_commands
 async def offer_application_commands(
     work: UnitOfWork, case: Case, caller: Caller, language: Language, *, is_specimen: bool
 ) -> list[CandidateCommand]:
-    offers = await offer_convene_command(work, case, caller, language)
+    offers = await offer_command_to_convene_sitting(work, case, caller, language)
     if scheduled := get_scheduled_sitting(case):
         sitting = await work.load_aggregate(Sitting, Sitting.create_id(scheduled))
         offers += await offer_sitting_commands(work, sitting, caller, language, sitting.items[case.application])
@@ -112,10 +112,10 @@ async def offer_sitting_commands(
         )
         benefit_choices = await _load_benefit_choices(work, sitting, docket, language)
         offers += offer_secretary_commands(sitting, items, names, titles, benefit_choices, body.without_account)
-        offers += await offer_sum_proposals(work, sitting, items)
+        offers += await offer_commands_to_propose_grant_sum(work, sitting, items)
         offers += await offer_ranking_commands(work, sitting, selected_item, names, language)
         offers += offer_agenda_item_corrections(sitting, selected_item, names) if selected_item else ()
-        offers += await offer_item_hearing_commands(work, sitting, selected_item, language) if selected_item else ()
+        offers += await offer_refusal_hearing_commands(work, sitting, selected_item, language) if selected_item else ()
         offers = await add_refusal_ground_fields(work, sitting, offers, language)
     return offers + scan_offers
 

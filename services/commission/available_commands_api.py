@@ -14,7 +14,7 @@ from services.commission.body_available_commands import offer_create_deciding_bo
 from services.commission.circumstance.other_names import describe_people_reported_under_other_names
 from services.commission.determination.available_commands import build_announce_refusal_commands
 from services.commission.sitting.access import load_cases
-from services.commission.sitting.agenda_available_commands import list_applications_named_in_forms
+from services.commission.sitting.agenda_available_commands import list_applications_in_agenda_form_choices
 from services.commission.sitting.domain import Sitting
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.identity.roles import ACCOUNT_ROLES
@@ -124,5 +124,5 @@ async def _log_access_to_personal_data_in_forms(
 ) -> None:
     """Write an access log entry for each case whose personal data appears in the forms of the commands offered to the caller."""
     objected = {UUID(command.item) for command in commands if command.name == "answer-objections" and command.item}
-    if applications := list_applications_named_in_forms(commands) | objected:
+    if applications := list_applications_in_agenda_form_choices(commands) | objected:
         await log_data_access(request, caller, applications)

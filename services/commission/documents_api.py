@@ -18,11 +18,11 @@ from services.commission.result.access import load_result_documents, require_res
 from services.commission.result.api import build_printable_result_document
 from services.commission.sitting.access import load_sitting_for_reader
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.own_part_api import list_protocol_parts_about_case
+from services.commission.sitting.own_part_api import list_protocol_document_links_for_case
 from services.commission.sitting.protocol_api import build_printable_protocol_or_annex
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined, ProtocolDrawn
 from shared.contracts.people import ListPaid
@@ -40,7 +40,7 @@ from shared.web.documents_by_code import (
     ContractClosedWithoutSigning,
     DocumentFinder,
     DocumentNotYetSignedOrIssued,
-    load_case_anonymously,
+    load_case_and_log_anonymous_access,
 )
 from shared.web.hearing_routes import find_preliminary_decision_by_code, list_preliminary_decision_links
 from shared.web.language import RequestLanguage
@@ -70,7 +70,7 @@ async def list_printable_documents(
     is_applicant = can_act_for_applicant(case, caller, work.now)
     is_file = scope == "file"
     kinds_and_urls = [
-        *await (list_protocol_parts_about_case if is_applicant or is_file else _list_protocol_documents)(
+        *await (list_protocol_document_links_for_case if is_applicant or is_file else _list_protocol_documents)(
             work, case, caller
         ),
         *await _list_contract_documents(work, case, caller, is_applicant, with_scans=is_file),
@@ -111,7 +111,7 @@ async def _list_contract_documents(
     if contract and is_contract_visible(case, contract, to_applicant=is_applicant):
         with suppress(Refused):
             if not is_applicant:
-                require_may_read_case_part(caller, CasePart.CONTRACT, CaseScope(case.registered.provider))
+                require_may_read_case_part(caller, CasePart.CONTRACT, CaseAccessScope(case.registered.provider))
             url, signature = (
                 f"{COMMISSION_API_PREFIX}/contracts/{case.subject}",
                 contract.signatures.get(APPLICANT_PARTY_CODE),
@@ -131,11 +131,11 @@ def _iter_official_decision_documents(case: Case, caller: Caller, is_applicant: 
         return
     with suppress(Refused):
         if not is_applicant:
-            require_may_read_case_part(caller, CasePart.DECISION, CaseScope.from_case(case))
+            require_may_read_case_part(caller, CasePart.DECISION, CaseAccessScope.from_case(case))
         kind = "refusal" if determination.step and determination.step.outcome == "refused" else "decision"
         yield kind, f"{COMMISSION_API_PREFIX}/determinations/{case.application}/paper"
         if case.get_latest_event(ListPaid) and not is_applicant:
-            require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
+            require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_case(case))
             yield "pay-list", f"{COMMISSION_API_PREFIX}/lists/{case.application}/pay-list.xlsx"
 
 
@@ -155,7 +155,7 @@ async def _list_result_documents(
 async def _find_contract_by_verification_code(
     request: Request, work: UnitOfWork, version_number: int | None, application: str
 ) -> PdfDocument:
-    case = await load_case_anonymously(request, work, application)
+    case = await load_case_and_log_anonymous_access(request, work, application)
     contract = await work.load_aggregate(GrantContract, contract_stream_id(case.application))
     require_latest_document_version(version_number, [case.calendar.to_local_date(at) for at in contract.drafted_at])
     if contract.end_state:
@@ -174,7 +174,9 @@ async def _find_protocol_by_verification_code(
     )
     if not (loaded_sitting.protocol and loaded_sitting.protocol.is_final):
         raise DocumentNotYetSignedOrIssued
-    application_id = (await load_case_anonymously(request, work, application)).application if application else None
+    application_id = (
+        (await load_case_and_log_anonymous_access(request, work, application)).application if application else None
+    )
     return await build_printable_protocol_or_annex(
         request, work, loaded_sitting, await load_deciding_body(work, loaded_sitting.body), application_id
     )
@@ -183,7 +185,7 @@ async def _find_protocol_by_verification_code(
 async def _find_result_by_verification_code(
     request: Request, work: UnitOfWork, version_number: int | None, application: str, paper: str
 ) -> PdfDocument:
-    case = await load_case_anonymously(request, work, application)
+    case = await load_case_and_log_anonymous_access(request, work, application)
     result = await load_result_documents(work, case.application)
     require_latest_document_version(version_number, [case.calendar.to_local_date(at) for at in result.prepared_at])
     if not result.channel:
@@ -194,7 +196,7 @@ async def _find_result_by_verification_code(
 async def _find_decision_by_verification_code(
     request: Request, work: UnitOfWork, version_number: int | None, application: str
 ) -> PdfDocument:
-    case = await load_case_anonymously(request, work, application)
+    case = await load_case_and_log_anonymous_access(request, work, application)
     require_latest_document_version(
         version_number,
         [case.calendar.to_local_date(determination.happened_at) for determination in list_official_decisions(case)],

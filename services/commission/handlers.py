@@ -6,8 +6,8 @@ from services.commission.body.access import load_deciding_body
 from services.commission.body.commands import AppointMemberWithoutAccount, AppointToDecidingBody
 from services.commission.body.domain import DecidingBody
 from services.commission.body.members_without_account import (
+    add_member_without_account_to_body,
     require_not_member_without_account,
-    seat_member_without_account,
 )
 from services.commission.body.refusals import UnknownPerson
 from services.commission.duties import is_separate_duties_policy_on
@@ -58,7 +58,7 @@ async def appoint_member_without_account(
     body = await load_deciding_body(work, body_id)
     acting.require_current_version(body)
     require_paper_signatures_accepted(issuer)  # otherwise the member could never sign
-    member = await seat_member_without_account(work, acting, body, command)
+    member = await add_member_without_account_to_body(work, acting, body, command)
     for sitting in body.list_sittings_on_or_after(command.since):
         await _invite_new_member_to_sitting(work, body, sitting, member)
     work.save_aggregate(body)
@@ -71,7 +71,7 @@ async def _require_no_self_appointment(
     """Raise SelfGrantForbidden if the caller appoints themselves while the policy `separate-duties` is on."""
     if await is_separate_duties_policy_on(work, body.provider):
         numbers = (await load_iins_of_officials(work, [account])).values()
-        if account == acting.account or any(map(acting.identity.has_number, numbers)):
+        if account == acting.account or any(map(acting.identity.has_iin, numbers)):
             raise SelfGrantForbidden().attach_to_field("/account")
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from services.commission.body.domain import DecidingBody
-from services.commission.body.security_entries import record_seat_security_entry
+from services.commission.body.security_entries import record_membership_change_in_security_log
 from services.commission.contract.domain import GrantContract
 from services.commission.contract.publish import contract_event_to_integration_events
 from services.commission.determination.domain import OfficialDecision
@@ -48,7 +48,7 @@ def translate_to_integration_events(
         case ResultDocuments():
             return publish_result_event(event, aggregate, work)
         case DecidingBody():
-            record_seat_security_entry(event, aggregate, work)
+            record_membership_change_in_security_log(event, aggregate, work)
             return ()
         case _:
             return ()

@@ -8,8 +8,8 @@ from services.expertise.refusals import NotAnAssignedExpert
 from shared.case.case import Case
 from shared.case.read_access import (
     READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
     CasePart,
-    CaseScope,
     can_read_case_part,
     require_may_read_case_part,
 )
@@ -30,7 +30,7 @@ def require_expert_examination_access(caller: Caller, case: Case) -> None:
 
     Raises NotAnAssignedExpert or CallerLacksRoleInGovernmentOffice.
     """
-    scope = CaseScope.from_case(case)
+    scope = CaseAccessScope.from_case(case)
     if caller.has_role(Role.INSTITUTE_EXPERT) and not can_read_case_part(caller, CasePart.EXAMINATION, scope):
         raise NotAnAssignedExpert
     require_may_read_case_part(caller, CasePart.EXAMINATION, scope)

@@ -37,7 +37,7 @@ from shared.web.documents import (
     is_demo_installation,
     issue_and_serve_pdf,
 )
-from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
+from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
 from shared.web.language import RequestLanguage
 
 CallerWithReadAccess = Annotated[
@@ -128,7 +128,7 @@ async def _build_printable_report(request: Request, work: UnitOfWork, case: Case
 async def _find_report_by_verification_code(
     request: Request, work: UnitOfWork, version_number: int | None, application: str, step: str
 ) -> PdfDocument:
-    case = await load_case_anonymously(request, work, application)
+    case = await load_case_and_log_anonymous_access(request, work, application)
     require_latest_document_version(
         version_number,
         [case.calendar.to_local_date(version.happened_at) for version in _get_report_history(case, step).versions],
@@ -151,7 +151,7 @@ async def _build_printable_inquiry_letter(request: Request, work: UnitOfWork, ca
 async def _find_letter_by_verification_code(
     request: Request, work: UnitOfWork, _version: int | None, application: str, position: str
 ) -> PdfDocument:
-    case = await load_case_anonymously(request, work, application)
+    case = await load_case_and_log_anonymous_access(request, work, application)
     return await _build_printable_inquiry_letter(request, work, case, int(position))
 
 

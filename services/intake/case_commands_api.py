@@ -5,7 +5,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
-from services.intake.account.counter_api import list_counter_request_commands
+from services.intake.account.counter_api import list_commands_to_decide_clerk_requests
 from services.intake.application.available_commands import list_available_commands
 from services.intake.application.sum_ceiling import add_maximum_sum_hint_to_forms
 from services.intake.complaint.available_commands import list_complaint_commands
@@ -43,7 +43,7 @@ async def list_application_commands(
     work = await get_service_node(request).begin_unit_of_work()
     case = await load_case(work, application)
     offers = [
-        *await list_counter_request_commands(work, case, caller),
+        *await list_commands_to_decide_clerk_requests(work, case, caller),
         *list_available_commands(case, caller, language, work.now),
         *list_hearing_reply_commands(case, caller, work.now, language),
         *list_complaint_commands(case, caller, work.now, language),

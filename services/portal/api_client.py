@@ -11,7 +11,7 @@ from urllib.parse import quote
 import httpx
 from pydantic import BaseModel
 
-from shared.identity.source_address import OPTIONAL_READ_HEADER, build_source_address_headers, get_signed_source_address
+from shared.identity.source_address import ACCESS_PROBE_HEADER, build_source_address_headers, get_signed_source_address
 
 ResultT = TypeVar("ResultT")
 INTAKE_API_PATH = "/api/intake/v1"
@@ -161,7 +161,7 @@ class ApiClient:
         all_headers = {"Accept-Language": self.language, "User-Agent": self.browser, **(headers or {})}
         all_headers |= {name.decode(): value.decode() for name, value in build_source_address_headers()}
         if method == "GET" and _is_call_optional.get() and (signed := get_signed_source_address()):
-            all_headers[OPTIONAL_READ_HEADER] = signed
+            all_headers[ACCESS_PROBE_HEADER] = signed
         if self.token:
             all_headers["Authorization"] = f"Bearer {self.token}"
         try:

@@ -11,7 +11,7 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.login import log_in
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 
 ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
 INSTALLATION_PATH = f"{INTAKE_API_PATH}/installation"
@@ -80,7 +80,10 @@ async def _read_one_time_code_form(visit: PortalRequestContext) -> dict[str, str
     All spaces are removed from the identification number. The password is kept unchanged.
     """
     form = await visit.read_form()
-    special_cases = {"password": form.get("password", ""), "number": compact_pasted_number(form.get("number", ""))}
+    special_cases = {
+        "password": form.get("password", ""),
+        "number": remove_separators_from_pasted_number(form.get("number", "")),
+    }
     return {name: value.strip() for name, value in form.items()} | special_cases
 
 

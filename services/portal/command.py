@@ -25,7 +25,7 @@ from services.portal.forms import (
     has_identification_number_field,
     restore_submitted_values,
 )
-from services.portal.incomplete.prefill import prefill_turn_away_form
+from services.portal.incomplete.prefill import prefill_incomplete_application_form
 from services.portal.money.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
 from services.portal.questions.sections import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
 from services.portal.table_errors import group_spreadsheet_errors
@@ -259,7 +259,7 @@ async def _render_turn_away_form(
     """Replace the registration form with the form on which a clerk turns away an application that lacks documents."""
     if (offer := await _find_available_command(visit, "turn-away")) is None:
         return visit.redirect(back)
-    return await render_command_form(visit, offer, prefill_turn_away_form(register, submitted), back)
+    return await render_command_form(visit, offer, prefill_incomplete_application_form(register, submitted), back)
 
 
 def _respond_to_successful_command(

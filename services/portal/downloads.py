@@ -10,7 +10,7 @@ DOWNLOAD_TIMEOUT_SECONDS = 600.0
 """How long the portal waits for the next bytes of a file. A busy server needs minutes to render a large one."""
 
 
-class RelayedDownload(StreamingResponse):
+class ProxiedDownloadResponse(StreamingResponse):
     """Streams an API response to the browser, and closes that response even if the browser disconnects early.
 
     If the API's stream fails, this response is aborted too. The browser then reports a failed download and keeps no

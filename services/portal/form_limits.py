@@ -9,7 +9,7 @@ from services.portal.session import render_login
 from services.portal.visit import PortalRequestContext
 
 
-class FormLimit(NamedTuple):
+class FormSizeLimit(NamedTuple):
     """A form's maximum size in bytes, and the translation key of the error for exceeding it.
 
     With `requires_login`, a user who is not logged in may send at most `MAX_TEXT_ONLY_FORM_BYTES`.
@@ -25,20 +25,20 @@ MAX_TEXT_ONLY_FORM_BYTES = 250_000
 
 A form up to this size is read even after the user's session has ended, so that no input is lost.
 """
-DEFAULT_FORM_SIZE_LIMIT = FormLimit(24_000)
+DEFAULT_FORM_SIZE_LIMIT = FormSizeLimit(24_000)
 """The size limit of most forms. It allows a few short fields and an electronic signature with its certificates."""
 FORM_SIZE_LIMIT_BY_PATH_SUFFIX = {
-    "/{command}": FormLimit(100_000_000, "too-large", requires_login=True),
-    "/acts": FormLimit(100_000_000, "too-large", requires_login=True),
-    "/offices/{office:path}": FormLimit(MAX_TEXT_ONLY_FORM_BYTES),
-    "/new-agency": FormLimit(MAX_TEXT_ONLY_FORM_BYTES),
-    "/agencies/{name}/change": FormLimit(MAX_TEXT_ONLY_FORM_BYTES),
-    "/take-over-act": FormLimit(MAX_TEXT_ONLY_FORM_BYTES),
-    "/values": FormLimit(4 * MAX_TEXT_ONLY_FORM_BYTES, requires_login=True),
-    "/login/resume": FormLimit(2 * MAX_TEXT_ONLY_FORM_BYTES),
-    "/sittings/{sitting:uuid}/results": FormLimit(5_000_000, requires_login=True),
-    "/sittings/{sitting:uuid}/points": FormLimit(4 * MAX_TEXT_ONLY_FORM_BYTES, requires_login=True),
-    "/papers": FormLimit(1_000_000, "too-large-to-check"),
+    "/{command}": FormSizeLimit(100_000_000, "too-large", requires_login=True),
+    "/acts": FormSizeLimit(100_000_000, "too-large", requires_login=True),
+    "/offices/{office:path}": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
+    "/new-agency": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
+    "/agencies/{name}/change": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
+    "/take-over-act": FormSizeLimit(MAX_TEXT_ONLY_FORM_BYTES),
+    "/values": FormSizeLimit(4 * MAX_TEXT_ONLY_FORM_BYTES, requires_login=True),
+    "/login/resume": FormSizeLimit(2 * MAX_TEXT_ONLY_FORM_BYTES),
+    "/sittings/{sitting:uuid}/results": FormSizeLimit(5_000_000, requires_login=True),
+    "/sittings/{sitting:uuid}/points": FormSizeLimit(4 * MAX_TEXT_ONLY_FORM_BYTES, requires_login=True),
+    "/papers": FormSizeLimit(1_000_000, "too-large-to-check"),
 }
 """The size limits of forms that may exceed the default, by the end of the route's path.
 
@@ -46,13 +46,13 @@ The API also limits the size of each uploaded file.
 """
 
 
-def get_form_limit(route_path: str) -> FormLimit:
+def get_form_size_limit(route_path: str) -> FormSizeLimit:
     """Return the size limit of the form that is sent to the route with this path template."""
     limits = (limit for ending, limit in FORM_SIZE_LIMIT_BY_PATH_SUFFIX.items() if route_path.endswith(ending))
     return next(limits, DEFAULT_FORM_SIZE_LIMIT)
 
 
-async def refuse_oversized_form(visit: PortalRequestContext, limit: FormLimit) -> Response | None:
+async def refuse_oversized_form(visit: PortalRequestContext, limit: FormSizeLimit) -> Response | None:
     """Return the page that refuses the form because of its size, or None if the form may be read.
 
     A chunked body has no declared length, so it is refused. Browsers always declare the length of a form.

@@ -8,18 +8,18 @@ import httpx
 from starlette.responses import Response
 
 from services.portal import eds, session
-from services.portal.agencies.pages import AGENCY_FORM_MARKER_INPUT_NAME, restore_agency_form
+from services.portal.agencies.pages import SIGNED_AGENCY_NAME_INPUT_NAME, restore_agency_form
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.command import render_command_form
 from services.portal.competition.points_form import SIGNED_FORM_ID_INPUT as POINTS_FORM_INPUT
 from services.portal.competition.routes import restore_points_after_login
 from services.portal.form_signing import ForgedForm
 from services.portal.person.offices import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
-from services.portal.region.pages import SIGNED_FORM_SUBJECT_INPUT_NAME, restore_values_page
+from services.portal.region.pages import SIGNED_FORM_STATE_INPUT_NAME, restore_regional_values_form_after_login
 from services.portal.second_factor.pages import render_second_factor_step
 from services.portal.sitting.results import restore_results_form_after_login
 from services.portal.visit import SECONDS_PER_YEAR, PortalRequestContext
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 
 LOCAL_PATH_PATTERN = re.compile(r"/(?![/\\])[^\s\\]*")
 """Matches a path on this site. Browsers treat a second slash or a backslash as the start of another host."""
@@ -36,7 +36,7 @@ async def log_in(visit: PortalRequestContext) -> Response:
     posted = await visit.request.form()
     saved_input = {k.removeprefix("kept."): posted.getlist(k) for k in posted if k.startswith("kept.")}
     form = {name: str(posted.get(name, "")) for name in LOGIN_FORM_FIELDS}
-    form |= {"to": form["to"] or "/", "number": compact_pasted_number(form["number"])}
+    form |= {"to": form["to"] or "/", "number": remove_separators_from_pasted_number(form["number"])}
     if "text" in visit.request.query_params:
         return await eds.signing_request_for_login(visit, form["number"])
     if form["step"] != "continue":
@@ -93,9 +93,9 @@ async def _restore_interrupted_form(
     Return None if that form belongs to a different account.
     """
     try:
-        if SIGNED_FORM_SUBJECT_INPUT_NAME in saved_input:
-            return await restore_values_page(visit, saved_input)
-        if AGENCY_FORM_MARKER_INPUT_NAME in saved_input:
+        if SIGNED_FORM_STATE_INPUT_NAME in saved_input:
+            return await restore_regional_values_form_after_login(visit, saved_input)
+        if SIGNED_AGENCY_NAME_INPUT_NAME in saved_input:
             return await restore_agency_form(visit, saved_input)
         if OFFICE_CODE_INPUT_NAME in saved_input:
             return await show_office_form_after_login(visit, saved_input)

@@ -33,7 +33,7 @@ from services.portal.cookies import HostCookiesMiddleware
 from services.portal.demonstration import pages as demonstration
 from services.portal.diagrams import pages as diagrams
 from services.portal.evaluation import pages as evaluation
-from services.portal.form_limits import FormLimit, get_form_limit, refuse_oversized_form
+from services.portal.form_limits import FormSizeLimit, get_form_size_limit, refuse_oversized_form
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help import pages as guides
 from services.portal.home import home_page, work_queue_page
@@ -155,10 +155,10 @@ def create_portal_app(
 
 
 def _build_route(path: str, page: PageHandler, methods: tuple[str, ...]) -> Route:
-    return Route(path, _wrap_page_handler_as_endpoint(page, get_form_limit(path)), methods=methods or ("GET",))
+    return Route(path, _wrap_page_handler_as_endpoint(page, get_form_size_limit(path)), methods=methods or ("GET",))
 
 
-def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormLimit) -> Callable[[Request], Awaitable[Response]]:
+def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormSizeLimit) -> Callable[[Request], Awaitable[Response]]:
     async def handle_page_request(request: Request) -> Response:
         visit = PortalRequestContext.from_request(request)
         try:

@@ -16,7 +16,7 @@ from services.portal import formatting
 from services.portal.api_client import ApiClient, ApiError, read_token_claims
 from services.portal.compression import compress_long_page
 from services.portal.cookies import HOST_COOKIE_PREFIX, is_https_request
-from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS, RelayedDownload
+from services.portal.downloads import DOWNLOAD_TIMEOUT_SECONDS, ProxiedDownloadResponse
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help.links import find_help_section
 from services.portal.static_files import SCRIPT, STYLE_SHEET, read_minified
@@ -278,7 +278,7 @@ class PortalRequestContext:
         content_type = response.headers["content-type"]
         is_saved |= "spreadsheet" in content_type  # Browsers cannot display it, so it is saved under its name.
         download_headers = {"Content-Disposition": response.headers["content-disposition"]} if is_saved else {}
-        return RelayedDownload(response, FILE_RESPONSE_HEADERS | download_headers)
+        return ProxiedDownloadResponse(response, FILE_RESPONSE_HEADERS | download_headers)
 
     def redirect(self, path: str, **query: str) -> Response:
         return RedirectResponse(str(httpx.URL(path, params=query) if query else path), 303)

@@ -30,7 +30,7 @@ def is_sitting_protocol_final(case: Case) -> bool:
     return all(case.progress.get_step_completion_or_skip(step.code) for step in steps)
 
 
-def get_granted_sum_if_announced(case: Case) -> str | None:
+def get_granted_sum_if_applicant_notified(case: Case) -> str | None:
     """Return the sum that a commission granted, or None until the applicant has been told of the decision.
 
     Also return None for a vote that an earlier release recorded, because such a vote names no sum.
@@ -40,7 +40,7 @@ def get_granted_sum_if_announced(case: Case) -> str | None:
     return vote.sum if _is_vote_result_told_to_applicant(case, vote.step.step) else None
 
 
-def find_announced_ranking(case: Case) -> tuple[ApplicationDecided, bool] | None:
+def find_competition_result_announced_to_applicant(case: Case) -> tuple[ApplicationDecided, bool] | None:
     """Return the application's result in a competition and whether it is preliminary, or None until the applicant is notified.
 
     A result is preliminary if the applicant knows it only from the announcement of an intended refusal. If the result

@@ -78,7 +78,7 @@ def describe_payment_deadline(
     }
 
 
-async def is_late_payment_escalated(work: UnitOfWork, case: Case, at: datetime) -> bool:
+async def should_escalate_late_payment(work: UnitOfWork, case: Case, at: datetime) -> bool:
     """Return whether a late payment of a benefit that is granted at `at` will show as overdue in officials' work queues.
 
     It will if the provider has the policy `hearing` on. The decision's event stores the result, so switching the policy

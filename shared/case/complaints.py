@@ -175,7 +175,7 @@ def find_active_decision_to_stop_benefit(case: Case) -> CaseEvent | None:
     return latest if latest and isinstance(latest.body, GrantStopped) else None
 
 
-def find_contested_benefit_stop(case: Case, complaint: CaseComplaint) -> GrantStopped | None:
+def find_contested_decision_to_stop_benefit(case: Case, complaint: CaseComplaint) -> GrantStopped | None:
     event = case.events.get(complaint.registered.contested) if complaint.registered.contested else None
     return event.body if event and isinstance(event.body, GrantStopped) else None
 
@@ -185,7 +185,7 @@ def is_benefit_resumption_awaited(case: Case, complaint: CaseComplaint) -> bool:
 
     Return False if a different stop has replaced the contested one.
     """
-    stop = find_contested_benefit_stop(case, complaint) if complaint.outcome == "cancelled" else None
+    stop = find_contested_decision_to_stop_benefit(case, complaint) if complaint.outcome == "cancelled" else None
     if stop is None or complaint.registered.contested is None:
         return False
     version = case.events[complaint.registered.contested].version

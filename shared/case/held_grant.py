@@ -45,7 +45,7 @@ class ShorterThanBefore(Refused):
     param_names = ("last",)
 
 
-def find_grant_held_by_applicant(case: Case) -> HeldGrant | None:
+def find_grant_already_awarded_to_applicant(case: Case) -> HeldGrant | None:
     """Return what the applicant was granted in this ended case or in earlier cases of the same application, or None.
 
     A successor case may not give less. That also holds for a grant whose contract was never signed, unless applicants
@@ -85,25 +85,25 @@ def require_no_earlier_grant(case: Case) -> None:
         raise RefusalAfterOwnComplaint(number=case.registered.predecessors[-1].number)
 
 
-def require_sum_not_less_than_before(case: Case, granted: str) -> None:
+def require_sum_not_below_cancelled_grant(case: Case, granted: str) -> None:
     """Raise LessThanBefore if `granted` tenge is less than an earlier, cancelled decision granted to this applicant."""
     held = case.registered.held
     if held and held.sum and Decimal(granted) < Decimal(held.sum):
         raise LessThanBefore(least=held.sum)
 
 
-def require_benefit_not_less_than_before(case: Case, benefit: Giving) -> None:
+def require_benefit_not_below_cancelled_grant(case: Case, benefit: Giving) -> None:
     """Raise LessThanBefore or ShorterThanBefore if the benefit is smaller or ends sooner than under the cancelled decision.
 
     Money and a non-cash right cannot be compared, so neither may replace the other.
     """
-    require_sum_not_less_than_before(case, benefit.total)
+    require_sum_not_below_cancelled_grant(case, benefit.total)
     held = case.registered.held
     if held and held.last and (benefit.last is None or benefit.last < held.last):
         raise ShorterThanBefore(last=held.last)
 
 
-def require_vote_not_worse_than_before(case: Case) -> None:
+def require_vote_grants_no_less_than_cancelled_decision(case: Case) -> None:
     """Raise RefusalAfterOwnComplaint or LessThanBefore if a commission's vote gives less than the cancelled decision did.
 
     A negative vote is allowed only if it is advice on a sum of money, because the deciding official can still grant the
@@ -112,6 +112,6 @@ def require_vote_not_worse_than_before(case: Case) -> None:
     if not case.registered.held or (vote := case.standing_vote) is None or vote.step is None:
         return
     if vote.step.outcome == "granted" and vote.sum:
-        require_sum_not_less_than_before(case, vote.sum)
+        require_sum_not_below_cancelled_grant(case, vote.sum)
     elif vote.step.outcome == "refused" and (case.procedure.gives or not case.get_steps_of_kind("determine")):
         require_no_earlier_grant(case)

@@ -39,7 +39,7 @@ class CallerIdentity:
     caller: Caller
     secret: bytes = field(repr=False)
 
-    def has_number(self, number: str) -> bool:
+    def has_iin(self, number: str) -> bool:
         return compute_iin_or_bin_digest(self.secret, number) == self.caller.holder
 
 
@@ -66,7 +66,7 @@ async def is_caller_party_to_case(work: UnitOfWork, identity: CallerIdentity, ca
     account = identity.caller.account
     return (
         account in get_accounts_of_case_parties(case)
-        or any(map(identity.has_number, get_iins_of_case_parties(case)))
+        or any(map(identity.has_iin, get_iins_of_case_parties(case)))
         or bool(await _select_accounts_on_recipient_list(work, case, [account]))
     )
 

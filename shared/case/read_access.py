@@ -145,10 +145,10 @@ Other users are told that the case does not exist.
 
 
 @dataclass(frozen=True, slots=True)
-class CaseScope:
+class CaseAccessScope:
     """The facts about a case that decide who may read it.
 
-    `CaseScope(provider)` stands for what belongs to the provider as a whole, such as its budgets and pay lists.
+    `CaseAccessScope(provider)` stands for what belongs to the provider as a whole, such as its budgets and pay lists.
     """
 
     provider: str
@@ -162,7 +162,7 @@ class CaseScope:
     is_contract_open: bool = False
 
     @classmethod
-    def from_case(cls, case: Case) -> "CaseScope":
+    def from_case(cls, case: Case) -> "CaseAccessScope":
         """Build the scope from a case's events.
 
         The caller sets `invited_members` and `is_contract_open` if it needs them.
@@ -177,7 +177,7 @@ class CaseScope:
         )
 
 
-def can_read_case_part(caller: Caller, part: CasePart, scope: CaseScope) -> bool:
+def can_read_case_part(caller: Caller, part: CasePart, scope: CaseAccessScope) -> bool:
     """Return whether one of the caller's roles allows reading this part of the case."""
     readers = READER_ROLES_BY_CASE_PART[part]
     return any(
@@ -186,7 +186,7 @@ def can_read_case_part(caller: Caller, part: CasePart, scope: CaseScope) -> bool
     )
 
 
-def require_may_read_case_part(caller: Caller, part: CasePart, scope: CaseScope) -> None:
+def require_may_read_case_part(caller: Caller, part: CasePart, scope: CaseAccessScope) -> None:
     """Check that one of the caller's roles allows reading this part of the case.
 
     Raises CallerLacksRoleInGovernmentOffice for an official of another office, BankAccountsWithheld for an official of
@@ -214,7 +214,7 @@ async def require_read_access(store: EventStore, case: Case, caller: Caller, now
     """
     if can_act_for_applicant(case, caller, now):
         return
-    scope = CaseScope.from_case(case)
+    scope = CaseAccessScope.from_case(case)
     if can_read_case_part(caller, CasePart.FILE, scope):
         return
     if any(
@@ -254,7 +254,7 @@ def list_roles_reading_all_office_cases(part: CasePart) -> list[Role]:
 
 
 def _has_required_relation_to_case(
-    account: UUID, grant: AccountRoleGrant, relation: RequiredRelationToCase, scope: CaseScope
+    account: UUID, grant: AccountRoleGrant, relation: RequiredRelationToCase, scope: CaseAccessScope
 ) -> bool:
     at_provider = grant.provider == scope.provider
     at_involved_office = at_provider or grant.provider in scope.offices

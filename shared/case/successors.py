@@ -15,7 +15,7 @@ from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
 
-FIRST_DECIDED_AT_KEY = "first-decision"
+FIRST_DECISION_TIME_KEY = "first-decision"
 DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDecided)
 
 
@@ -71,7 +71,7 @@ def get_year_that_grant_counts_for(case: Case, decided_at: datetime) -> int:
     If the case repeats a cancelled decision, that is the year of the first decision, so that a successful complaint
     does not use up the next year's claim. No legal text says so; it is assumed.
     """
-    return case.calendar.to_local_date(case.registered.moments.get(FIRST_DECIDED_AT_KEY, decided_at)).year
+    return case.calendar.to_local_date(case.registered.moments.get(FIRST_DECISION_TIME_KEY, decided_at)).year
 
 
 def find_grant_replaced_event(case: Case) -> GrantReplaced | None:

@@ -16,7 +16,7 @@ CLOUD_EVENT_MEDIA_TYPE = "application/cloudevents+json"
 Tenge = Annotated[
     str | None,
     Field(
-        description="Tenge with two decimals. Only agencies with the right `money` or `pay` get this field. "
+        description="Tenge with two decimals. Only agencies with the permission `money` or `pay` get this field. "
         "It is null if no money is involved, or if the applicant's data was erased.",
     ),
 ]

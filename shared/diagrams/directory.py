@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from shared.calendar.explanation import format_time_limit_in_language
-from shared.diagrams.flow import FlowBuilder, drop_implied_preconditions, group_steps_into_boxes
+from shared.diagrams.flow import FlowChartBuilder, drop_implied_preconditions, group_steps_into_boxes
 from shared.diagrams.model import Edge, Lane, Node, capitalise, translate
 from shared.identity.roles import Role
 from shared.procedure.act import RegulationEdition
@@ -41,7 +41,7 @@ class ActionDiagramBuilder:
         first = next(box for box in boxes if not procedure.steps[box.code][1].after)
         start = Node("start_1", "start", first.lane, self._translate("start-list" if procedure.people else "start"))
         ends = [self._build_end_node(number, end) for number, end in enumerate(procedure.ends, 1)]
-        flow = FlowBuilder(
+        flow = FlowChartBuilder(
             procedure, self._format_yes_no_question, {node.code: node for node in (start, *boxes, *ends)}
         )
         nodes, edges = flow.connect_nodes(start.code, [end.code for end in ends])

@@ -58,7 +58,7 @@ def group_steps_into_boxes(procedure: Procedure) -> list[list[ProcedureStep]]:
 
 
 @dataclass
-class FlowBuilder:
+class FlowChartBuilder:
     """Connects a diagram's nodes with edges, adding yes-or-no questions and parallel branches where needed.
 
     `ask` returns the text of the question that tests a step's outcome.

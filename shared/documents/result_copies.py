@@ -31,7 +31,7 @@ Its last two arguments are the document secret and whether to mark the documents
 """
 
 
-def add_result_copy_reaction(node: ServiceNode, load_documents: ResultDocumentsLoader) -> None:
+def register_result_document_publisher(node: ServiceNode, load_documents: ResultDocumentsLoader) -> None:
     """Register the event handler that publishes a case's result documents when they are needed for an e-mail."""
     reaction = _ResultDocumentPublisher(node, load_documents).when_copy_is_ordered_then_publish_files
     node.reactions = {**node.reactions, ResultCopyOrdered.name(): reaction}

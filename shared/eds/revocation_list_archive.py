@@ -22,7 +22,7 @@ from shared.kernel.store.documents import INSERT_DOCUMENT_SQL, SELECT_DOCUMENT_S
 from shared.kernel.store.vault import KeyVault
 from shared.refusal import Refused
 
-OWNER_ID_OF_ARCHIVED_LISTS = UUID(int=0)
+REVOCATION_LIST_ARCHIVE_OWNER_ID = UUID(int=0)
 REVOCATION_LIST_MEDIA_TYPE = "application/pkix-crl"
 SIGNED_TEXT_STREAM_PREFIX = "signed-text:"
 SIGNED_TEXTS_PER_PAGE = 200
@@ -35,16 +35,16 @@ SELECT_SIGNATURE_EVENTS_SQL = """select stream, data from events where stream in
 async def archive_revocation_list(pool: DbPool, revocation_list: RevocationList) -> None:
     """Store a certificate revocation list in the archive, unless it is stored already."""
     digest, der = revocation_list.digest, revocation_list.der
-    if not await find_stored_documents(pool, OWNER_ID_OF_ARCHIVED_LISTS, [digest]):
+    if not await find_stored_documents(pool, REVOCATION_LIST_ARCHIVE_OWNER_ID, [digest]):
         async with pool.acquire() as connection:
-            row = OWNER_ID_OF_ARCHIVED_LISTS, digest, REVOCATION_LIST_MEDIA_TYPE, len(der), der
+            row = REVOCATION_LIST_ARCHIVE_OWNER_ID, digest, REVOCATION_LIST_MEDIA_TYPE, len(der), der
             await connection.execute(INSERT_DOCUMENT_SQL, *row, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS)
 
 
 async def load_archived_revocation_list(pool: DbPool, digest: str) -> bytes | None:
     async with pool.acquire() as connection:
         row = await connection.fetchrow(
-            SELECT_DOCUMENT_SQL, OWNER_ID_OF_ARCHIVED_LISTS, digest, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS
+            SELECT_DOCUMENT_SQL, REVOCATION_LIST_ARCHIVE_OWNER_ID, digest, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS
         )
     return row["sealed"] if row else None
 

@@ -3,7 +3,7 @@
 import re
 import unicodedata
 
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 
 _PHONE_SEPARATORS_PATTERN = re.compile(r"[().]+")
 _KAZAKHSTAN_PHONE_PATTERN = re.compile(r"(?:\+?[78])?(7[0-9]{9})")
@@ -14,7 +14,7 @@ def normalize_phone(value: object) -> object:
     """Normalise `8 701 555 01 23` to `+77015550123`. A non-string is returned unchanged, for the field to reject."""
     if not isinstance(value, str):
         return value
-    digits = re.sub(r"^00", "+", _PHONE_SEPARATORS_PATTERN.sub("", compact_pasted_number(value)))
+    digits = re.sub(r"^00", "+", _PHONE_SEPARATORS_PATTERN.sub("", remove_separators_from_pasted_number(value)))
     domestic_match = _KAZAKHSTAN_PHONE_PATTERN.fullmatch(digits)
     return f"+7{domestic_match[1]}" if domestic_match else digits
 

@@ -7,7 +7,7 @@ import hmac
 from hashlib import sha256
 from uuid import UUID
 
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 
 # Crockford's base 32. It omits I, L, O and U, so that no character is mistaken for another.
 _ONE_TIME_CODE_ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
@@ -79,4 +79,4 @@ def is_same_one_time_code(typed: str, expected: str) -> bool:
 
 def normalize_one_time_code(code: str) -> str:
     """Normalise a typed code: use upper case, remove separators and replace look-alike characters."""
-    return compact_pasted_number(code).upper().translate(_LOOKALIKE_CHARACTER_MAP)
+    return remove_separators_from_pasted_number(code).upper().translate(_LOOKALIKE_CHARACTER_MAP)

@@ -5,7 +5,7 @@ from enum import StrEnum
 from typing import Literal, NewType
 
 from shared.refusal import Refused
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 
 Iin = NewType("Iin", str)
 Bin = NewType("Bin", str)
@@ -115,7 +115,7 @@ def is_bin(number: str) -> bool:
 
 
 def _validate_iin_or_bin(text: str) -> str:
-    number = compact_pasted_number(text)
+    number = remove_separators_from_pasted_number(text)
     if not re.fullmatch(TWELVE_DIGITS_PATTERN, number):
         raise IdentificationNumberNotTwelveDigits
     expected = compute_check_digit(number[:11])

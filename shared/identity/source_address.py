@@ -17,7 +17,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from shared.identity.digests import compute_keyed_digest
 
 SOURCE_ADDRESS_HEADER = b"reglament-source"
-OPTIONAL_READ_HEADER = "Reglament-Optional"
+ACCESS_PROBE_HEADER = "Reglament-Optional"
 """Marks a read that the portal makes only to learn whether the user may see a part of a page.
 
 Its value is that of the signed source header, so no client can set it. A refusal of such a read is no security event.

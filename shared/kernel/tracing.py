@@ -40,7 +40,7 @@ COMMAND_OUTCOME_ATTRIBUTE = "reglament.command.outcome"
 REACTION_OUTCOME_ATTRIBUTE = "reglament.reaction.outcome"
 
 
-class CommandLabel(NamedTuple):
+class CommandSpanLabel(NamedTuple):
     """The command name and the application id that are recorded in a command's tracing span."""
 
     name: str
@@ -48,7 +48,7 @@ class CommandLabel(NamedTuple):
 
 
 @dataclass(slots=True)
-class CommandProgress:
+class TracedCommandState:
     """The state of a running command that its tracing span needs: the latest unit of work and the result, if any."""
 
     work: UnitOfWork | None = None
@@ -64,15 +64,15 @@ def get_command_name(handler: Callable[..., object]) -> str:
 
 @asynccontextmanager
 async def trace_command(
-    store: EventStore, label: CommandLabel, *, is_dry_run: bool = False
-) -> AsyncIterator[CommandProgress]:
+    store: EventStore, label: CommandSpanLabel, *, is_dry_run: bool = False
+) -> AsyncIterator[TracedCommandState]:
     """Run the `with` block in a tracing span for a command.
 
     The block stores its unit of work and its result in the yielded object.
 
     A refusal is a regular outcome, so only a failure gives the span the status error.
     """
-    progress = CommandProgress()
+    progress = TracedCommandState()
     attributes = {"reglament.command.name": label.name, COMMAND_OUTCOME_ATTRIBUTE: "failed"}
     with start_span(f"command {label.name}", attributes, expected=(Refused,)) as span:
         try:
@@ -97,7 +97,7 @@ async def trace_command(
                 add_application_numbers_to_span(span, _list_applications_touched_by_command(label, progress))
 
 
-def _list_applications_touched_by_command(label: CommandLabel, progress: CommandProgress) -> list[str]:
+def _list_applications_touched_by_command(label: CommandSpanLabel, progress: TracedCommandState) -> list[str]:
     """Return the ids of the applications that a command was addressed to or wrote events about, for its tracing span.
 
     If there are none, return those that it read.
@@ -108,10 +108,10 @@ def _list_applications_touched_by_command(label: CommandLabel, progress: Command
     if (work := progress.work) is None:
         return addressed
     written = [row.subject for row in work.pending_rows if row.subject and get_application_number(row.subject)]
-    return addressed + written or [*work.read_subjects, *work.list_applications_of_aggregates()]
+    return addressed + written or [*work.loaded_subject_ids, *work.list_applications_of_aggregates()]
 
 
-def _list_command_target_application_ids(label: CommandLabel, work: UnitOfWork | None) -> list[str]:
+def _list_command_target_application_ids(label: CommandSpanLabel, work: UnitOfWork | None) -> list[str]:
     """Return the ids of the applications that a command targets.
 
     Use the id in the request's URL if there is one. Otherwise use the aggregates that the command loaded.

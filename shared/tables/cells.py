@@ -9,7 +9,7 @@ from decimal import Context, Decimal
 from unicodedata import normalize
 
 from shared.tables import refusals
-from shared.texts.amounts import TIYN_DIGITS, InvalidAmount, parse_tenge
+from shared.texts.amounts import TENGE_DECIMAL_PLACES, InvalidAmount, parse_tenge
 from shared.texts.pasted import remove_invisible_characters
 
 CellValue = str | int | float | bool | date | time | None
@@ -94,7 +94,7 @@ def tenge(cell: CellValue) -> Decimal:
     if isinstance(cell, str) and _EXPONENT_PATTERN.search(cell):
         raise refusals.CellIsNotMoneyAmount
     try:
-        return parse_tenge(_drop_float_noise(cell, TIYN_DIGITS))
+        return parse_tenge(_drop_float_noise(cell, TENGE_DECIMAL_PLACES))
     except InvalidAmount:
         raise refusals.CellIsNotMoneyAmount from None
 

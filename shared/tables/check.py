@@ -188,7 +188,7 @@ class _TableChecker(Generic[RowModelT]):
             DittoAndMergedCellFiller(sheet_headings, sheet.merged),
             find_columns_with_spilled_values(sheet, sheet_headings),
         )
-        for merged in filler.unclear_ranges:
+        for merged in filler.unfillable_merged_ranges:
             self._record_table_error(sheet.name, merged, refusals.MergedCells())
         extra_positions = set[int]()
         for line in map(filler.fill_row, sheet.rows):

@@ -7,7 +7,7 @@ from typing import Any
 from shared.kernel.runtime.limited_subprocess import (
     ResourceLimitExceeded,
     ResourceLimits,
-    SendMessage,
+    SubprocessMessageSender,
     run_in_subprocess,
 )
 from shared.tables.check import IgnoredColumn, TableErrorWithLocation, TableValidationResult
@@ -55,7 +55,7 @@ async def validate_table_in_subprocess(
     return checked[0]
 
 
-def _run_table_validation(check: partial[TableValidationResult], send: SendMessage) -> None:
+def _run_table_validation(check: partial[TableValidationResult], send: SubprocessMessageSender) -> None:
     """Run the check inside the subprocess and send its progress, errors and result to the parent."""
     result = check(progress=partial(send, "seen"))
     for problem in result.problems:

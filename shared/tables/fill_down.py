@@ -27,7 +27,7 @@ class DittoAndMergedCellFiller:
         self._above: dict[int, CellValue | UnreadableCell] = {}
         self._merged_until_row = dict.fromkeys(self._positions, 0)
         self._last_row_by_top_cell: dict[int, dict[int, int]] = defaultdict(dict)
-        self.unclear_ranges = list(self._register_merged_ranges(merged))
+        self.unfillable_merged_ranges = list(self._register_merged_ranges(merged))
 
     def fill_row(self, row: TableRow) -> TableRow:
         """Return the row with the values that its ditto marks and merged cells stand for."""

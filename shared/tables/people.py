@@ -22,7 +22,7 @@ from shared.tables.refusals import ErrorInCell, TableImportError
 from shared.tables.rows import TableRowReader
 from shared.tables.sheets import UnreadableCell
 from shared.texts.bundled_yaml import load_bundled_yaml
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 
 NAME_COLUMN_CODES = ("name", "surname", "given-name", "patronymic")
 _IIN_WITHOUT_LEADING_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])(0[1-9]|[12][0-9]|3[01])[056][0-9]{5}")
@@ -177,7 +177,7 @@ def is_bank_account_number(cell: object) -> bool:
 
 
 def _compact_iban(value: str) -> str:
-    return compact_pasted_number(value).upper().translate(_CYRILLIC_TO_LATIN)
+    return remove_separators_from_pasted_number(value).upper().translate(_CYRILLIC_TO_LATIN)
 
 
 @cache

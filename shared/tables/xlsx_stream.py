@@ -18,7 +18,7 @@ from openpyxl.utils.datetime import to_excel
 
 from shared.tables.xlsx import workbook_to_bytes
 
-StreamedCell = str | int | Decimal | date
+StreamedCellValue = str | int | Decimal | date
 DATE_FORMAT = "dd.mm.yyyy"
 AMOUNT_FORMAT = "0.00"
 _FIRST_SHEET_ZIP_ENTRY = "xl/worksheets/sheet1.xml"
@@ -72,7 +72,7 @@ class WorkbookStream:
             _SHEET_DIMENSION_TAG_PATTERN.sub(b"", head)
         )  # Some readers would stop at the stated last row.
 
-    def append_rows(self, rows: Iterable[Sequence[StreamedCell]]) -> bytes:
+    def append_rows(self, rows: Iterable[Sequence[StreamedCellValue]]) -> bytes:
         """Append rows. Text stays text even if it starts like a formula, and an empty text leaves its cell empty."""
         xml = []
         for row in rows:
@@ -105,7 +105,7 @@ class WorkbookStream:
     def _render_workbook_as_zip(self) -> ZipFile:
         return ZipFile(BytesIO(workbook_to_bytes(self._book)))
 
-    def _format_cell(self, reference: str, value: StreamedCell) -> str:
+    def _format_cell(self, reference: str, value: StreamedCellValue) -> str:
         if isinstance(value, str):
             text = _XML_UNSAFE_CHARACTER_PATTERN.sub(_escape_character, value)
             return f'<c r="{reference}" t="inlineStr"><is><t>{text}</t></is></c>'

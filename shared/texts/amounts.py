@@ -7,7 +7,7 @@ from pydantic_core import PydanticCustomError
 
 from shared.texts.pasted import normalize_pasted_text
 
-TIYN_DIGITS = 2
+TENGE_DECIMAL_PLACES = 2
 MAX_WHOLE_TENGE_DIGITS = 18
 MAX_AMOUNT_TEXT_LENGTH = 100
 _CURRENCY_PATTERN = re.compile(r"^(₸|kzt) ?| ?(тг|тнг|тенге|теңге|tenge|₸|kzt)\.?$", re.IGNORECASE)
@@ -57,7 +57,7 @@ def parse_tenge(value: object) -> Decimal:
     if not (match := _AMOUNT_PATTERN.fullmatch(text)):
         raise InvalidAmount
     amount = Decimal(re.sub("[ _]", "", text).replace(",", "."))
-    if len(match["fraction"] or "") - int((match["exponent"] or "e0")[1:]) > TIYN_DIGITS:
+    if len(match["fraction"] or "") - int((match["exponent"] or "e0")[1:]) > TENGE_DECIMAL_PLACES:
         raise TooManyDecimalPlaces
     if amount.adjusted() >= MAX_WHOLE_TENGE_DIGITS:
         raise AmountTooLong
@@ -70,7 +70,7 @@ def validate_tenge(value: object) -> Decimal:
         return parse_tenge(value)
     except InvalidAmount as error:
         message = 'write the amount in digits, with at most two after the point, such as "150000.50"'
-        raise PydanticCustomError(error.error_type, message, {"decimal_places": TIYN_DIGITS}) from None
+        raise PydanticCustomError(error.error_type, message, {"decimal_places": TENGE_DECIMAL_PLACES}) from None
 
 
 def reject_currency_sign(value: object) -> object:

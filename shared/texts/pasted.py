@@ -33,7 +33,7 @@ def normalize_pasted_text(text: str) -> str:
     return " ".join(text.split())
 
 
-def compact_pasted_number(text: str) -> str:
+def remove_separators_from_pasted_number(text: str) -> str:
     """Return a number or code without invisible characters, and without the spaces and dashes that group it."""
     return normalize_pasted_text(text).replace(" ", "").replace("-", "")
 

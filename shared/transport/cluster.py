@@ -27,11 +27,11 @@ from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.tls import allow_self_made_certificate_authority
 from shared.transport.workarounds.closed_connections import detect_closed_connections
 from shared.transport.workarounds.cluster_identity import fetch_cluster_id, get_open_kafka_connections
-from shared.transport.workarounds.missing_controller import report_missing_controller
-from shared.transport.workarounds.silent_connections import detect_silent_connections
+from shared.transport.workarounds.missing_controller import raise_not_ready_if_controller_missing
+from shared.transport.workarounds.silent_connections import patch_aiokafka_to_drop_dead_connections
 
 detect_closed_connections()
-detect_silent_connections()
+patch_aiokafka_to_drop_dead_connections()
 
 KEEP_FOREVER_TOPIC_CONFIG = {"retention.ms": "-1", "retention.bytes": "-1", "cleanup.policy": "delete"}
 KEEP_ONE_HOUR_TOPIC_CONFIG = {"retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete"}
@@ -169,7 +169,7 @@ async def create_missing_topics(cluster: KafkaCluster, topics: Sequence[NewTopic
 async def _request_topic_creation(admin: AIOKafkaAdminClient, topics: Sequence[NewTopic]) -> None:
     """Create the topics, ignoring those that already exist. Raises KafkaError."""
     try:
-        with report_missing_controller(admin):
+        with raise_not_ready_if_controller_missing(admin):
             response = await admin.create_topics(topics)
     except TimeoutError as timeout:  # aiokafka raises this when it cannot reach a broker
         raise NodeNotReadyError from timeout

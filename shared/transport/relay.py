@@ -20,7 +20,7 @@ from shared.telemetry.spans import trace_events
 from shared.telemetry.tracing import format_traceparent
 from shared.transport.broker import create_publishing_broker, ignore_future_error, wait_for_acknowledgements
 from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_kafka_cluster_id_changes
-from shared.transport.tracing import describe_kafka_position, describe_kafka_producer_span
+from shared.transport.tracing import build_kafka_offset_span_attributes, describe_kafka_producer_span
 from shared.transport.watermark import WATERMARK_INTERVAL_SECONDS, compute_event_delivery_watermark
 from shared.transport.wire import encode_event
 
@@ -69,7 +69,7 @@ async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack
             failpoints.trigger_test_failpoint("relay: acknowledged")
             for span, acknowledged in zip(spans, pending_acks, strict=False):
                 span.set_attributes(
-                    describe_kafka_position(acknowledged.result().partition, acknowledged.result().offset)
+                    build_kafka_offset_span_attributes(acknowledged.result().partition, acknowledged.result().offset)
                 )
 
     try:

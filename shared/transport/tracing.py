@@ -31,7 +31,7 @@ def describe_kafka_consumer_span(record: ConsumerRecord, row: NewEventRow, group
     The record's `traceparent` header identifies the producer's span.
     """
     attributes = {
-        **describe_kafka_position(record.partition, record.offset),
+        **build_kafka_offset_span_attributes(record.partition, record.offset),
         "messaging.kafka.message.key": row.subject or "",
         "messaging.consumer.group.name": group,
     }
@@ -41,7 +41,7 @@ def describe_kafka_consumer_span(record: ConsumerRecord, row: NewEventRow, group
     )
 
 
-def describe_kafka_position(partition: int, offset: int) -> SpanAttributes:
+def build_kafka_offset_span_attributes(partition: int, offset: int) -> SpanAttributes:
     """Return the span attributes that locate a record in its topic."""
     return {"messaging.destination.partition.id": str(partition), "messaging.kafka.offset": offset}
 

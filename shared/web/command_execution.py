@@ -11,7 +11,7 @@ from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor
 from shared.kernel.node import CommandFunction, ServiceNode
-from shared.kernel.tracing import CommandLabel
+from shared.kernel.tracing import CommandSpanLabel
 from shared.web.access import CallerLacksRequiredRole
 
 
@@ -56,7 +56,7 @@ async def execute_command(
     key: IdempotencyKey,
     actor: EventActor,
     command: CommandFunction,
-    label: CommandLabel | None = None,
+    label: CommandSpanLabel | None = None,
 ) -> CommandAcceptedResponse:
     """Run a command once per idempotency key and return the response. Errors that the command raises are not caught."""
     result = await get_service_node(request).execute_command(command, actor, key, label)

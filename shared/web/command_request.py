@@ -16,7 +16,7 @@ from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.store import access_log
-from shared.kernel.tracing import CommandLabel, get_command_name
+from shared.kernel.tracing import CommandSpanLabel, get_command_name
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, build_event_actor, execute_command, get_service_node
 from shared.web.commands import ActorContext
@@ -76,7 +76,7 @@ class CommandRequest:
             running = handler(work, self.actor_context, *args, **kwargs)
             return await (running if self.is_own_case_allowed else self.own_case_guard.run_handler(work, running))
 
-        label = self.build_command_label(next(filter(isfunction, args), handler))
+        label = self.build_command_span_label(next(filter(isfunction, args), handler))
         if self.optional_key is None:
             raise DryRunSucceeded(
                 would_write=await get_service_node(self.request).dry_run_command(
@@ -89,9 +89,9 @@ class CommandRequest:
         """Start a unit of work with the caller as its actor, for route code that runs outside a command handler."""
         return await get_service_node(self.request).begin_unit_of_work(self.event_actor)
 
-    def build_command_label(self, handler: Callable[..., object]) -> CommandLabel:
+    def build_command_span_label(self, handler: Callable[..., object]) -> CommandSpanLabel:
         """Return the command's name and application id for its tracing span."""
-        return CommandLabel(get_command_name(handler), get_application_id_in_path(self.request.scope))
+        return CommandSpanLabel(get_command_name(handler), get_application_id_in_path(self.request.scope))
 
     @property
     def own_case_guard(self) -> OwnCaseGuard:

@@ -31,10 +31,10 @@ from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
 from shared.web.documents_by_code import ANONYMOUS_ACCOUNT
 from shared.web.language import RequestLanguage
-from shared.web.operations.access_log import describe_route
+from shared.web.operations.access_log import describe_data_read_by_route
 
 DISCLOSURES_PATH = "/accounts/me/disclosures"
-MAX_SIGNED_APPLICATION_IDS = 500
+MAX_APPLICATION_IDS_IN_SIGNED_LINK = 500
 """The most applications, latest first, for which a citizen is shown who read them. Their ids must fit into a URL."""
 UUID_BYTES = 16
 
@@ -142,7 +142,7 @@ def _build_disclosure_item(
         office=agency.title if agency else "; ".join(offices) or None,
         agency=agency.title if agency else None,
         ground=agency.ground if agency else None,
-        what=describe_route(disclosure.route, language),
+        what=describe_data_read_by_route(disclosure.route, language),
         application=disclosure.subject if case else None,
         number=case.registered.number if case else None,
         cursor=encode_cursor(disclosure.at, disclosure.position),

@@ -27,8 +27,8 @@ from shared.case.loading import load_case
 from shared.case.officials import load_official_name
 from shared.case.read_access import (
     READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
     CasePart,
-    CaseScope,
     can_read_case_part,
     require_may_read_case_part,
 )
@@ -66,7 +66,7 @@ from shared.web.documents import (
     is_demo_installation,
     issue_and_serve_pdf,
 )
-from shared.web.documents_by_code import load_case_anonymously
+from shared.web.documents_by_code import load_case_and_log_anonymous_access
 from shared.web.printed_text import PrintedText
 
 ROLES_THAT_RECORD_NOTICE_DELIVERY = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
@@ -165,7 +165,7 @@ async def download_preliminary_decision(
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
-        require_may_read_case_part(caller, CasePart.DECISION, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.DECISION, CaseAccessScope.from_case(case))
         await log_data_access(request, caller, [application])
     case.require_not_erased()
     announcements = _list_refusals_announced_by_this_service(case)[:ordinal]
@@ -192,7 +192,7 @@ def list_preliminary_decision_links(
         return []
     if not (
         can_act_for_applicant(case, caller, now)
-        or can_read_case_part(caller, CasePart.DECISION, CaseScope.from_case(case))
+        or can_read_case_part(caller, CasePart.DECISION, CaseAccessScope.from_case(case))
     ):
         return []
     href = f"{prefix}/applications/{case.application}/hearing/paper"
@@ -211,7 +211,7 @@ async def find_preliminary_decision_by_code(
 
     Raise DocumentReplacedByNewerVersion after a new announcement.
     """
-    case = await load_case_anonymously(request, work, application)
+    case = await load_case_and_log_anonymous_access(request, work, application)
     announcements = _list_refusals_announced_by_this_service(case, step)
     require_latest_document_version(number, [case.calendar.to_local_date(event.at) for event, _ in announcements])
     return await _load_preliminary_decision_document(request, work, case, *announcements[-1])

@@ -27,13 +27,13 @@ class ProcedureClosedToPortal(Forbidden):
     """The request came through another agency's portal, which has no permission to use this procedure."""
 
 
-def require_route_open_to_portal(caller: Caller, route: str) -> None:
+def require_portal_may_use_route(caller: Caller, route: str) -> None:
     """Raise AccountClosedToPortals if the caller came through a portal and the route is about their own account."""
     if caller.portal and ACCOUNT_ROUTE_PATTERN.match(route):
         raise AccountClosedToPortals
 
 
-def require_procedure_open_to_portal(caller: Caller, procedure: str) -> None:
+def require_portal_may_use_procedure(caller: Caller, procedure: str) -> None:
     """Raise ProcedureClosedToPortal if the caller uses another agency's portal that may not use this procedure."""
     if caller.portal and not caller.portal.covers_procedure(procedure):
         raise ProcedureClosedToPortal
@@ -47,4 +47,4 @@ async def require_portal_may_act_on_case(work: UnitOfWork, caller: Caller, path_
     if caller.portal and "application" in path_params:
         case = await load_case(work, UUID(str(path_params["application"])))
         if can_act_for_applicant(case, caller, work.now):
-            require_procedure_open_to_portal(caller, case.registered.procedure)
+            require_portal_may_use_procedure(caller, case.registered.procedure)

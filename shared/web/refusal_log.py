@@ -10,7 +10,7 @@ from uuid import UUID
 from asyncpg import ReadOnlySQLTransactionError
 from starlette.requests import HTTPConnection
 
-from shared.identity.source_address import OPTIONAL_READ_HEADER, get_signed_source_address, get_source_address
+from shared.identity.source_address import ACCESS_PROBE_HEADER, get_signed_source_address, get_source_address
 from shared.identity.tokens import TokenInvalid, TokenRevoked
 from shared.kernel.store.security_log import SecurityEntryKind, write_security_entry
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
@@ -80,7 +80,7 @@ async def log_denied_access(connection: HTTPConnection, refused: Refused) -> Non
 
 
 def _has_valid_optional_read_header(connection: HTTPConnection) -> bool:
-    marker, signed = connection.headers.get(OPTIONAL_READ_HEADER, ""), get_signed_source_address()
+    marker, signed = connection.headers.get(ACCESS_PROBE_HEADER, ""), get_signed_source_address()
     return signed is not None and hmac.compare_digest(marker.encode(), signed.encode())
 
 

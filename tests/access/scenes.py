@@ -13,7 +13,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.example_case import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.online_filing import fill_draft_application
-from reglament.demo.policies import apply_policies
+from reglament.demo.policies import enable_policies_temporarily
 from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.identity.agencies import AgencyRight
 from shared.identity.roles import AccountRoleGrant, Role
@@ -201,7 +201,7 @@ async def play_case(
     hooks = {"request": [lambda request: observe(scene, request)] if observe else []}
     async with (
         httpx.AsyncClient(base_url=installation.url, timeout=60, event_hooks=hooks) as http,
-        apply_policies(installation.operator, driver.stage.provider_code, driver.example_case.policies),
+        enable_policies_temporarily(installation.operator, driver.stage.provider_code, driver.example_case.policies),
     ):
         operator = Client(http, installation.operator.token)
         driver.stage = replace(driver.stage, http=http, operator=operator, _clients={})

@@ -7,22 +7,22 @@ from pathlib import Path
 import pytest
 from openpyxl import Workbook, load_workbook
 
-from services.commission.people.bank_table import BankTableLine, stream_bank_table
+from services.commission.people.bank_table import BankSpreadsheetRow, stream_bank_spreadsheet
 
 IIN, BIN = "900101300017", "990140000384"
 HALYK, UNKNOWN = "KZ006010000000000001", "KZ000120000000000001"
 
 
-async def render_table(*batches: list[BankTableLine]) -> Workbook:
-    async def yield_batches() -> AsyncIterator[list[BankTableLine]]:
+async def render_table(*batches: list[BankSpreadsheetRow]) -> Workbook:
+    async def yield_batches() -> AsyncIterator[list[BankSpreadsheetRow]]:
         for batch in batches:
             yield batch
 
-    return load_workbook(BytesIO(b"".join([chunk async for chunk in stream_bank_table(yield_batches(), "en")])))
+    return load_workbook(BytesIO(b"".join([chunk async for chunk in stream_bank_spreadsheet(yield_batches(), "en")])))
 
 
-def make_line(account: str, amount: str = "100.10", number: str = IIN, cash: bool = False) -> BankTableLine:
-    return BankTableLine(number, number and "Әлия", account, cash, amount, "")
+def make_line(account: str, amount: str = "100.10", number: str = IIN, cash: bool = False) -> BankSpreadsheetRow:
+    return BankSpreadsheetRow(number, number and "Әлия", account, cash, amount, "")
 
 
 async def test_first_sheet_holds_only_payments_and_the_second_adds_them_up() -> None:
@@ -53,6 +53,6 @@ async def test_operator_adds_a_bank_and_confirms_a_code(tmp_path: Path, monkeypa
 
 
 async def test_text_stays_text() -> None:
-    payments, _ = await render_table([BankTableLine(IIN, "=1+1", HALYK, False, "1.00", "</t>&\x01a")])
+    payments, _ = await render_table([BankSpreadsheetRow(IIN, "=1+1", HALYK, False, "1.00", "</t>&\x01a")])
     cells = payments["C2"], payments["F2"]
     assert [(cell.value, cell.data_type) for cell in cells] == [("=1+1", "s"), ("</t>& a", "s")]

@@ -26,7 +26,7 @@ IBAN = "KZ86125KZT5004100100"
 
 @dataclass
 class Treasury:
-    """An agency with the right `pay`. Orders are named by their path below the service's prefix."""
+    """An agency with the permission `pay`. Orders are named by their path below the service's prefix."""
 
     office: CommissionDriver
     procedures: tuple[str, ...]

@@ -7,7 +7,7 @@ from typing import get_args
 import pytest
 
 from shared.diagrams.build import build_diagram, list_diagram_kinds
-from shared.diagrams.flow import FlowBuilder
+from shared.diagrams.flow import FlowChartBuilder
 from shared.diagrams.legend import build_legend_of_step_states, build_symbol_legend
 from shared.diagrams.marks import Mark, select_most_important_node_mark
 from shared.diagrams.model import Diagram, DiagramKind, Edge, Node
@@ -54,7 +54,7 @@ def check_arrows_follow_the_procedure(edition: RegulationEdition) -> None:
     }
     assert sorted(step for node in drawn.values() for step in node.steps) == sorted(procedure.steps)
     ends = {f"end_{number}": end for number, end in enumerate(procedure.ends, 1)}
-    nodes, edges = FlowBuilder(procedure, str, dict(drawn)).connect_nodes("start_1", list(ends))
+    nodes, edges = FlowChartBuilder(procedure, str, dict(drawn)).connect_nodes("start_1", list(ends))
     for path in walk_procedure_paths(procedure, STEP_KINDS["sign-protocol"].outcomes):
         reached = follow_arrows({node.code: node for node in nodes}, edges, path)
         boxes = {code for code in drawn if code in path}

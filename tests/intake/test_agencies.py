@@ -9,7 +9,7 @@ from httpx import ASGITransport, AsyncClient
 
 from reglament.client.client import Answered
 from reglament.gateway.cors import add_cors
-from services.intake.agency.access import load_calling_agency, require_agency_right
+from services.intake.agency.access import load_calling_agency, require_agency_permission
 from services.intake.agency.refusals import AgencyLacksRight
 from services.intake.main import create_agencies_app
 from shared.identity.agencies import AgencyRight
@@ -38,10 +38,10 @@ async def test_agency_gets_tokens_from_its_addition_until_its_end(counter: Intak
     assert (caller.agency.title, caller.agency.procedures) == ("Қазынашылық", (IDEAS_PROCEDURE,))
 
     request = Request({"type": "http", "app": counter.app})
-    require_agency_right(await load_calling_agency(request, caller), AgencyRight.PEOPLE, AgencyRight.PAY)
+    require_agency_permission(await load_calling_agency(request, caller), AgencyRight.PEOPLE, AgencyRight.PAY)
     await first.change(rights=["cases"])
     with pytest.raises(AgencyLacksRight):
-        require_agency_right(await load_calling_agency(request, caller), AgencyRight.PAY)
+        require_agency_permission(await load_calling_agency(request, caller), AgencyRight.PAY)
 
     second = await first.renew()
     for valid in (first, second):

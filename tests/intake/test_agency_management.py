@@ -20,7 +20,7 @@ from reglament.client.connection import LOGIN
 from reglament.foreground import bind_port
 from reglament.http_server import serve_app
 from services.intake.agency.queries import load_agency
-from services.portal.agencies.form import ACCESS_RIGHTS_BY_GROUP, AGENCY_QUESTION_CODES
+from services.portal.agencies.form import AGENCY_PERMISSIONS_BY_GROUP, AGENCY_QUESTION_CODES
 from services.portal.main import create_portal_app
 from shared.identity.agencies import AgencyRight, RegisterQuestion
 from shared.identity.roles import Role
@@ -136,7 +136,7 @@ def read_hidden_inputs(page: str) -> dict[str, str]:
 
 class TestPages:
     def test_form_offers_every_right_and_question(self) -> None:
-        rights = {right for group in ACCESS_RIGHTS_BY_GROUP.values() for right in group}
+        rights = {right for group in AGENCY_PERMISSIONS_BY_GROUP.values() for right in group}
         assert (rights, set(AGENCY_QUESTION_CODES)) == (set(AgencyRight), set(RegisterQuestion))
 
     async def test_secrets_are_shown_once_and_a_refused_form_keeps_its_input(self, counter: IntakeClient) -> None:

@@ -25,7 +25,7 @@ from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.notary import SignatureVerifier
 from shared.eds.refusals import CertificateRevoked
 from shared.eds.revocation_list_archive import (
-    OWNER_ID_OF_ARCHIVED_LISTS,
+    REVOCATION_LIST_ARCHIVE_OWNER_ID,
     find_signatures_with_lost_revocation_list,
     load_archived_revocation_list,
 )
@@ -382,7 +382,7 @@ class TestFilingWhileOcspIsUnavailable:
         assert (f"reglament eds crl {digest}" in CliRunner().invoke(cli_app, check).output) == is_large
         assert "not revoked on" in CliRunner().invoke(cli_app, [*check, "--crl", str(tmp_path / "0.crl")]).output
         assert await find_signatures_with_lost_revocation_list(node.store.pool, node.vault, "") == ([], None)
-        await delete_documents(node.store.pool, OWNER_ID_OF_ARCHIVED_LISTS)
+        await delete_documents(node.store.pool, REVOCATION_LIST_ARCHIVE_OWNER_ID)
         assert len((await find_signatures_with_lost_revocation_list(node.store.pool, node.vault, ""))[0]) == is_large
 
     async def test_pending_submission_is_returned_if_the_certificate_was_revoked(

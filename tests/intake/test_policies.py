@@ -71,7 +71,7 @@ async def test_head_learns_who_switched_a_policy_off_even_if_it_is_on_again(
     assert four_eyes["switched_off"]["by"] == {"account": str(operator), "name": "Official"}
     assert never_set["switched_off"] is None
 
-    monkeypatch.setattr(queries, "SWITCH_OFF_WARNING_PERIOD", timedelta())
+    monkeypatch.setattr(queries, "DISABLED_POLICY_WARNING_PERIOD", timedelta())
     assert not (await counter.get("/policies", Role.HEAD)).json()[0]["switched_off"]["is_recent"]
 
 

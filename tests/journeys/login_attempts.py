@@ -8,7 +8,7 @@ from typing import Any
 import httpx
 
 from reglament.client.client import Client
-from services.intake.account.strong_login.codes import TOTP_STEP_SECONDS, build_totp
+from services.intake.account.strong_login.codes import TOTP_STEP_SECONDS, build_totp_generator
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
 
@@ -32,7 +32,7 @@ def get_outcome(response: httpx.Response) -> str:
 
 
 def generate_totp_code(secret: str, steps_ahead: int = 0) -> str:
-    return build_totp(secret).generate(time() + steps_ahead * TOTP_STEP_SECONDS).decode()
+    return build_totp_generator(secret).generate(time() + steps_ahead * TOTP_STEP_SECONDS).decode()
 
 
 @dataclass

@@ -12,7 +12,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.example_case_loading import load_example_case
 from services.intake.account.accounts import find_account_by_iin_or_bin
 from services.intake.disclosure import grants
-from services.intake.disclosure.reactions import DISCLOSURES_OF_PERSON_SQL
+from services.intake.disclosure.reactions import SELECT_EVENTS_DISCLOSING_PERSON_SQL
 from shared.case.questions import build_url_path_for_agency_answer, list_questions_to_agencies
 from shared.contracts.disclosures import DisclosedPerson
 from shared.identity.roles import AccountRoleGrant, Role
@@ -373,7 +373,7 @@ async def test_benefits_of_a_list_wait_for_its_grants(
 @EMBEDDED_ONLY
 async def test_erasure_finds_the_readings_of_a_person_by_an_index(installation: Installation) -> None:
     pool = installation.system.nodes["intake"].store.pool
-    plan = await pool.fetch(f"explain {DISCLOSURES_OF_PERSON_SQL}", f'["{uuid4()}"]')
+    plan = await pool.fetch(f"explain {SELECT_EVENTS_DISCLOSING_PERSON_SQL}", f'["{uuid4()}"]')
     assert "events_disclosed_people" in str([row[0] for row in plan])
 
 

@@ -39,7 +39,7 @@ from deploy.kafka.admin_client import create_admin_client, wait_for_results
 from deploy.kafka.agency_listener import load_agency_listener
 from deploy.kafka.cluster import BrokerCluster
 from deploy.kafka.jars import KafkaUnavailable
-from deploy.kafka.requirements import check_connection, check_feed, check_kafka_requirements
+from deploy.kafka.requirements import check_agency_feed_topic, check_connection, check_kafka_requirements
 from deploy.requirements import RequirementsNotMet
 from reglament.distributed.processes import create_kafka_topics
 from reglament.settings import Settings
@@ -373,13 +373,13 @@ class TestFeedTopic:
         async with open_consumer(taxes, "ContractSigned", "taxes.moving") as consumer:
             first = await consumer.getone()  # The offset is committed when the consumer stops.
         await send(as_user(admin, "commission"), "ContractSigned")
-        assert "process topics" in (await check_feed("treasury", outside, intake)).says
+        assert "process topics" in (await check_agency_feed_topic("treasury", outside, intake)).says
 
         write_files(tmp_path, {"agencies.yaml": self.ENTRIES, "pass.txt": "from a file\n"})
         monkeypatch.setenv("REGLAMENT_AGENCIES", str(tmp_path / "agencies.yaml"))
         await create_kafka_topics(build_settings(admin, tmp_path))
         assert (await read_first_record(taxes, "ContractSigned", "taxes.moving")).offset == first.offset + 1
-        assert (await check_feed("treasury", outside, intake)).met
+        assert (await check_agency_feed_topic("treasury", outside, intake)).met
         assert _read_topic_setting(admin, "agency.treasury", "retention.ms") == str(30 * 24 * 3600 * 1000)
 
         event = {"type": "reglament.case.ended.v1", "subject": "case", "time": "2019-12-12T06:00:00Z"}

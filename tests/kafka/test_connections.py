@@ -12,7 +12,7 @@ from aiokafka.conn import AIOKafkaConnection
 from aiokafka.errors import KafkaConnectionError
 from aiokafka.protocol.metadata import MetadataRequest
 
-from shared.transport.workarounds.silent_connections import detect_silent_connections
+from shared.transport.workarounds.silent_connections import patch_aiokafka_to_drop_dead_connections
 
 
 async def send_on_closed_connection(bootstrap: str) -> None:
@@ -42,7 +42,7 @@ async def read_silence_settings(bootstrap: str, connect: Callable[[Any], Awaitab
 
 def test_connection_ends_after_four_silent_seconds(kafka: str) -> None:
     """Only the settings are checked here. tests/machines cuts real links."""
-    detect_silent_connections()
+    patch_aiokafka_to_drop_dead_connections()
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         assert runner.run(read_silence_settings(kafka, AIOKafkaConnection.connect)) == (1, 4000)
 

@@ -164,7 +164,7 @@ class TestFailingFold:
 @pytest.fixture
 def small_rebuild_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make a rebuild use small chunks, so that its reading, folding and writing overlap."""
-    monkeypatch.setattr("shared.kernel.projections.rebuild.REBUILD_CHUNK_SIZE", 7)
+    monkeypatch.setattr("shared.kernel.projections.rebuild.SUBJECTS_PER_REBUILD_CHUNK", 7)
 
 
 @pytest.mark.usefixtures("small_rebuild_chunks")

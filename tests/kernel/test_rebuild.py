@@ -39,7 +39,7 @@ def fold_crashing_in_worker(subject: str, rows: Sequence[EventRow], keys: Keys) 
 @pytest.fixture(autouse=True)
 def on_two_cores(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("os.sched_getaffinity", lambda _: {0, 1})
-    monkeypatch.setattr("shared.kernel.projections.rebuild.REBUILD_CHUNK_SIZE", 4)
+    monkeypatch.setattr("shared.kernel.projections.rebuild.SUBJECTS_PER_REBUILD_CHUNK", 4)
     monkeypatch.setattr("shared.kernel.projections.rebuild.MIN_ROWS_FOR_WORKER_PROCESSES", 3)
     monkeypatch.setenv("PARENT", str(os.getpid()))
 

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from services.intake.lint.finding import ProcedureLintInput
-from services.intake.lint.hearing import find_time_limits_without_room_for_hearing
+from services.intake.lint.hearing import find_time_limits_too_short_for_hearing
 from shared.procedure.act import LegalActValidityPeriod
 from tests.lint.acts import built_in_procedures, with_changes
 
@@ -18,7 +18,7 @@ def find_tight_actions(code, until=None, **terms):
 
     text = with_changes(built_in_procedures()[code], set_terms)
     act = text.act.model_copy(update={"in_force": LegalActValidityPeriod(since=date(2015, 1, 1), until=until)})
-    faults = find_time_limits_without_room_for_hearing(ProcedureLintInput(act, text.procedure))
+    faults = find_time_limits_too_short_for_hearing(ProcedureLintInput(act, text.procedure))
     return [fault.message.partition(" ")[0] for fault in faults]
 
 
@@ -42,4 +42,4 @@ def test_act_that_was_repealed_before_the_code_has_no_warning(until, expected):
 def test_bundled_acts_have_no_warning():
     texts = built_in_procedures().values()
     assert any(text.act.example for text in texts)
-    assert [fault.message for text in texts for fault in find_time_limits_without_room_for_hearing(text)] == []
+    assert [fault.message for text in texts for fault in find_time_limits_too_short_for_hearing(text)] == []

@@ -9,9 +9,9 @@ from starlette.responses import JSONResponse
 from reglament.demo.example_case_loading import load_example_case
 from services.intake.diagram.changes import build_edition_preview
 from services.intake.diagram.schemas import list_diagram_responses
-from services.portal.diagrams.changes import mark_changes
+from services.portal.diagrams.changes import highlight_changed_diagram_boxes
 from services.portal.diagrams.load import find_bottleneck, format_working_duration
-from services.portal.diagrams.progress import CaseProgressMarker
+from services.portal.diagrams.progress import CaseProgressHighlighter
 from services.portal.formatting import PageFormatter
 from services.portal.visit import WORDS_BY_LANGUAGE
 from shared.case.case import Case
@@ -39,9 +39,9 @@ def build_state(case: Case, **fields: Any) -> dict[str, Any]:
 
 def mark_case(case: Case, today: str = "11-23", **fields: Any) -> dict[str, Mark]:
     say = PageFormatter("en", at(today).isoformat(), WORDS_BY_LANGUAGE["en"])
-    return CaseProgressMarker(
+    return CaseProgressHighlighter(
         build_state(case, **fields), build_diagram(case.edition, "directory", "en"), say
-    ).mark_nodes()
+    ).build_node_highlights()
 
 
 def simulate_case(name: str, without_last_acts: int = 0) -> Case:
@@ -171,18 +171,24 @@ class TestChangesOfEdition:
         old = modified_edition(GRANT)
 
         preview = build_edition_preview(new.edition, old, "en").model_dump()
-        assert mark_changes(SAY, build_diagram(new.edition, "directory", "en"), preview["changes"]) == {
+        assert highlight_changed_diagram_boxes(
+            SAY, build_diagram(new.edition, "directory", "en"), preview["changes"]
+        ) == {
             "assign": Mark("added"),
             "check": Mark(
                 "changed", ("Earlier time limit: 2 working days", "Its place in the order or its condition changed")
             ),
         }
-        assert list(mark_changes(SAY, build_diagram(new.edition, "interaction", "en"), preview["changes"])) == ["p1"]
+        assert list(
+            highlight_changed_diagram_boxes(SAY, build_diagram(new.edition, "interaction", "en"), preview["changes"])
+        ) == ["p1"]
         assert preview["other_changes"] == ["the documents"]
         reverted = build_edition_preview(old.edition, new, "en").changes
         assert [change.step for change in reverted if change.change == "removed"] == ["assign"]
 
     def test_new_step_in_an_existing_box_changes_the_box(self) -> None:
         change = {"diagram": "directory", "step": "decide", "change": "added", "title": "Voting", "notes": []}
-        marks = mark_changes(SAY, build_diagram(EDITIONS[GRANT].edition, "directory", "en"), [change])
+        marks = highlight_changed_diagram_boxes(
+            SAY, build_diagram(EDITIONS[GRANT].edition, "directory", "en"), [change]
+        )
         assert marks == {"sit": Mark("changed", ("The step “Voting” is added",))}

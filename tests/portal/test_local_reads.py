@@ -6,7 +6,7 @@ import httpx
 import pytest
 from starlette.responses import JSONResponse
 
-from reglament.embedded.local_reads import LocalReadsTransport
+from reglament.embedded.local_reads import InProcessGetRequestTransport
 from services.portal.api_client import ApiClient, ApiError
 
 
@@ -20,7 +20,7 @@ async def answer_as_api(scope, receive, send):
 
 @pytest.fixture
 async def api():
-    async with httpx.AsyncClient(transport=LocalReadsTransport(answer_as_api)) as http:
+    async with httpx.AsyncClient(transport=InProcessGetRequestTransport(answer_as_api)) as http:
         yield ApiClient(http, "http://127.0.0.1:1", None, "en", "a browser")
 
 

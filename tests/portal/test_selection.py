@@ -9,8 +9,8 @@ import pytest
 
 from services.portal.selection.actions import (
     SelectedCase,
-    list_actions_open_to_some_cases,
     list_actions_shared_by_all_cases,
+    list_bulk_actions_available_for_some_cases,
     select_commands_allowed_in_bulk,
 )
 from tests.portal.test_pages import fake_token, portal_browser, stub_api
@@ -55,7 +55,7 @@ def test_signatures_and_findings_stay_single() -> None:
 def test_cases_at_different_steps_are_offered_each_step_separately() -> None:
     cases = [build_case(build_offer(name)) for name in ("pass-on", "inquire", "pass-on")]
     assert list_actions_shared_by_all_cases(cases) == []
-    assert [(a["name"], len(a["ids"])) for a in list_actions_open_to_some_cases(cases, [])] == [
+    assert [(a["name"], len(a["ids"])) for a in list_bulk_actions_available_for_some_cases(cases, [])] == [
         ("pass-on", 2),
         ("inquire", 1),
     ]

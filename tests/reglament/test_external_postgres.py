@@ -17,7 +17,7 @@ from reglament.storage.backup import create_backup
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.external_postgres import (
-    SERVER_RECORD_FILE,
+    SAVED_SERVER_ADDRESS_FILE,
     find_external_postgres,
     prepare_external_postgres,
     save_server_address_in_home,
@@ -149,7 +149,7 @@ class TestOnServer:
     ) -> None:
         variables.setenv("POSTGRES_PREFIX", "docker_")
         await prepare(tmp_path / "docker")
-        (tmp_path / "docker" / SERVER_RECORD_FILE).unlink()
+        (tmp_path / "docker" / SAVED_SERVER_ADDRESS_FILE).unlink()
         EmbeddedPostgres(tmp_path / "docker").data.mkdir(parents=True)
         assert await find_external_postgres(tmp_path / "docker", may_have_moved=True)
         (

@@ -8,7 +8,7 @@ from reglament.demo.filling.cases import plan_cases
 from reglament.demo.filling.example_office import load_example_office, plan_example_office
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import build_schedule
-from reglament.demo.filling.schemas import MAX_FILLING_CASES
+from reglament.demo.filling.schemas import MAX_SAMPLE_CASE_COUNT
 from shared.identity.number import compute_check_digit
 from tests.support.variations import variations
 
@@ -29,7 +29,7 @@ def test_three_hundred_cases_make_a_busy_office() -> None:
 
 
 @pytest.mark.parametrize(
-    "count", variations([*range(1, 60), *range(60, MAX_FILLING_CASES + 1, 20)], always=[1, 2, 39, 200])
+    "count", variations([*range(1, 60), *range(60, MAX_SAMPLE_CASE_COUNT + 1, 20)], always=[1, 2, 39, 200])
 )
 def test_plan_fits_the_period_and_gives_everybody_a_valid_iin_of_their_own(count: int) -> None:
     office = load_demo_office()
@@ -53,7 +53,7 @@ def test_example_office_gets_one_application_for_twelve_of_the_main_one(count: i
 
 def test_example_office_sends_at_most_one_action_of_a_call_a_day() -> None:
     """A call's actions have no cases, so nothing would keep two of one day in order."""
-    plan = plan_example_office(MAX_FILLING_CASES)
+    plan = plan_example_office(MAX_SAMPLE_CASE_COUNT)
     days = [(action.step, action.at.date()) for day in plan.schedule for action in day if action.step in plan.calls]
     assert len(set(days)) == len(days) > 0
     assert plan.schedule[-1][-1].at <= load_example_office().office.end_time

@@ -17,7 +17,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store import access_log
-from shared.web.operations.access_log import describe_route
+from shared.web.operations.access_log import describe_data_read_by_route
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
 KEY = Ed25519PrivateKey.generate()
@@ -69,7 +69,7 @@ class TestAccessLogRoute:
     ],
 )
 def test_access_log_describes_routes_in_plain_words(route: str, what: str) -> None:
-    assert describe_route(route, "en") == what
+    assert describe_data_read_by_route(route, "en") == what
 
 
 def build_auth_headers(role: Role) -> dict[str, str]:

@@ -1,6 +1,6 @@
 """The payment gateway's connector: it tells whether the fee of each new application is paid.
 
-The agency needs the right `answers` and the question `fee-paid`. This example reads the payments from a CSV file with
+The agency needs the permission `answers` and the question `fee-paid`. This example reads the payments from a CSV file with
 the columns `reference,number,amount`. A real connector calls the gateway in `check_payment` instead.
 """
 

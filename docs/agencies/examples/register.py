@@ -1,6 +1,6 @@
 """A state register's connector: it answers the questions that executors ask about applicants.
 
-The agency needs the right `answers` and one or more questions. This example looks the answers up in a CSV file with the
+The agency needs the permission `answers` and one or more questions. This example looks the answers up in a CSV file with the
 columns `number,question,answer` and, optionally, `as_of`. A real connector calls the register in `look_up` instead.
 """
 

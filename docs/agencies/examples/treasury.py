@@ -1,6 +1,6 @@
 """A treasury's connector. It writes each payment order as a file for the bank, and reports the bank's statement back.
 
-The agency needs the right `pay`. A real connector writes and reads its bank's own formats instead of CSV.
+The agency needs the permission `pay`. A real connector writes and reads its bank's own formats instead of CSV.
 """
 
 import argparse

@@ -1,6 +1,6 @@
 """A connector for the regional workplace. It saves each filed application, with its files, in a folder of its own.
 
-The agency needs the right `applications`. A real connector hands the application to the workplace instead.
+The agency needs the permission `applications`. A real connector hands the application to the workplace instead.
 """
 
 import json

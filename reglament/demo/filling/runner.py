@@ -97,7 +97,7 @@ class OfficeFiller:
         if self._is_filling:
             raise FillingUnderWay
 
-    async def load_filling(self) -> OfficeFillingStatus | None:
+    async def load_filling_status(self) -> OfficeFillingStatus | None:
         """Return the status of the job that creates sample cases, or None if it was never started.
 
         A job that was interrupted by a restart is reported as failed.
@@ -119,7 +119,7 @@ class OfficeFiller:
         of cases.
         """
         async with self._lock:
-            filling = await self.load_filling()
+            filling = await self.load_filling_status()
             checkpoint = filling.checkpoint if filling else FillingCheckpoint(cases)
             if checkpoint.cases != cases:
                 raise OfficeAlreadyFilled(cases=checkpoint.cases)

@@ -12,14 +12,14 @@ from reglament.demo.filling.runner import FillingState, OfficeFillingStatus
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 
-DEFAULT_FILLING_CASES = 300
-MAX_FILLING_CASES = 1000
+DEFAULT_SAMPLE_CASE_COUNT = 300
+MAX_SAMPLE_CASE_COUNT = 1000
 
 
 class FillOffice(BaseModel):
     model_config = ConfigDict(extra="forbid")
 
-    cases: int = Field(DEFAULT_FILLING_CASES, ge=1, le=MAX_FILLING_CASES, strict=True)
+    cases: int = Field(DEFAULT_SAMPLE_CASE_COUNT, ge=1, le=MAX_SAMPLE_CASE_COUNT, strict=True)
     example_office: bool = Field(
         False, description="Leave the legal clock at the time of the example office, if the filling has one"
     )
@@ -87,7 +87,7 @@ class DemoOfficeResponse(BaseModel):
 
     @classmethod
     def from_filling(cls, filling: OfficeFillingStatus | None, language: Language) -> "DemoOfficeResponse":
-        cases = filling.checkpoint.cases if filling else DEFAULT_FILLING_CASES
+        cases = filling.checkpoint.cases if filling else DEFAULT_SAMPLE_CASE_COUNT
         has_example_office = (
             filling.has_example_office if filling else bool(choose_example_office_cases_and_calls(cases))
         )

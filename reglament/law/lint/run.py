@@ -19,7 +19,7 @@ from reglament.output import print_json, print_lines
 from services.intake.lint import coverage
 from services.intake.lint.calls import find_application_periods_closing_late
 from services.intake.lint.finding import ProcedureLintInput
-from services.intake.lint.hearing import find_time_limits_without_room_for_hearing
+from services.intake.lint.hearing import find_time_limits_too_short_for_hearing
 from services.intake.lint.notes import find_yaml_lines_marked_as_copied
 from services.intake.lint.report import LintReport, lint_procedure, load_procedures_for_lint
 from services.intake.lint.signs import find_unprintable_characters_in_act
@@ -55,7 +55,7 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
     bad_citations = [(text.code, *where) for text in procedure_texts for where in coverage.find_invalid_citations(text)]
     conflicts = [str(fault) for fault in _find_conflicts_with_installed_legal_acts(by_act)] if folder else []
     late = _describe_warnings(procedure_texts, find_application_periods_closing_late)
-    no_room = _describe_warnings(procedure_texts, find_time_limits_without_room_for_hearing)
+    no_room = _describe_warnings(procedure_texts, find_time_limits_too_short_for_hearing)
     unreviewed_notes = [note for act in acts for note in find_yaml_lines_marked_as_copied(act)]
     unprintable = [str(fault) for act in acts for fault in find_unprintable_characters_in_act(act)]
     if as_json:

@@ -15,8 +15,8 @@ from services.commission.entitlement.budget import YearlyBudget
 from shared.case.loading import load_case
 from shared.case.read_access import (
     READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
     CasePart,
-    CaseScope,
     can_read_case_part,
     require_may_read_case_part,
 )
@@ -41,7 +41,7 @@ async def get_verdict(
 ) -> VerdictResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_may_read_case_part(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.SITTINGS, CaseAccessScope(case.registered.provider))
     verdict = await build_verdict_response(work, case, language)
     await log_data_access(request, caller, [application])
     return verdict
@@ -56,7 +56,7 @@ async def list_budgets(
     work = await begin_unit_of_work_for_reading(request, caller)
     holders = (await load_granting_providers(work)).values()
     readable = {
-        holder.code for holder in holders if can_read_case_part(caller, CasePart.PAYMENTS, CaseScope(holder.code))
+        holder.code for holder in holders if can_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(holder.code))
     }
     listed = [holder for holder in holders if holder.code in readable or caller.has_role(Role.OPERATOR)]
     await work.prefetch_events((), [YearlyBudget.create_id(h.code, year) for h in listed for year in h.years])
@@ -67,7 +67,7 @@ async def list_budgets(
 async def list_budget_commands(
     provider: str, request: Request, caller: OfficialOrAuditorCaller
 ) -> list[AvailableCommandResponse]:
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(provider))
     holder = (await load_granting_providers(await begin_unit_of_work_for_reading(request, caller))).get(provider)
     if holder is None:
         raise NotFound

@@ -18,7 +18,7 @@ from services.commission.entitlement.budget import ZERO_GRANT_SHARE, GrantShare,
 from services.commission.entitlement.updates import save_budget
 from shared.case.award import is_money_grant_in_force
 from shared.case.case import Case
-from shared.case.held_grant import require_vote_not_worse_than_before
+from shared.case.held_grant import require_vote_grants_no_less_than_cancelled_decision
 from shared.case.sum_ceiling import require_sum_within_ceiling
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import ApplicationDecided
@@ -35,7 +35,7 @@ async def record_grants_in_budgets(work: UnitOfWork, cases: Iterable[Case]) -> N
     shares = await load_grant_shares(work, cases)
     for case, share in shares.items():
         if not any(done.step.kind in PROTOCOL_STEP_KINDS for done in case.progress.done):
-            require_vote_not_worse_than_before(case)
+            require_vote_grants_no_less_than_cancelled_decision(case)
             if share.sum:
                 await require_sum_within_ceiling(work, case.edition, case.applied_at, Decimal(case.awarded), "")
     await _record_granted_sums_in_budgets(work, shares)

@@ -50,7 +50,7 @@ class CallBudget(Aggregate):
     def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner:
         return DataOwner(self.key_id)
 
-    def sum_shares(self, *, is_final: bool | None = None, without: Container[UUID] = ()) -> Decimal:
+    def calculate_total_granted(self, *, is_final: bool | None = None, without: Container[UUID] = ()) -> Decimal:
         """Return the total granted in the call, leaving out the applications in `without`.
 
         If `is_final` is True, count only reserved sums. If it is False, count only earmarked sums.
@@ -68,7 +68,7 @@ class CallBudget(Aggregate):
         total. The applications in `kept` only take over or hold such a reserved sum, so they are not refused either.
         """
         changed = {a: share for a, share in shares.items() if share != self.shares.get(a, ZERO_GRANT_SHARE)}
-        total = self.sum_shares(without=shares) + sum(share.sum for share in shares.values())
+        total = self.calculate_total_granted(without=shares) + sum(share.sum for share in shares.values())
         takes_money = any(
             share.sum and a not in kept and (a in changed or not share.is_final) for a, share in shares.items()
         )

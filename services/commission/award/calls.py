@@ -33,13 +33,13 @@ It reads the event store, because a read model may lag, and a missed application
 """
 
 
-class CallKey(NamedTuple):
+class CallForApplicationsKey(NamedTuple):
     procedure: str
     code: str
 
 
 @dataclass(frozen=True, slots=True)
-class CurrentCall:
+class LatestCallDefinition:
     """A call for applications, as defined by the latest edition of the regulation that announces it.
 
     `period` runs from the earliest opening time to the latest closing time in any edition. `has_budget` is true if any
@@ -52,8 +52,8 @@ class CurrentCall:
     has_budget: bool
 
     @property
-    def key(self) -> CallKey:
-        return CallKey(self.edition.code, self.call.code)
+    def key(self) -> CallForApplicationsKey:
+        return CallForApplicationsKey(self.edition.code, self.call.code)
 
     @property
     def opens(self) -> datetime:
@@ -64,12 +64,12 @@ class CurrentCall:
         return local_time_to_instant(self.call.closes, self.edition.act.zone)
 
 
-async def load_current_calls(work: UnitOfWork) -> dict[CallKey, CurrentCall]:
-    calls: dict[CallKey, CurrentCall] = {}
+async def load_latest_call_definitions(work: UnitOfWork) -> dict[CallForApplicationsKey, LatestCallDefinition]:
+    calls: dict[CallForApplicationsKey, LatestCallDefinition] = {}
     for edition in await load_regulation_edition_contents(work.store):
         for call in edition.procedure.calls.announced if edition.procedure.calls else ():
             opens, closes = (local_time_to_instant(at, edition.act.zone) for at in (call.opens, call.closes))
-            current = CurrentCall(edition, call, (opens, closes), bool(call.tenge or edition.procedure.scores))
+            current = LatestCallDefinition(edition, call, (opens, closes), bool(call.tenge or edition.procedure.scores))
             if earlier := calls.get(current.key):
                 period = min(opens, earlier.period[0]), max(closes, earlier.period[1])
                 current = replace(current, period=period, has_budget=current.has_budget or earlier.has_budget)
@@ -77,14 +77,14 @@ async def load_current_calls(work: UnitOfWork) -> dict[CallKey, CurrentCall]:
     return calls
 
 
-async def load_current_call(work: UnitOfWork, key: CallKey) -> CurrentCall:
+async def load_latest_call_definition(work: UnitOfWork, key: CallForApplicationsKey) -> LatestCallDefinition:
     """Return the latest definition of one call for applications. Raises NotFound."""
-    if (current := (await load_current_calls(work)).get(key)) is None:
+    if (current := (await load_latest_call_definitions(work)).get(key)) is None:
         raise NotFound
     return current
 
 
-async def load_cases_of_call(work: UnitOfWork, current: CurrentCall) -> list[Case]:
+async def load_cases_of_call(work: UnitOfWork, current: LatestCallDefinition) -> list[Case]:
     """Return every case filed in this call for applications, including ended cases and their successors."""
     rows = await work.store.pool.fetch(APPLICATIONS_FILED_IN_PERIOD_SQL, current.key.procedure, *current.period)
     subjects = [row["subject"] for row in rows]
@@ -93,7 +93,9 @@ async def load_cases_of_call(work: UnitOfWork, current: CurrentCall) -> list[Cas
     return [case for case in cases if (call := find_call_for_applications(case)) and call.code == current.call.code]
 
 
-async def load_call_budget(work: UnitOfWork, current: CurrentCall, changing: Container[UUID] = ()) -> CallBudget:
+async def load_call_budget(
+    work: UnitOfWork, current: LatestCallDefinition, changing: Container[UUID] = ()
+) -> CallBudget:
     """Return the stored budget of a call for applications, or build an unsaved one if none is stored.
 
     A new budget starts with the sums that commissions granted before the call had a money limit. The applications in
@@ -110,7 +112,9 @@ async def load_call_budget(work: UnitOfWork, current: CurrentCall, changing: Con
     return budget
 
 
-def calculate_call_money_left(current: CurrentCall, budget: CallBudget, without: Iterable[UUID] = ()) -> Decimal | None:
+def calculate_call_money_left(
+    current: LatestCallDefinition, budget: CallBudget, without: Iterable[UUID] = ()
+) -> Decimal | None:
     """Return how much money a call for applications can still grant, or None if the call has no money limit.
 
     Both reserved sums and earmarked sums (voted for, but not final yet) are subtracted.
@@ -118,7 +122,7 @@ def calculate_call_money_left(current: CurrentCall, budget: CallBudget, without:
     Sums granted to the applications in `without` count as free.
     """
     money = current.call.tenge
-    return None if money is None else max(money - budget.sum_shares(without=set(without)), Decimal(0))
+    return None if money is None else max(money - budget.calculate_total_granted(without=set(without)), Decimal(0))
 
 
 async def record_granted_sums_in_call_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
@@ -127,12 +131,14 @@ async def record_granted_sums_in_call_budgets(work: UnitOfWork, shares: Mapping[
     The money limit comes from the latest edition of the regulation, because it may have been added after the case was
     filed.
     """
-    shares_by_call: dict[CallKey, dict[UUID, GrantShare]] = {}
+    shares_by_call: dict[CallForApplicationsKey, dict[UUID, GrantShare]] = {}
     for case, share in shares.items():
         if case.procedure.awards_sum and (call := find_call_for_applications(case)):
-            shares_by_call.setdefault(CallKey(case.registered.procedure, call.code), {})[case.application] = share
+            shares_by_call.setdefault(CallForApplicationsKey(case.registered.procedure, call.code), {})[
+                case.application
+            ] = share
     for key, call_shares in shares_by_call.items():
-        current = await load_current_call(work, key)
+        current = await load_latest_call_definition(work, key)
         if not current.has_budget:
             continue
         budget = await load_call_budget(work, current, call_shares)

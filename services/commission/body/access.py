@@ -5,7 +5,7 @@ from datetime import date
 from uuid import UUID
 
 from services.commission.body.domain import DecidingBody
-from shared.case.read_access import CasePart, CaseScope, can_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -49,7 +49,9 @@ def can_see_deciding_body(caller: Caller, body: DecidingBody, *days: date) -> bo
     count when an external portal calls, because a portal acts only for applicants.
     """
     seated = any(t.account == caller.account and t.includes_day(day) for t in body.tenures for day in days)
-    return (seated and caller.portal is None) or can_read_case_part(caller, CasePart.SITTINGS, CaseScope(body.provider))
+    return (seated and caller.portal is None) or can_read_case_part(
+        caller, CasePart.SITTINGS, CaseAccessScope(body.provider)
+    )
 
 
 async def list_own_deciding_bodies(work: UnitOfWork, caller: Caller) -> list[UUID]:

@@ -18,7 +18,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
-async def seat_member_without_account(
+async def add_member_without_account_to_body(
     work: UnitOfWork, acting: ActorContext, body: DecidingBody, command: AppointMemberWithoutAccount
 ) -> UUID:
     """Appoint a person who has no account to a commission or council, and return the member's id.
@@ -30,7 +30,7 @@ async def seat_member_without_account(
     if await is_separate_duties_policy_on(work, body.provider):
         if command.iin is None:
             raise MemberNumberRequired
-        if acting.identity.has_number(command.iin):
+        if acting.identity.has_iin(command.iin):
             raise SelfGrantForbidden().attach_to_field("/iin")
     accounts = _get_accounts_with_seat_on_or_after(body, command.since) - set(body.without_account)
     numbers = await load_iins_of_officials(work, accounts)

@@ -6,7 +6,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.security_log import SecurityEntryKind
 
 
-def record_seat_security_entry(event: DomainEvent, body: DecidingBody, work: UnitOfWork) -> None:
+def record_membership_change_in_security_log(event: DomainEvent, body: DecidingBody, work: UnitOfWork) -> None:
     """Queue the security log entry for a deciding body's domain event, if the event needs one."""
     match event:
         case (

@@ -13,7 +13,7 @@ from services.commission.circumstance.schemas import RegistryImportResponse
 from services.commission.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.entitlement.commands import ResumePayments, StopPayments
 from services.commission.entitlement.four_eyes import run_or_queue_for_confirmation
-from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.body_limit import declare_upload_size_limit
@@ -84,7 +84,7 @@ async def cancel_reason_to_stop_benefits(
 async def download_benefit_stop_table_template(
     provider: str, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(provider))
     content = await asyncio.to_thread(registry.build_benefit_stop_table_template, language)
     return Response(
         content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": "attachment; filename=registry.xlsx"}

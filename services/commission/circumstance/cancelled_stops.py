@@ -17,7 +17,11 @@ from services.commission.entitlement.refusals import (
     MonthsAlreadyCoveredByLaterGrant,
     OverpaymentAlreadyRepaid,
 )
-from shared.case.complaints import find_complaint, find_contested_benefit_stop, is_benefit_resumption_awaited
+from shared.case.complaints import (
+    find_complaint,
+    find_contested_decision_to_stop_benefit,
+    is_benefit_resumption_awaited,
+)
 from shared.case.loading import load_case
 from shared.contracts.complaints import ComplaintDecided
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -42,7 +46,7 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
     case = await load_case(work, row.subject or "")
     if (complaint := find_complaint(case, decided.complaint)) is None:  # each event type has its own topic
         raise EventDependencyMissing(case.subject)
-    stop, author = find_contested_benefit_stop(case, complaint), case.events[row.id].author
+    stop, author = find_contested_decision_to_stop_benefit(case, complaint), case.events[row.id].author
     if not (stop and author and is_benefit_resumption_awaited(case, complaint)):
         return
     command = ResumePayments(ground=stop.ground, reason=complaint.number)

@@ -8,7 +8,7 @@ from functools import partial
 from uuid import uuid4
 
 from services.commission.circumstance.commands import CancelReasonToStopBenefits, RecordReasonToStopBenefits
-from services.commission.circumstance.own_benefits import require_no_own_benefit
+from services.commission.circumstance.own_benefits import require_no_personal_interest_in_benefits
 from services.commission.circumstance.refusals import GroundIsPermanent
 from services.commission.circumstance.registry import BenefitStopTableEntry
 from services.commission.confirmation.domain import ConfirmationRequest, Proposal
@@ -65,7 +65,7 @@ async def record_reasons_to_stop_benefits(
     today = (await load_payer_and_check_benefit_stop_reason(work, acting, provider, ground)).today
     if any(entry.since > today for entry in entries):
         raise BenefitStopDateInFuture
-    await require_no_own_benefit(work, acting.identity, provider, [entry.iin for entry in entries])
+    await require_no_personal_interest_in_benefits(work, acting.identity, provider, [entry.iin for entry in entries])
     marks = [compute_person_pseudonym(secret, entry.iin) for entry in entries]
     recipients_by_mark = await load_benefit_recipients(work, provider, marks)
     stopped = [
@@ -133,7 +133,7 @@ async def cancel_reason_to_stop_benefits(
     MonthsAlreadyCoveredByLaterGrant.
     """
     payer = await load_payer_and_check_benefit_stop_reason(work, acting, provider, command.ground)
-    await require_no_own_benefit(work, acting.identity, provider, [command.number])
+    await require_no_personal_interest_in_benefits(work, acting.identity, provider, [command.number])
     mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
     if command.ground in payer.permanent_grounds and not mistaken:
         raise GroundIsPermanent

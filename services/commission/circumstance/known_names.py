@@ -36,7 +36,7 @@ class KnownRecipientNameLookup:
         self._secret, self._provider = secret, provider
         self._pending_names_by_mark: dict[str, list[str]] = defaultdict(list)
 
-    async def find_batches_of_undecided_lists(self, work: UnitOfWork) -> list[str]:
+    async def find_recipient_batches_awaiting_decision(self, work: UnitOfWork) -> list[str]:
         """Find the provider's lists of benefit recipients that await a decision, and return the ids of their batches.
 
         A list is stored in batches of people. A batch's id is the subject of its events.

@@ -13,7 +13,7 @@ from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def require_no_own_benefit(
+async def require_no_personal_interest_in_benefits(
     work: UnitOfWork, identity: CallerIdentity, provider: str, numbers: Sequence[str]
 ) -> None:
     """Raise OwnBenefit if the calling official has a personal interest in the benefits of anyone with these IINs (`numbers`).
@@ -22,7 +22,7 @@ async def require_no_own_benefit(
     benefit. The conflict-of-interest check that every command passes is not enough here: a recorded reason to stop
     benefits also affects later grants, and one uploaded table is recorded by several commands.
     """
-    if any(map(identity.has_number, numbers)):
+    if any(map(identity.has_iin, numbers)):
         raise OwnBenefit
     streams = [BenefitRecipient.create_id(provider, compute_person_pseudonym(identity.secret, n)) for n in numbers]
     await work.prefetch_events((), streams)

@@ -14,7 +14,7 @@ from fastapi import UploadFile
 
 from services.commission.circumstance import handlers
 from services.commission.circumstance.known_names import KnownRecipientNameLookup
-from services.commission.circumstance.own_benefits import require_no_own_benefit
+from services.commission.circumstance.own_benefits import require_no_personal_interest_in_benefits
 from services.commission.circumstance.registry import (
     BenefitStopTableEntry,
     get_date_headings_of_other_stop_reasons,
@@ -100,11 +100,13 @@ class BenefitStopTableUpload:
         nothing.
         """
         names, differing = KnownRecipientNameLookup(self._secret, self.provider), list[BenefitStopTableEntry]()
-        for subject in await names.find_batches_of_undecided_lists(await self.by.begin_unit_of_work()):
+        for subject in await names.find_recipient_batches_awaiting_decision(await self.by.begin_unit_of_work()):
             await names.load_recipient_list_batch(await self.by.begin_unit_of_work(), subject)
         for batch in iter_row_batches(self._read_validated_rows(rows), TABLE_ROWS_PER_COMMAND):
             work = await self.by.begin_unit_of_work()
-            await require_no_own_benefit(work, self.by.actor_context.identity, self.provider, [e.iin for e in batch])
+            await require_no_personal_interest_in_benefits(
+                work, self.by.actor_context.identity, self.provider, [e.iin for e in batch]
+            )
             if named := [entry for entry in batch if entry.name]:
                 differing += await names.find_rows_with_differing_names(work, named)
         reject_names_differing_from_stored(entry.location for entry in differing)

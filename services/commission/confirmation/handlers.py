@@ -18,7 +18,7 @@ from shared.web.commands import ActorContext
 
 
 @dataclass(frozen=True, slots=True)
-class ConfirmingContext(ActorContext):
+class ConfirmingOfficialContext(ActorContext):
     """The context in which a command runs when a second official, the `caller`, confirms it.
 
     `account` is the official who first sent the command, so the events name that official as their author. The author's
@@ -33,7 +33,7 @@ class ConfirmingContext(ActorContext):
 
 
 def get_confirming_official(acting: ActorContext) -> UUID | None:
-    return acting.caller.account if isinstance(acting, ConfirmingContext) else None
+    return acting.caller.account if isinstance(acting, ConfirmingOfficialContext) else None
 
 
 async def is_confirmation_required(work: UnitOfWork, provider: str) -> bool:

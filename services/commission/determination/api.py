@@ -19,7 +19,7 @@ from services.commission.determination.domain import OfficialDecision
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CaseAccessScope, CasePart, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document
@@ -104,7 +104,7 @@ async def download_decision(application: UUID, request: Request, caller: Decisio
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
-        require_may_read_case_part(caller, CasePart.DECISION, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.DECISION, CaseAccessScope.from_case(case))
         await log_data_access(request, caller, [application])
     elif not is_decision_visible_to_applicant(case):
         raise NotFound

@@ -35,10 +35,10 @@ from services.commission.entitlement.refusals import (
     UnknownBenefit,
 )
 from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
-from services.commission.entitlement.updates import tell_recipient_if_payment_is_held
+from services.commission.entitlement.updates import notify_recipient_if_payment_is_on_hold
 from services.commission.people.granting import grant_benefit_to_recipient_list
 from services.commission.sitting.access import load_sitting
-from shared.case.carry_out import is_late_payment_escalated
+from shared.case.carry_out import should_escalate_late_payment
 from shared.case.case import Case
 from shared.case.hearing_guard import check_whether_hearing_required, require_applicant_heard
 from shared.case.held_grant import require_no_earlier_grant
@@ -74,7 +74,7 @@ async def grant_application(
     differ.
     """
     at, case, official = await _begin_official_decision(work, acting, application, command)
-    late_payment_escalates = await is_late_payment_escalated(work, case, at)
+    late_payment_escalates = await should_escalate_late_payment(work, case, at)
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
         raise BenefitAmountChanged(total=gives.total)
@@ -90,7 +90,7 @@ async def grant_application(
     )
     if gives and not case.procedure.people:
         entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
-        await tell_recipient_if_payment_is_held(work, case, entitlement)
+        await notify_recipient_if_payment_is_on_hold(work, case, entitlement)
     await record_grants_in_budgets(work, [case])
     await _draft_contract(work, issuer, case, at)
     return case.subject

@@ -19,7 +19,7 @@ from services.commission.entitlement.commands import (
 )
 from services.commission.entitlement.four_eyes import run_or_queue_for_confirmation
 from services.commission.entitlement.schemas import YearlyBudgetResponse, build_budget_response
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CaseAccessScope, CasePart, require_may_read_case_part
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -47,7 +47,7 @@ async def set_budget(
 async def get_budget(
     provider: str, year: BudgetYear, request: Request, caller: OfficialOrAuditorCaller
 ) -> YearlyBudgetResponse:
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(provider))
     return build_budget_response(
         await (await begin_unit_of_work_for_reading(request, caller)).load_aggregate(
             YearlyBudget, YearlyBudget.create_id(provider, year)

@@ -20,7 +20,7 @@ from services.commission.entitlement.earlier_grants import (
 from services.commission.entitlement.refusals import BenefitAlreadyGrantedThisYear, NoBudgetForYear
 from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.entitlement.succession import (
-    annul_and_reinstate_earlier_entitlement,
+    annul_entitlement_and_restore_earlier_one,
     find_earlier_entitlement,
     replace_earlier_entitlement,
 )
@@ -31,7 +31,7 @@ from services.commission.entitlement.updates import (
 )
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
-from shared.case.held_grant import require_benefit_not_less_than_before
+from shared.case.held_grant import require_benefit_not_below_cancelled_grant
 from shared.case.successors import get_year_that_grant_counts_for
 from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
@@ -78,7 +78,7 @@ async def grant_benefit(
     _require_benefit_not_granted_yet(gives, benefit, earlier_grants, claim_year)
     if gives.once_a_year:
         await _require_benefit_unclaimed_in_year(work, case, gives, benefit, claim_year)
-    require_benefit_not_less_than_before(case, benefit)
+    require_benefit_not_below_cancelled_grant(case, benefit)
     entitlement = await _reserve_and_save_entitlement(work, case, gives, benefit, at)
     if applicant := await link_application_to_beneficiaries(work, case, definition):
         await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
@@ -102,7 +102,7 @@ async def require_benefit_not_below_earlier_grant(
     starts_on = max([case.calendar.to_local_date(work.now), *(right.last_day + ONE_DAY for right in rights)])
     earlier_grants = await find_earlier_grants(work, case, gives.get_benefit(proposal.what))
     with suppress(ReferenceAmountNotSet):
-        require_benefit_not_less_than_before(
+        require_benefit_not_below_cancelled_grant(
             case, await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on)
         )
 
@@ -145,7 +145,7 @@ async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: 
     """Annul the benefit that an official granted at the time `at`, and undo everything else that `grant_benefit` did."""
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
     if earlier := await find_earlier_entitlement(work, case):
-        await annul_and_reinstate_earlier_entitlement(work, entitlement, earlier[1])
+        await annul_entitlement_and_restore_earlier_one(work, entitlement, earlier[1])
     else:
         async with save_entitlement_and_budget_on_exit(work, entitlement):
             entitlement.annul_grant()

@@ -24,9 +24,9 @@ from services.commission.entitlement.succession import (
     require_payment_not_sent_in_earlier_case,
 )
 from services.commission.entitlement.updates import (
+    notify_recipient_if_payment_is_on_hold,
     reapply_reasons_to_stop_benefit,
     save_entitlement_and_budget_on_exit,
-    tell_recipient_if_payment_is_held,
 )
 from services.commission.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
@@ -129,7 +129,7 @@ async def make_months_due_again(
     if newest is not entitlement and entitlement.has_returned_payment:
         async with save_entitlement_and_budget_on_exit(work, newest):
             hold_payments_if_failed_account_is_reused(work, newest_case, newest, case, entitlement)
-    await tell_recipient_if_payment_is_held(work, newest_case, newest)
+    await notify_recipient_if_payment_is_on_hold(work, newest_case, newest)
 
 
 async def record_repayment(

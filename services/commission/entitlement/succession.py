@@ -126,7 +126,7 @@ def hold_payments_if_failed_account_is_reused(
         entitlement.hold_for_returned_account(work.now)
 
 
-async def annul_and_reinstate_earlier_entitlement(
+async def annul_entitlement_and_restore_earlier_one(
     work: UnitOfWork, entitlement: Entitlement, earlier: Entitlement
 ) -> None:
     """Annul a granted benefit, and restore the `earlier` benefit that it had replaced.

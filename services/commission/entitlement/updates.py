@@ -54,7 +54,7 @@ async def adjust_money_reserved_in_budgets(
             await save_budget(work, budget)
 
 
-async def tell_recipient_if_payment_is_held(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
+async def notify_recipient_if_payment_is_on_hold(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
     """Notify the recipient if their benefit cannot be paid, for example because they have no bank account."""
     if find_reason_payment_cannot_be_sent(case, entitlement):
         async with save_entitlement_and_budget_on_exit(work, entitlement):

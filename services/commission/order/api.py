@@ -26,7 +26,7 @@ from services.commission.order.lines import (
 )
 from services.commission.order.pay_lists import load_payment_order_for_pay_list
 from services.commission.order.recipient_lists import load_payment_order_for_recipient_list
-from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.contracts.disclosures import DisclosedPerson
 from shared.contracts.payment_orders import ORDERS_PATH
 from shared.identity.roles import Role
@@ -131,7 +131,7 @@ async def _build_page_of_payment_outcomes(
 ) -> schemas.OrderOutcomesResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, None)
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(order.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(order.provider))
     lines, next_cursor = await _load_page_of_order_lines(order, cursor, limit)
     outcomes, sent_back = (
         await load_reported_payment_outcomes(work, lines),
@@ -174,7 +174,7 @@ async def list_entitlement_outcomes(
 ) -> list[schemas.ReportedOutcomeResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, _ = await load_entitlement_with_case(work, entitlement)
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     if (reported := await work.find_aggregate(PaymentOutcomes, PaymentOutcomes.create_id(entitlement))) is None:
         return []
     await log_data_access(request, caller, [case.application])

@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Query, Request
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.entitlement.payer import load_payer
 from services.commission.oversight.schemas import PaymentReviewResponse, build_review_of_suspicious_payments
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CaseAccessScope, CasePart, require_may_read_case_part
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
@@ -32,7 +32,7 @@ async def review_payments(
     language: RequestLanguage,
     page: Annotated[int, Query(ge=1, le=100_000)] = 1,
 ) -> PaymentReviewResponse:
-    require_may_read_case_part(caller, CasePart.PAYMENT_REVIEW, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENT_REVIEW, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
     review = await build_review_of_suspicious_payments(work, request.app.state.secret, payer.code, page, language)

@@ -21,14 +21,14 @@ from services.commission.payment.schemas import (
     PayerTotalsResponse,
     PaymentsOverviewResponse,
     build_entitlement_response,
-    build_payer_response,
-    build_payments_response,
+    build_payment_totals_response,
+    build_payments_overview_response,
 )
-from services.commission.people.bank_table import BankTableLine, build_bank_table_response
+from services.commission.people.bank_table import BankSpreadsheetRow, build_bank_spreadsheet_response
 from shared.case.read_access import (
     READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
     CasePart,
-    CaseScope,
     can_read_case_part,
     require_may_read_case_part,
 )
@@ -61,9 +61,9 @@ async def list_my_paying_providers(
         payer
         for payer in (await load_payers(work)).values()
         if payer.code in my_offices
-        or (readable and can_read_case_part(caller, CasePart.PAYMENTS, CaseScope(payer.code)))
+        or (readable and can_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(payer.code)))
     ]
-    return [await build_payer_response(work, payer, language) for payer in my_payers]
+    return [await build_payment_totals_response(work, payer, language) for payer in my_payers]
 
 
 @router.get(
@@ -75,9 +75,9 @@ async def list_my_paying_providers(
 async def get_payments_overview(
     provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> PaymentsOverviewResponse:
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await build_payments_response(work, await load_payer(work, provider), language, caller)
+    return await build_payments_overview_response(work, await load_payer(work, provider), language, caller)
 
 
 @router.get(
@@ -95,7 +95,7 @@ async def list_entitlements(
     cursor: str | None = None,
     limit: Annotated[int, Query(ge=1, le=200)] = 50,
 ) -> Page[EntitlementResponse]:
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(provider))
     work, skip = (
         await begin_unit_of_work_for_reading(request, caller),
         decode_cursor(cursor, tuple[CursorOffset])[0] if cursor else 0,
@@ -116,7 +116,7 @@ async def get_entitlement(
 ) -> EntitlementResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     await log_data_access(request, caller, [case.application])
     return build_entitlement_response(case, loaded_entitlement, case.calendar.to_local_date(work.now), language, caller)
 
@@ -146,19 +146,21 @@ async def create_pay_list(
 async def download_pay_list(
     provider: str, number: int, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
-    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     pay_list = await work.load_aggregate(
         IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number)
     )
     await log_data_access(request, caller, {line.application for line in pay_list.lines})
-    return build_bank_table_response(_iter_rows_for_bank_spreadsheet(pay_list), language, f"pay-list-{number}.xlsx")
+    return build_bank_spreadsheet_response(
+        _iter_rows_for_bank_spreadsheet(pay_list), language, f"pay-list-{number}.xlsx"
+    )
 
 
-async def _iter_rows_for_bank_spreadsheet(pay_list: IssuedPayList) -> AsyncIterator[list[BankTableLine]]:
+async def _iter_rows_for_bank_spreadsheet(pay_list: IssuedPayList) -> AsyncIterator[list[BankSpreadsheetRow]]:
     """Yield the pay list's rows for the bank's spreadsheet. One batch is enough, because a pay list's length is limited."""
     yield [
-        BankTableLine(
+        BankSpreadsheetRow(
             get_personal_text_or_empty(line.number),
             get_personal_text_or_empty(line.name),
             get_personal_text_or_empty(line.account),

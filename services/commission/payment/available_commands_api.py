@@ -20,8 +20,8 @@ from services.commission.payment.confirmation_commands import (
 )
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payment.handlers import find_cases_whose_account_bounced_payment
-from services.commission.payment.schemas import build_payer_response
-from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
+from services.commission.payment.schemas import build_payment_totals_response
+from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_request import begin_unit_of_work_for_reading
@@ -36,12 +36,12 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies
 async def list_payment_commands(
     provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> list[AvailableCommandResponse]:
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
     returned_cases = await find_cases_whose_account_bounced_payment(work, provider, payer.today)
     offers = offer_provider_payment_commands(
-        payer, await build_payer_response(work, payer, language), returned_cases, language
+        payer, await build_payment_totals_response(work, payer, language), returned_cases, language
     )
     commands = await add_confirmation_commands(
         work, caller, provider, offers, lambda queued: queued.kind in ("pay-list", "lifting"), language
@@ -59,7 +59,7 @@ async def list_entitlement_commands(
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     offers = offer_entitlement_commands(case, loaded_entitlement, case.calendar.to_local_date(work.now), language)
     commands = await add_confirmation_commands(
         work, caller, case.registered.provider, offers, lambda queued: queued.entitlement == entitlement, language
@@ -73,5 +73,5 @@ async def list_confirmation_commands(
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     queued = await load_confirmation_request(work, confirmation)
-    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(queued.proposal.provider))
     return await filter_available_commands(request, await offer_confirm_and_reject_commands(work, queued, language))

@@ -17,7 +17,7 @@ from services.commission.payment.confirmation_schemas import (
     build_confirmation_list_item,
     build_confirmation_response,
 )
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CaseAccessScope, CasePart, require_may_read_case_part
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse
@@ -42,7 +42,7 @@ SecondOfficialRequest = Annotated[
 async def list_confirmation_requests(
     provider: str, request: Request, caller: AccountReaderCaller, language: RequestLanguage
 ) -> ConfirmationQueueResponse:
-    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope(provider))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     zone, queue = (await load_payer(work, provider)).zone, await load_confirmation_queue(work, provider)
     ids = [*list(queue.waiting)[:MAX_LISTED_CONFIRMATION_REQUESTS], *queue.rejected]
@@ -69,7 +69,7 @@ async def get_confirmation_request(
 ) -> ConfirmationResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     queued = await load_confirmation_request(work, confirmation)
-    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(queued.proposal.provider))
     response = await build_confirmation_response(work, queued, page, language)
     applications = {response.application, *(line.application for line in response.lines)}
     await log_data_access(request, caller, filter(None, applications))

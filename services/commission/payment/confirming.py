@@ -11,7 +11,7 @@ from services.commission.circumstance.handlers import cancel_reason_to_stop_bene
 from services.commission.circumstance.manual_stops import resume_payments
 from services.commission.confirmation.domain import ConfirmationKind, ConfirmationRequest
 from services.commission.confirmation.handlers import (
-    ConfirmingContext,
+    ConfirmingOfficialContext,
     close_confirmation_request,
     load_confirmation_request,
 )
@@ -68,7 +68,7 @@ async def confirm_request(work: UnitOfWork, acting: ActorContext, request_id: UU
     """
     request = await _load_queued_command_for_official(work, acting, request_id)
     request.require_may_confirm(acting.account)
-    confirming = ConfirmingContext(acting.caller, None, acting.secret, author=request.requested_by)
+    confirming = ConfirmingOfficialContext(acting.caller, None, acting.secret, author=request.requested_by)
     result = await _run_queued_command(work, confirming, request)
     if request.proposal.kind == "sent-back" and not command.reference:
         raise BankReferenceMissing
@@ -117,7 +117,7 @@ async def _wrap_note_as_personal_data(
     return Personal(person=key, text=text)
 
 
-async def _run_queued_command(work: UnitOfWork, acting: ConfirmingContext, request: ConfirmationRequest) -> str:
+async def _run_queued_command(work: UnitOfWork, acting: ConfirmingOfficialContext, request: ConfirmationRequest) -> str:
     proposal, command = request.proposal, parse_queued_command(request)
     if proposal.kind == "pay-list":
         drawn = await load_queued_pay_list_payments(work, request, list(proposal.pinned_versions))
@@ -151,7 +151,11 @@ async def _require_entitlement_unchanged(work: UnitOfWork, request: Confirmation
 
 
 async def _apply_payment_details_correction(
-    work: UnitOfWork, acting: ConfirmingContext, request: ConfirmationRequest, application: UUID, iban: str | None
+    work: UnitOfWork,
+    acting: ConfirmingOfficialContext,
+    request: ConfirmationRequest,
+    application: UUID,
+    iban: str | None,
 ) -> str:
     case = await load_case(work, application)
     change = PaymentDetailsChange(

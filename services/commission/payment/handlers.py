@@ -25,8 +25,8 @@ from services.commission.entitlement.returned_accounts import (
     was_payment_returned_from_account,
 )
 from services.commission.entitlement.updates import (
+    notify_recipient_if_payment_is_on_hold,
     save_entitlement_and_budget_on_exit,
-    tell_recipient_if_payment_is_held,
 )
 from services.commission.payment import projections
 from services.commission.payment.commands import MAX_PAY_LIST_LINES, CreateBankPayList
@@ -184,11 +184,11 @@ async def notify_recipients_who_cannot_be_paid(work: UnitOfWork, acting: ActorCo
     This covers, for example, benefits that an earlier release granted without such a notice.
     """
     today = (await load_payer(work, provider)).today
-    keys = await projections.query_unnotified_held_entitlements(work.store, provider, today, MAX_PAY_LIST_LINES)
+    keys = await projections.query_benefits_on_hold_without_notice(work.store, provider, today, MAX_PAY_LIST_LINES)
     for case, entitlement in await load_entitlements_with_cases(work, keys):
         is_erased = get_payee(case, entitlement).is_personal_data_erased
         if not (is_erased or await is_caller_party_to_case(work, acting.identity, case)):
-            await tell_recipient_if_payment_is_held(work, case, entitlement)
+            await notify_recipient_if_payment_is_on_hold(work, case, entitlement)
     return provider
 
 

@@ -173,7 +173,9 @@ async def query_entitlement_keys_in_category(
     return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]
 
 
-async def query_unnotified_held_entitlements(store: EventStore, provider: str, today: date, limit: int) -> list[UUID]:
+async def query_benefits_on_hold_without_notice(
+    store: EventStore, provider: str, today: date, limit: int
+) -> list[UUID]:
     """Return the keys of due entitlements that cannot be paid, and whose recipients have not been told so."""
     return [
         row["entitlement"]

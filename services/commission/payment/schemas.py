@@ -23,7 +23,7 @@ from shared.case.payment_status import (
     get_titles_of_reasons_to_stop_benefit,
     is_granted_in_kind,
 )
-from shared.case.read_access import CasePart, CaseScope, can_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -115,7 +115,9 @@ class EntitlementResponse(BaseModel):
     disputed: bool = Field(False, description="A complaint suspends the stop, so `owed` is not collected")
 
 
-async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language: Language) -> PayerTotalsResponse:
+async def build_payment_totals_response(
+    work: UnitOfWork, payer: PayingProvider, language: Language
+) -> PayerTotalsResponse:
     totals = await projections.query_payment_totals(work.store, payer.code, payer.today)
     return PayerTotalsResponse(
         provider=payer.code,
@@ -129,7 +131,7 @@ async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language
     )
 
 
-async def build_payments_response(
+async def build_payments_overview_response(
     work: UnitOfWork, payer: PayingProvider, language: Language, reader: Caller
 ) -> PaymentsOverviewResponse:
     budgets = [
@@ -137,9 +139,9 @@ async def build_payments_response(
     ]
     pay_lists = reversed((await load_pay_list_register(work, payer.code)).lists)
     return PaymentsOverviewResponse(
-        **dict(await build_payer_response(work, payer, language)),
+        **dict(await build_payment_totals_response(work, payer, language)),
         budgets={budget.year: build_budget_response(budget) for budget in budgets if budget},
-        accounts_withheld=not can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseScope(payer.code)),
+        accounts_withheld=not can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope(payer.code)),
         pay_lists=[
             BankPayListResponse(number=b.number, people=b.people, sum=b.sum, at=b.at.astimezone(payer.zone))
             for b in pay_lists
@@ -155,7 +157,7 @@ def build_entitlement_response(
         entitlement.payment_status,
         entitlement.get_months_due_for_payment(today),
     )
-    shows_account = can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
+    shows_account = can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_case(case))
     benefit_texts = {} if payee.is_personal_data_erased else describe_benefit(case.procedure, entitlement.gives)
     pay_by = describe_payment_deadline(case, lambda reasons: [r.render(language, case.calendar.zone) for r in reasons])
     return EntitlementResponse(

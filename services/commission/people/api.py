@@ -8,13 +8,13 @@ from fastapi import APIRouter, Query, Request, Response
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.entitlement.api import ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.people import handlers
-from services.commission.people.bank_table import build_bank_table_response
+from services.commission.people.bank_table import build_bank_spreadsheet_response
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.pay_list import load_payments_of_recipient_list
 from services.commission.people.progress import GrantingProgressResponse, load_progress_of_granting_to_list
 from services.commission.people.schemas import UnbankedPeopleResponse, build_unbanked_people_response
 from shared.case.loading import load_case
-from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import CommandAcceptedResponse
@@ -62,9 +62,9 @@ async def download_pay_list(
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
+    require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_case(case))
     await log_data_access(request, caller, [application])
-    return build_bank_table_response(
+    return build_bank_spreadsheet_response(
         await load_payments_of_recipient_list(work, case), language, f"pay-list-{application}.xlsx"
     )
 
@@ -75,7 +75,7 @@ async def get_granting_progress(
 ) -> GrantingProgressResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     return await load_progress_of_granting_to_list(work, case)
 
 
@@ -85,6 +85,6 @@ async def list_unbanked_people(
 ) -> UnbankedPeopleResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
     await log_data_access(request, caller, [application])
     return await build_unbanked_people_response(work, case, page)

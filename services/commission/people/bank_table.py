@@ -19,7 +19,7 @@ from starlette.responses import StreamingResponse
 from services.commission.people.banks import Bank, BeneficiaryCode, PaymentPurposeCode, load_bank_directory
 from shared.identity.number import is_bin
 from shared.tables.xlsx import XLSX_MEDIA_TYPE, new_workbook, set_column_widths, write_row
-from shared.tables.xlsx_stream import AMOUNT_FORMAT, StreamedCell, WorkbookStream
+from shared.tables.xlsx_stream import AMOUNT_FORMAT, StreamedCellValue, WorkbookStream
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
@@ -37,7 +37,7 @@ TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
 PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased")
 
 
-class BankTableLine(NamedTuple):
+class BankSpreadsheetRow(NamedTuple):
     """One payment in the spreadsheet for the bank. A field is empty if its value is unknown or was erased."""
 
     number: str
@@ -53,16 +53,16 @@ def get_cash_label(language: Language) -> str:
     return get_display_name_for_code("pay-list", "cash", language)
 
 
-def build_bank_table_response(
-    batches: AsyncIterable[Iterable[BankTableLine]], language: Language, file_name: str
+def build_bank_spreadsheet_response(
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str
 ) -> StreamingResponse:
     """Return a response that streams the spreadsheet for the bank while it is built, so that proxies do not time out."""
     headers = {"Content-Disposition": f"attachment; filename={file_name}"}
-    return StreamingResponse(stream_bank_table(batches, language), media_type=XLSX_MEDIA_TYPE, headers=headers)
+    return StreamingResponse(stream_bank_spreadsheet(batches, language), media_type=XLSX_MEDIA_TYPE, headers=headers)
 
 
-async def stream_bank_table(
-    batches: AsyncIterable[Iterable[BankTableLine]], language: Language
+async def stream_bank_spreadsheet(
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language
 ) -> AsyncIterator[bytes]:
     """Yield the bytes of the XLSX spreadsheet for the bank. The event loop can serve other requests between batches."""
     table = _BankWorkbookBuilder(language)
@@ -97,7 +97,7 @@ class _BankWorkbookBuilder:
         self._summary = self.book.create_sheet(self._translate_label("summary"))
         set_column_widths(self._summary, *TOTALS_SHEET_COLUMN_WIDTHS)
 
-    def add_payment(self, line: BankTableLine) -> tuple[StreamedCell, ...]:
+    def add_payment(self, line: BankSpreadsheetRow) -> tuple[StreamedCellValue, ...]:
         """Add a payment to the totals per bank, and return the cells of its row in the spreadsheet."""
         account, bic, kbe = line.account, "", ""
         if not line.number:

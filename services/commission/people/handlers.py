@@ -25,7 +25,7 @@ from services.commission.entitlement.payment_handlers import (
 )
 from services.commission.entitlement.updates import (
     load_benefit_recipients,
-    tell_recipient_if_payment_is_held,
+    notify_recipient_if_payment_is_on_hold,
 )
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.domain import GrantedRecipientBatch
@@ -114,7 +114,7 @@ async def pay_approved_recipient_list(
     for part, person in due.returned:  # Before the list counts as paid, so that these shares are created unpaid.
         share = await find_or_build_listed_person_entitlement(work, case, part, person)
         share.hold_for_returned_account(work.now)
-        await tell_recipient_if_payment_is_held(work, case, share)
+        await notify_recipient_if_payment_is_on_hold(work, case, share)
     held_count, held_parts = len(held) + len(due.returned), tuple(sorted(set(held.values())))
     people, returned = due.people - held_count, tuple(person.person for _, person in due.returned)
     payment.pay_recipient_list(

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 from asyncpg.pgproto import pgproto
 from pydantic_core import from_json
 
-from services.commission.people.bank_table import BankTableLine
+from services.commission.people.bank_table import BankSpreadsheetRow
 from services.commission.people.domain import RecipientListPayment
 from services.commission.people.refusals import RecipientListNotPaidYet
 from services.commission.people.shares import load_recipient_list_payment
@@ -23,7 +23,7 @@ RECIPIENT_BATCHES_PER_QUERY = 5
 ENCRYPTED_RECIPIENT_FIELDS = ("number", "name", "account", "address")
 
 
-async def load_payments_of_recipient_list(work: UnitOfWork, case: Case) -> AsyncIterator[list[BankTableLine]]:
+async def load_payments_of_recipient_list(work: UnitOfWork, case: Case) -> AsyncIterator[list[BankSpreadsheetRow]]:
     """Return an iterator over the payments of a paid list of recipients, in chunks and in list order.
 
     Raises RecipientListNotPaidYet at once, not during the iteration.
@@ -43,7 +43,7 @@ async def load_payments_of_recipient_list(work: UnitOfWork, case: Case) -> Async
 
 async def _load_bank_rows_of_recipient_batches(
     work: UnitOfWork, subjects: list[str], payment: RecipientListPayment, each: str
-) -> list[BankTableLine]:
+) -> list[BankSpreadsheetRow]:
     """Return the rows of the bank's payment spreadsheet for these batches of recipients, read directly from the events' JSON.
 
     Loading the events through the unit of work would validate every field and cache every key and event, which is too
@@ -66,6 +66,6 @@ async def _load_bank_rows_of_recipient_batches(
             sealed = [value["sealed"] if (value := listed.get(field)) else None for field in ENCRYPTED_RECIPIENT_FIELDS]
             number, name, account, address = [text or "" for text in keys.decrypt_texts(person, sealed)]
             lines.append(
-                BankTableLine(number, name, account, not has_account and payment.unbanked == "cash", each, address)
+                BankSpreadsheetRow(number, name, account, not has_account and payment.unbanked == "cash", each, address)
             )
     return lines

@@ -11,7 +11,7 @@ from services.commission.entitlement.returned_accounts import (
     query_entitlements_with_returned_payment,
     was_payment_returned_from_account,
 )
-from services.commission.entitlement.updates import load_benefit_recipients, tell_recipient_if_payment_is_held
+from services.commission.entitlement.updates import load_benefit_recipients, notify_recipient_if_payment_is_on_hold
 from services.commission.people.granting import get_people_removed_from_list
 from services.commission.people.shares import find_or_build_listed_person_entitlement, load_recipient_list_payment
 from shared.case.case import Case
@@ -93,7 +93,7 @@ async def _hold_unsendable_payments_in_next_batch(work: UnitOfWork, case: Case, 
         return
     for person in await load_payable_people(work, case, part):
         if payment.is_held(person) and person.number.text:
-            await tell_recipient_if_payment_is_held(
+            await notify_recipient_if_payment_is_on_hold(
                 work, case, await find_or_build_listed_person_entitlement(work, case, part, person)
             )
     work.record_integration_event(subject, PeopleHeld(happened_at=work.now, application=case.application, part=part))

@@ -13,8 +13,8 @@ from services.commission.sitting.domain import Sitting
 from shared.case.case import Case
 from shared.case.read_access import (
     READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
     CasePart,
-    CaseScope,
     can_read_case_part,
     require_may_read_case_part,
 )
@@ -74,7 +74,7 @@ async def require_result_document_access(work: UnitOfWork, caller: Caller, case:
     Raises UnknownApplication for another applicant, otherwise CallerLacksRoleInGovernmentOffice or
     CallerLacksRoleInCommissionOrCouncil.
     """
-    scope = CaseScope(case.registered.provider)
+    scope = CaseAccessScope(case.registered.provider)
     require_may_read_case_part(caller, CasePart.RESULT_DOCUMENTS, scope)
     if not can_read_case_part(caller, CasePart.SITTINGS, scope):  # Only the role of secretary opened the documents.
         await require_secretary_of_deciding_body(work, caller.account, case)

@@ -39,7 +39,7 @@ MAX_SITTINGS_OFFERED_TO_MOVE_ITEM_TO = 20
 ChoiceLabelsByValue = dict[str, str]
 
 
-async def offer_convene_command(
+async def offer_command_to_convene_sitting(
     work: UnitOfWork, case: Case, caller: Caller, language: Language
 ) -> list[CandidateCommand]:
     """Return the command that convenes a sitting for this case. Its agenda has all waiting cases by default."""
@@ -93,7 +93,7 @@ def format_case_label_for_agenda_choice(summary: Mapping[str, Any], language: La
     return ", ".join(filter(None, (*person, summary["about"], summary["number"])))
 
 
-def list_applications_named_in_forms(commands: Iterable[AvailableCommandResponse]) -> set[UUID]:
+def list_applications_in_agenda_form_choices(commands: Iterable[AvailableCommandResponse]) -> set[UUID]:
     """Return the ids of the applications that appear as choices in the forms for setting a sitting's agenda.
 
     The choices can show personal data, so these ids are needed for the access log.

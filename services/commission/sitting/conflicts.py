@@ -110,7 +110,9 @@ def _require_secretary_signer_and_approver(
         raise NobodyMayPreside(numbers=[conflict.case.registered.number for conflict in conflicts])
 
 
-def recuse_barred_members(sitting: Sitting, conflicts: list[CaseConflictsOfInterest], language: Language) -> None:
+def recuse_members_with_conflict_of_interest(
+    sitting: Sitting, conflicts: list[CaseConflictsOfInterest], language: Language
+) -> None:
     """Recuse each member from the agenda items in which they have a conflict of interest."""
     language = choose_official_language(language)  # The reason is printed in the protocol.
     for conflict in conflicts:

@@ -25,7 +25,10 @@ from services.commission.sitting.commands import (
 )
 from services.commission.sitting.competition.contest import find_inherited_score
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
-from services.commission.sitting.conflicts import check_commission_may_decide_cases, recuse_barred_members
+from services.commission.sitting.conflicts import (
+    check_commission_may_decide_cases,
+    recuse_members_with_conflict_of_interest,
+)
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import CannotMoveToSameSitting
 from services.commission.sitting.state import AgendaEntry
@@ -131,7 +134,7 @@ async def _check_commission_may_decide_case(
     composition = body.get_membership_on_day(sitting.terms.to_local_date(sitting.starts_at))
     conflicts = await check_commission_may_decide_cases(work, sitting, composition, [case])
     if sitting.roll:  # the roll call, which recuses barred members, is over
-        recuse_barred_members(sitting, conflicts, language)
+        recuse_members_with_conflict_of_interest(sitting, conflicts, language)
 
 
 def _require_case_movable_to_other_sitting(sitting: Sitting, target: Sitting, case: Case) -> None:

@@ -37,11 +37,11 @@ from services.commission.sitting.conflicts import (
     check_commission_may_decide_cases,
     find_conflicts_of_interest,
     get_people_barred_from_signing_protocol,
-    recuse_barred_members,
+    recuse_members_with_conflict_of_interest,
 )
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.hearing import is_protocol_final_once_drafted, require_applicants_heard
+from services.commission.sitting.hearing import is_protocol_final_once_drafted, require_refusal_hearings_completed
 from services.commission.sitting.proposal import set_proposed_benefit_or_sum_on_item
 from services.commission.sitting.protocol_text import build_protocol_text
 from shared.case.loading import load_case
@@ -73,7 +73,7 @@ async def take_roll_call(
     if sitting.pending_events:
         cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
         conflicts = await check_commission_may_decide_cases(work, sitting, composition, cases)
-        recuse_barred_members(sitting, conflicts, acting.caller.language)
+        recuse_members_with_conflict_of_interest(sitting, conflicts, acting.caller.language)
 
 
 async def record_member_recusal(
@@ -154,7 +154,9 @@ async def close_vote(
     reasons = sitting.as_personal_data(application, command.reasons)
     case = await load_case(work, application)
     conflicts = await find_conflicts_of_interest(work, sitting, [case])
-    recuse_barred_members(sitting, conflicts, acting.caller.language)  # a conflict can arise after the roll call
+    recuse_members_with_conflict_of_interest(
+        sitting, conflicts, acting.caller.language
+    )  # a conflict can arise after the roll call
     latest_conclusion = get_latest_expert_conclusion_digest(case)
     sitting.close_vote(application, reasons, at, command.silent, latest_conclusion, command.conclusion, command.ground)
     await require_benefit_proposed_for_granted_items(work, sitting, [application])
@@ -176,7 +178,7 @@ async def draft_protocol(
         for case in cases:  # before the documents are stored, where a dry run ends
             await require_caller_not_party_to_case(work, acting.identity, case)
         if any(map(is_protocol_final_once_drafted, cases)):
-            await require_applicants_heard(work, sitting, cases, at)
+            await require_refusal_hearings_completed(work, sitting, cases, at)
         excluded = get_people_barred_from_signing_protocol(await find_conflicts_of_interest(work, sitting, cases))
         protocol = sitting.prepare_protocol(protocol.number, excluded)
         files = await documents.store_protocol_documents(work, issuer, sitting, protocol, body)
@@ -269,7 +271,7 @@ async def check_cases_and_save_sitting(
         case.require_case_not_ended()
         case.validate_step_completion_time(at, work.now, case.get_current_step(kind).code)
     if sitting.protocol and sitting.protocol.is_final:
-        await require_applicants_heard(work, sitting, cases, at)
+        await require_refusal_hearings_completed(work, sitting, cases, at)
     work.save_aggregate(sitting)
     for case in cases if kind in PROTOCOL_STEP_KINDS else ():  # a withdrawal may have waited for the protocol
         await answer_withdrawal_requests(work, case)

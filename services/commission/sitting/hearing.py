@@ -133,7 +133,9 @@ async def find_obstacle_to_final_refusal(
     return None if is_answered else RefusalThatBlocksProtocol(number, "answer")
 
 
-async def require_applicants_heard(work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], at: datetime) -> None:
+async def require_refusal_hearings_completed(
+    work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], at: datetime
+) -> None:
     """Check that every refused applicant has had the required hearing, so that the protocol may become final at `at`.
 
     Call this before saving the sitting.

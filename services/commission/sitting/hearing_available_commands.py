@@ -11,7 +11,7 @@ from shared.web.available_commands.hearing import build_schema_for_answering_obj
 from shared.web.available_commands.offer import CandidateCommand
 
 
-async def offer_item_hearing_commands(
+async def offer_refusal_hearing_commands(
     work: UnitOfWork, sitting: Sitting, item: AgendaItem, language: Language
 ) -> list[CandidateCommand]:
     case = await load_case(work, item.application)

@@ -19,8 +19,8 @@ from shared.case.hearing import list_refusal_announcements
 from shared.case.loading import load_case
 from shared.case.read_access import (
     READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
     CasePart,
-    CaseScope,
     can_read_case_part,
     require_may_read_case_part,
 )
@@ -72,7 +72,7 @@ async def download_own_annex(
     return await issue_and_serve_pdf(request, document, location)
 
 
-async def list_protocol_parts_about_case(work: UnitOfWork, case: Case, caller: Caller) -> list[tuple[str, str]]:
+async def list_protocol_document_links_for_case(work: UnitOfWork, case: Case, caller: Caller) -> list[tuple[str, str]]:
     """Return the kind and URL of each protocol part and annex about this case that the caller may read, oldest first."""
     documents = []
     for sitting in await _load_sittings_readable_by_caller(work, case, caller):
@@ -90,7 +90,7 @@ async def _load_case_and_sitting_for_reader(
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
-        require_may_read_case_part(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))
+        require_may_read_case_part(caller, CasePart.SITTINGS, CaseAccessScope(case.registered.provider))
         await log_data_access(request, caller, [application])
     case.require_not_erased()
     found = next((s for s in await _load_sittings_readable_by_caller(work, case, caller) if s.sitting == sitting), None)
@@ -108,7 +108,7 @@ async def _load_sittings_readable_by_caller(work: UnitOfWork, case: Case, caller
     has_right = can_act_for_applicant(case, caller, work.now) and find_hearing_rule(
         case.calendar.to_local_date(work.now)
     )
-    if not (has_right or can_read_case_part(caller, CasePart.SITTINGS, CaseScope(case.registered.provider))):
+    if not (has_right or can_read_case_part(caller, CasePart.SITTINGS, CaseAccessScope(case.registered.provider))):
         return []
     events = sorted(case.events.values(), key=lambda event: event.version)
     last_votes = {event.body.sitting: event for event in events if isinstance(event.body, ApplicationDecided)}

@@ -7,7 +7,7 @@ from services.commission.entitlement.calculation import validate_benefit_proposa
 from services.commission.entitlement.handlers import require_benefit_not_below_earlier_grant
 from services.commission.sitting.domain import Sitting
 from shared.case.case import Case
-from shared.case.held_grant import require_sum_not_less_than_before
+from shared.case.held_grant import require_sum_not_below_cancelled_grant
 from shared.case.refusals import NoSuchStep
 from shared.case.sum_ceiling import require_sum_within_ceiling
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -34,6 +34,6 @@ async def set_proposed_benefit_or_sum_on_item(
     proposed = requested if amount is None else amount
     if proposed > requested:
         raise SumAboveRequest
-    require_sum_not_less_than_before(case, f"{proposed:.2f}")
+    require_sum_not_below_cancelled_grant(case, f"{proposed:.2f}")
     await require_sum_within_ceiling(work, case.edition, case.applied_at, proposed, "/sum")
     sitting.propose_sum(case.application, f"{proposed:.2f}")

@@ -11,7 +11,7 @@ from services.commission.body.members_without_account import wrap_member_texts_a
 from services.commission.sitting.access import load_sitting_as_secretary, require_benefit_proposed_for_granted_items
 from services.commission.sitting.commands import AgendaItemResult, RecordSittingResults
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
-from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_barred_members
+from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_members_with_conflict_of_interest
 from services.commission.sitting.decisions import (
     check_decisions_and_apply_their_effects,
     check_refusal_grounds_and_update_budgets,
@@ -157,7 +157,7 @@ class _SittingResultsRecorder:
 
     async def _record_recusals(self, row: AgendaItemResult, case: Case) -> None:
         conflicts = await find_conflicts_of_interest(self.work, self.sitting, [case])
-        recuse_barred_members(self.sitting, conflicts, self.language)
+        recuse_members_with_conflict_of_interest(self.sitting, conflicts, self.language)
         standard = self._get_default_protocol_text("recusal")
         reasons = row.recused if isinstance(row.recused, Mapping) else dict.fromkeys(row.recused, standard)
         body = await load_deciding_body(self.work, self.sitting.body)

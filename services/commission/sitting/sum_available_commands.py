@@ -11,7 +11,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.available_commands.offer import CandidateCommand
 
 
-async def offer_sum_proposals(
+async def offer_commands_to_propose_grant_sum(
     work: UnitOfWork, sitting: Sitting, items: Iterable[AgendaItem]
 ) -> list[CandidateCommand]:
     """Return the actions with which the secretary proposes how much money to grant.

@@ -11,7 +11,7 @@ from shared.identity.contact import trim_invisible_characters_at_ends
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
 from shared.identity.roles import AccountRoleGrant
 from shared.texts.languages import Language
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 from shared.web.commands import NORMALIZE_PASTED_TEXT, STORABLE_TEXT_PATTERN, Command, Signature
 from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
 
@@ -67,7 +67,7 @@ Email = Annotated[
 SecondFactorCode = Annotated[
     str,
     Field(max_length=64, description="A TOTP code or a recovery code", examples=["492039"]),
-    AfterValidator(compact_pasted_number),
+    AfterValidator(remove_separators_from_pasted_number),
 ]
 DeviceToken = Annotated[
     str | None, Field(max_length=300, description="The `device` of the last login on this device, if there was one")

@@ -69,7 +69,7 @@ async def set_account_name_from_application(
     account.set_name(Personal(person=account.account, text=name), language)
 
 
-async def correct_name_at_counter(work: UnitOfWork, acting: ActorContext, case: Case, name: str) -> None:
+async def copy_corrected_name_to_account(work: UnitOfWork, acting: ActorContext, case: Case, name: str) -> None:
     """Copy a name that was corrected in a case to the applicant's account.
 
     If the account is also used outside this office, only make a request that a second official must confirm. An

@@ -96,7 +96,9 @@ async def decline_counter_request(
     return await by.execute(counter.decline_request, application, command)
 
 
-async def list_counter_request_commands(work: UnitOfWork, case: Case, caller: Caller) -> list[CandidateCommand]:
+async def list_commands_to_decide_clerk_requests(
+    work: UnitOfWork, case: Case, caller: Caller
+) -> list[CandidateCommand]:
     """Return the commands that confirm or decline the clerks' open requests to change an account in this case."""
     commands: list[CandidateCommand] = []
     for account, asked in await counter.list_open_requests_to_change_accounts(work, caller):

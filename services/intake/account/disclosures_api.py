@@ -13,7 +13,7 @@ from shared.pagination import Cursor, PageSize
 from shared.web.command_execution import get_service_node
 from shared.web.disclosures import (
     DISCLOSURES_PATH,
-    MAX_SIGNED_APPLICATION_IDS,
+    MAX_APPLICATION_IDS_IN_SIGNED_LINK,
     ApplicantCaller,
     build_page_of_personal_data_reads,
     sign_application_ids,
@@ -30,7 +30,7 @@ async def list_my_disclosures(
     """List who has read the caller's account, the caller's applications, or a list of recipients that names the caller."""
     work = await get_service_node(request).begin_unit_of_work()
     account = await accounts.load_account_by_id(work, caller.account)
-    applications = [*account.list_part_by_application, *account.applications][-MAX_SIGNED_APPLICATION_IDS:]
+    applications = [*account.list_part_by_application, *account.applications][-MAX_APPLICATION_IDS_IN_SIGNED_LINK:]
     if scope := caller.counter_scope:
         await work.prefetch_events(map(str, applications))
         applications = [a for a in applications if is_case_within_login_scope(await load_case(work, a), scope)]

@@ -23,7 +23,7 @@ from shared.documents.templates import LEGAL_ACT_TEMPLATES_DIR
 from shared.kernel.runtime.limited_subprocess import (
     ResourceLimitExceeded,
     ResourceLimits,
-    SendMessage,
+    SubprocessMessageSender,
     run_in_subprocess,
 )
 from shared.procedure import wording
@@ -116,7 +116,7 @@ async def parse_act_archive(archive: bytes) -> ParsedLegalAct:
 # -- runs in the subprocess
 
 
-def _parse_in_subprocess(act: Path, send: SendMessage) -> None:
+def _parse_in_subprocess(act: Path, send: SubprocessMessageSender) -> None:
     try:
         procedure_texts = _load_valid_procedures(act)
     except InvalidRegulation as error:

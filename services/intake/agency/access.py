@@ -33,7 +33,7 @@ async def load_calling_agency(request: Request, caller: AgencyCaller) -> Agency:
 CurrentAgency = Annotated[Agency, Depends(load_calling_agency)]
 
 
-def require_agency_right(agency: Agency, *rights: AgencyRight) -> None:
+def require_agency_permission(agency: Agency, *rights: AgencyRight) -> None:
     """Raise AgencyLacksRight unless the agency has at least one of these permissions."""
     if not agency.has_right(*rights):
         raise AgencyLacksRight(rights=[right.value for right in rights])

@@ -96,10 +96,10 @@ class _AgencyConnection(Command):
     """An agency's webhook URL and, for a portal, the settings that verify its users' ID tokens."""
 
     hook: Url | None = Field(None, description="Where its events are posted: https, or http on the loopback")
-    issuer: Url | None = Field(None, description="With the right `portal`: the `iss` of its users' ID tokens")
-    audience: Audience | None = Field(None, description="With the right `portal`: the `aud` of those tokens")
+    issuer: Url | None = Field(None, description="With the permission `portal`: the `iss` of its users' ID tokens")
+    audience: Audience | None = Field(None, description="With the permission `portal`: the `aud` of those tokens")
     keys: PortalKeys | None = Field(
-        None, description="With the right `portal`: the JSON Web Key Set that verifies them"
+        None, description="With the permission `portal`: the JSON Web Key Set that verifies them"
     )
 
 

@@ -54,11 +54,11 @@ ERROR_RESPONSES: dict[int | str, dict[str, Any]] = {
     429: {"model": OAuthErrorResponse, "description": "Too many wrong secrets came from this address"},
 }
 
-GrantHandler = Callable[[Request, Agency, Mapping[str, str]], Awaitable[OAuthTokenResponse]]
+OAuthGrantTypeHandler = Callable[[Request, Agency, Mapping[str, str]], Awaitable[OAuthTokenResponse]]
 """Issues a token to an authenticated agency, given the request's form. It raises OAuthError to refuse."""
 
 
-def build_token_router(handlers_by_grant_type: Mapping[str, GrantHandler]) -> APIRouter:
+def build_token_router(handlers_by_grant_type: Mapping[str, OAuthGrantTypeHandler]) -> APIRouter:
     router = APIRouter(prefix=AGENCIES_API_PREFIX, tags=["tokens"], dependencies=[Depends(allow_anyone)])
 
     @router.post(

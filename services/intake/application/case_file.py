@@ -11,7 +11,7 @@ from shared.case.complaints import list_complaints
 from shared.case.corrections import list_digests_of_removed_files
 from shared.case.events import get_event_time_sort_key
 from shared.case.hearing import list_hearing_file_digests
-from shared.case.read_access import CasePart, CaseScope, can_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.reports import collect_reports, get_attachment_title, list_report_attachments
 from shared.case.representation import can_act_for_applicant
 from shared.case.timeline import list_filed_application_documents
@@ -44,7 +44,7 @@ def add_correspondence_and_scan_links(
     if case.is_erased:
         return links
     may_read = can_act_for_applicant(case, caller, now) or can_read_case_part(
-        caller, CasePart.CONVERSATION, CaseScope.from_case(case)
+        caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case)
     )
     if may_read and any(isinstance(event.body, CORRESPONDENCE_EVENT_TYPES) for event in case.events.values()):
         links.append(build_document_link("correspondence", f"{url}/correspondence/paper", language))

@@ -5,7 +5,7 @@ from datetime import datetime
 from services.intake.access import INTAKE_API_PREFIX
 from shared.case.case import Case
 from shared.case.complaints import CaseComplaint, list_complaints
-from shared.case.read_access import CasePart, CaseScope, can_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
@@ -22,7 +22,7 @@ def list_complaint_documents(
     complaints = [] if case.is_erased else list_complaints(case)
     if not complaints or not (
         can_act_for_applicant(case, caller, now)
-        or can_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
+        or can_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
     ):
         return []
     links = []

@@ -23,7 +23,7 @@ from services.intake.application.queries_api import (
 from services.intake.application.receipt import OneTimeCodeOnReceipt
 from services.intake.application.submission import PORTAL_CHANNEL
 from shared.case.case import Case
-from shared.case.read_access import CasePart, CaseScope, require_may_read_case_part, require_read_access
+from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part, require_read_access
 from shared.case.remedies import describe_remedies_against_refusal, find_refusal
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.intake import ApplicationRefused, ApplicationRegistered
@@ -48,7 +48,7 @@ from shared.web.documents import (
     serve_pdf,
     verify_document,
 )
-from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
+from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
 from shared.web.hearing_routes import find_preliminary_decision_by_code, list_preliminary_decision_links
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
@@ -158,7 +158,7 @@ async def download_refusal_document(request: Request, application: UUID, caller:
 async def download_correspondence(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_with_access_check(request, application, caller)
     if not can_act_for_applicant(case, caller, await get_service_node(request).clock.now()):
-        require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
     return await serve_pdf(request, build_correspondence_document(case, is_demo_installation(request)), None)
 
 
@@ -206,20 +206,20 @@ async def _load_refusal_document(work: UnitOfWork, case: Case, specimen: bool) -
 async def _load_application_form_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str
 ) -> PdfDocument:
-    return await load_application_form(request, await load_case_anonymously(request, work, application))
+    return await load_application_form(request, await load_case_and_log_anonymous_access(request, work, application))
 
 
 async def _load_receipt_to_verify(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
     """Return the application's receipt without the one-time code that activates the applicant's cabinet (personal
     account page).
     """
-    return await _load_receipt(request, await load_case_anonymously(request, work, application), None)
+    return await _load_receipt(request, await load_case_and_log_anonymous_access(request, work, application), None)
 
 
 async def _load_refusal_document_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str
 ) -> PdfDocument:
-    case = await load_case_anonymously(request, work, application)
+    case = await load_case_and_log_anonymous_access(request, work, application)
     return await _load_refusal_document(work, case, is_demo_installation(request))
 
 

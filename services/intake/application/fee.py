@@ -51,7 +51,7 @@ def build_warning_if_fee_payment_unconfirmed(case: Case, language: Language) -> 
     return {"fee_state": get_display_name_for_code("answers", f"fee-{status.state}-check", language)}
 
 
-async def build_fee_payment_question(work: UnitOfWork, case: Case) -> QuestionAsked:
+async def build_event_asking_if_fee_is_paid(work: UnitOfWork, case: Case) -> QuestionAsked:
     """Build the event that asks the payment gateway whether the applicant has paid the fee.
 
     The amount is the fee that applied on the day when the application was received.
@@ -68,5 +68,5 @@ async def ask_payment_gateway_if_fee_is_paid(work: UnitOfWork, case: Case) -> No
     """
     if case.procedure.fee:
         filer, work.actor = work.actor, replace(SYSTEM_ACTOR, provider=case.registered.provider)
-        work.record_integration_event(case.subject, await build_fee_payment_question(work, case))
+        work.record_integration_event(case.subject, await build_event_asking_if_fee_is_paid(work, case))
         work.actor = filer

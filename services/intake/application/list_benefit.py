@@ -13,7 +13,7 @@ from shared.procedure.format import Procedure
 from shared.refusal import Refused
 
 
-def check_benefit_is_named_for_list(command: RegisterApplication, procedure: Procedure) -> Iterator[Refused]:
+def check_recipient_list_specifies_benefit(command: RegisterApplication, procedure: Procedure) -> Iterator[Refused]:
     if procedure.people and find_benefit_for_recipient_list(command.what, procedure) is None:
         yield RequestedBenefitNotSpecified()
 

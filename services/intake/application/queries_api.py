@@ -23,8 +23,8 @@ from shared.case.hearing import list_hearing_file_digests
 from shared.case.loading import load_case
 from shared.case.read_access import (
     READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
     CasePart,
-    CaseScope,
     can_read_case_part,
     require_may_read_case_part,
     require_read_access,
@@ -107,7 +107,7 @@ async def list_application_events(
 ) -> list[FactShown]:
     """List the case's events. An operator sees only each event's step and time."""
     case = await load_case_without_access_check(request, application)
-    scope = CaseScope(case.registered.provider)
+    scope = CaseAccessScope(case.registered.provider)
     if not caller.has_role(Role.OPERATOR):
         require_may_read_case_part(caller, CasePart.EVENTS, scope)
     return await list_events_by_subject_id(

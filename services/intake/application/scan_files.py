@@ -5,7 +5,7 @@ from typing import Protocol
 
 from shared.kernel.store.documents import require_allowed_file_count
 
-DigestsByCode = dict[str, tuple[str, ...]]
+ScanDigestsByDocumentCode = dict[str, tuple[str, ...]]
 """The digests of each document's files, in order, by the document's code."""
 OneOrSeveralDigests = str | tuple[str, ...]
 """The digests of a document's files. A single digest is a plain string, because earlier releases stored it that way."""
@@ -19,12 +19,12 @@ class ScannedDocument(Protocol):
     def digests(self) -> tuple[str, ...]: ...
 
 
-def group_scan_digests_by_document_code(documents: Iterable[ScannedDocument]) -> DigestsByCode:
+def group_scan_digests_by_document_code(documents: Iterable[ScannedDocument]) -> ScanDigestsByDocumentCode:
     """Return the digests of the scanned files by document code. Entries with the same code are merged.
 
     Raise TooManyFiles.
     """
-    grouped: DigestsByCode = {}
+    grouped: ScanDigestsByDocumentCode = {}
     for document in documents:
         if document.digests:
             grouped[document.code] = merge_scan_digests_of_document(grouped.get(document.code, ()), document.digests)
@@ -42,10 +42,10 @@ def list_scan_digests_of_all_documents(files: Mapping[str, Iterable[str]]) -> li
     return [digest for digests in files.values() for digest in digests]
 
 
-def wrap_single_digests_in_tuples(files: Mapping[str, OneOrSeveralDigests]) -> DigestsByCode:
+def wrap_single_digests_in_tuples(files: Mapping[str, OneOrSeveralDigests]) -> ScanDigestsByDocumentCode:
     return {code: (digests,) if isinstance(digests, str) else digests for code, digests in files.items()}
 
 
-def unwrap_single_digests(files: DigestsByCode) -> dict[str, OneOrSeveralDigests]:
+def unwrap_single_digests(files: ScanDigestsByDocumentCode) -> dict[str, OneOrSeveralDigests]:
     """Return each document's scan digests, with a single digest as a plain string. Documents without files are left out."""
     return {code: digests[0] if len(digests) == 1 else digests for code, digests in files.items() if digests}

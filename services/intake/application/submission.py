@@ -32,11 +32,11 @@ from services.intake.application.registration import (
     StoredFiledDocument,
     StoredRepresentative,
 )
-from services.intake.application.scan_files import DigestsByCode, group_scan_digests_by_document_code
+from services.intake.application.scan_files import ScanDigestsByDocumentCode, group_scan_digests_by_document_code
 from shared.contracts.intake import Document
 from shared.contracts.personal import Personal
 from shared.identity.number import can_id_number_belong_to, get_kind_of_id_number_holder
-from shared.kernel.store.documents import StoredDocument
+from shared.kernel.store.documents import StoredDocumentMetadata
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
 from shared.procedure.calls import Call, local_time_to_instant
@@ -79,7 +79,7 @@ def _iter_submission_errors(
     yield from counter.check_applicant_settlement(command.unit, edition)
     yield from household.check_household(command.household, command.applicant.number, procedure)
     yield from details.check_payment_details(command.payment)
-    yield from list_benefit.check_benefit_is_named_for_list(command, procedure)
+    yield from list_benefit.check_recipient_list_specifies_benefit(command, procedure)
     yield from [*check_form_answers(procedure, command.project)] or check_life_event_date(
         edition, command.project, command.receipt
     )
@@ -107,7 +107,7 @@ def check_unknown_documents(codes: Iterable[str], edition: RegulationEdition) ->
 
 
 def check_scans_uploaded(
-    files: DigestsByCode, stored_scans: Mapping[str, StoredDocument], edition: RegulationEdition
+    files: ScanDigestsByDocumentCode, stored_scans: Mapping[str, StoredDocumentMetadata], edition: RegulationEdition
 ) -> Iterator[DocumentsNotUploaded]:
     """Yield DocumentsNotUploaded if a document refers to a scan that was never uploaded."""
     if absent := [code for code, digests in files.items() if any(digest not in stored_scans for digest in digests)]:
@@ -133,7 +133,7 @@ def build_registration(
     published: PublishedEdition,
     person: UUID,
     at: datetime,
-    stored_scans: dict[str, StoredDocument],
+    stored_scans: dict[str, StoredDocumentMetadata],
     represented_by: UUID | None,
     channel: SubmissionChannel,
 ) -> StoredApplicationRegistration:
@@ -164,7 +164,9 @@ def build_registration(
 
 
 def build_filed_documents(
-    submitted: Collection[SubmittedDocumentInput], stored_scans: dict[str, StoredDocument], edition: RegulationEdition
+    submitted: Collection[SubmittedDocumentInput],
+    stored_scans: dict[str, StoredDocumentMetadata],
+    edition: RegulationEdition,
 ) -> tuple[StoredFiledDocument, ...]:
     """Return the documents with the stored metadata of their scans. Scans with the same code become one document.
 
@@ -178,8 +180,8 @@ def build_filed_documents(
 
 def collect_document_scan_digests(
     package: Iterable[Document],
-    scans: DigestsByCode,
-    stored_scans: Mapping[str, StoredDocument],
+    scans: ScanDigestsByDocumentCode,
+    stored_scans: Mapping[str, StoredDocumentMetadata],
     edition: RegulationEdition,
 ) -> tuple[str, ...]:
     """Return the digest of the first file of each of the application's documents, and then those of all further files.
@@ -216,7 +218,7 @@ def find_open_call_for_applications(published: PublishedEdition, receipt: dateti
 
 
 def _build_stored_document(
-    submitted: SubmittedDocumentInput, digests: tuple[str, ...], stored_scans: dict[str, StoredDocument]
+    submitted: SubmittedDocumentInput, digests: tuple[str, ...], stored_scans: dict[str, StoredDocumentMetadata]
 ) -> StoredFiledDocument:
     if submitted.digest is None:
         return StoredFiledDocument(code=submitted.code, sheets=submitted.sheets, compared=submitted.compared)

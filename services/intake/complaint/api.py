@@ -11,7 +11,7 @@ from services.intake.application.queries_api import load_case_without_access_che
 from services.intake.complaint import commands, documents, handlers
 from services.intake.complaint.schemas import ComplaintsResponse, build_complaints_response
 from shared.case.case import Case
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CaseAccessScope, CasePart, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -133,6 +133,6 @@ async def _load_case_if_caller_may_read_complaints(request: Request, application
     """Load the case if the caller may read its complaints, and write an official's access to the access log."""
     case = await load_case_without_access_check(request, application)
     if not can_act_for_applicant(case, caller, await get_service_node(request).clock.now()):
-        require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
         await log_data_access(request, caller, [application])
     return case

@@ -30,7 +30,7 @@ from shared.procedure.display_names import get_display_names, get_participant_ti
 from shared.refusal import NotFound
 from shared.texts.texts import get_display_name_for_code
 from shared.web.documents import is_demo_installation
-from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
+from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
 
 
 async def load_complaint_receipt(work: UnitOfWork, case: Case, complaint_id: UUID, specimen: bool) -> DocumentToStore:
@@ -125,14 +125,14 @@ async def _load_event_author_as_signer(
 async def _find_receipt_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str
 ) -> PdfDocument:
-    case = await load_case_anonymously(request, work, application)
+    case = await load_case_and_log_anonymous_access(request, work, application)
     return (await load_complaint_receipt(work, case, UUID(complaint), is_demo_installation(request))).document
 
 
 async def _find_decision_notice_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str, ordinal: str
 ) -> PdfDocument:
-    case = await load_case_anonymously(request, work, application)
+    case = await load_case_and_log_anonymous_access(request, work, application)
     return (
         await load_decision_notice(work, case, UUID(complaint), int(ordinal), is_demo_installation(request))
     ).document

@@ -8,7 +8,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.complaint_register.commands import ComplaintRegisterParameters
 from services.intake.complaint_register.projections import COMPLAINTS_PROJECTION, fetch_complaints
 from services.intake.complaint_register.schemas import ComplaintRegisterPage, build_complaint_register_row
-from services.intake.register.filters import RegisterReader
+from services.intake.register.filters import CallerAllowedToReadRegister
 from shared.case.loading import load_regulation_editions
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
@@ -24,7 +24,7 @@ router = APIRouter(
 @router.get("/complaints", summary="List the complaints in the cases of the caller's offices, newest first")
 async def list_register_of_complaints(
     request: Request,
-    caller: RegisterReader,
+    caller: CallerAllowedToReadRegister,
     language: RequestLanguage,
     asked: Annotated[ComplaintRegisterParameters, Query()],
 ) -> ComplaintRegisterPage:

@@ -19,7 +19,7 @@ from services.intake.register.filters import (
     format_readable_cases_sql,
 )
 from services.intake.register.projections import JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL, RegisterRows
-from services.intake.search.context import RegisterContext, load_register_context
+from services.intake.search.context import RegisterProjectionContext, load_register_context
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.complaints import COMPLAINT_EVENT_TYPES, CaseComplaint, list_complaints
@@ -69,7 +69,7 @@ def is_complaint_event(row: EventRow) -> bool:
     return row.type in COMPLAINT_EVENT_NAMES
 
 
-def build_complaint_rows(subject: str, rows: list[EventRow], context: RegisterContext) -> ReadModelRows:
+def build_complaint_rows(subject: str, rows: list[EventRow], context: RegisterProjectionContext) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
     return [_build_complaint_row(case, complaint) for complaint in list_complaints(case)]
 

@@ -6,7 +6,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.complaint_register.commands import ComplaintRegisterState
-from shared.case.read_access import CasePart, CaseScope, can_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.contracts.complaints import ComplaintSubject
 from shared.identity.tokens import Caller
 from shared.kernel.store.event_store import EventRow
@@ -47,7 +47,7 @@ def build_complaint_register_row(
     row: EventRow, edition: RegulationEdition, reader: Caller, now: datetime, language: Language
 ) -> ComplaintRegisterRow:
     zone = edition.provider_calendar.zone
-    is_readable = can_read_case_part(reader, CasePart.SUMMARY, CaseScope(row["provider"], row["offices"]))
+    is_readable = can_read_case_part(reader, CasePart.SUMMARY, CaseAccessScope(row["provider"], row["offices"]))
     return ComplaintRegisterRow(
         **{name: row[name] for name in ("id", "procedure", "filed_late", "state", "is_passed_on")},
         **{name: row[name] and row[name].astimezone(zone) for name in ("received_at", "ended_at", "due")},

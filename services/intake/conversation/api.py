@@ -18,7 +18,7 @@ from services.intake.conversation.schemas import (
 )
 from shared.case.officials import load_names_of_officials
 from shared.case.parties import CallerIdentity, require_caller_not_party_to_case
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CaseAccessScope, CasePart, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.conversation import DocumentRemoved, DocumentReplaced, MessagePosted
 from shared.identity.roles import OFFICIAL_ROLES, Role
@@ -75,7 +75,7 @@ async def list_case_messages(
     )
     if can_act_for_applicant(case, caller, work.now):
         return ConversationPresenter(case, None, language).build_response()
-    require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
+    require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
     entries = [event for event in case.events.values() if isinstance(event.body, CONVERSATION_EVENT_TYPES)]
     if entries:
         await log_data_access(request, caller, [application])
@@ -90,7 +90,7 @@ async def list_case_notes(request: Request, application: UUID, caller: CallerAll
         await load_case_without_access_check(request, application),
         await begin_unit_of_work_for_reading(request, caller),
     )
-    require_may_read_case_part(caller, CasePart.CONVERSATION, CaseScope.from_case(case))
+    require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
     await require_caller_not_party_to_case(work, CallerIdentity(caller, request.app.state.secret), case)
     conversation = await work.find_aggregate(Conversation, Conversation.create_id(application))
     notes = conversation.notes if conversation else []

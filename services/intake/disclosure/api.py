@@ -8,7 +8,7 @@ from fastapi import APIRouter, Depends, Request, Response
 
 from services.intake.account.accounts import find_account_by_iin_or_bin
 from services.intake.account.login import get_installation_secret
-from services.intake.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_agency_right
+from services.intake.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_agency_permission
 from services.intake.agency.domain import Agency
 from services.intake.agency.queries import build_agency_identity_for_access_log
 from services.intake.application.documents_api import load_application_form
@@ -57,10 +57,10 @@ async def list_case_people(
     Erased people are left out, so a page may have fewer items than `limit`. The agency needs the permission `people`.
     The permission `answers` is enough while the case has a question that the agency has not answered yet.
     """
-    require_agency_right(agency, AgencyRight.PEOPLE, AgencyRight.ANSWERS)
+    require_agency_permission(agency, AgencyRight.PEOPLE, AgencyRight.ANSWERS)
     work, case = await _load_case_readable_by_agency(request, agency, application)
     if not has_open_question_for_agency(case, agency.name, agency.settings.questions):
-        require_agency_right(agency, AgencyRight.PEOPLE)
+        require_agency_permission(agency, AgencyRight.PEOPLE)
     people, next_cursor = await load_page_of_people_in_case(work, case, cursor, limit)
     await _record_access_to_case_people(request, agency, case, [person.id for person in people])
     return Page(items=[person.named for person in people], next=next_cursor)
@@ -74,7 +74,7 @@ async def look_up_person(request: Request, agency: CurrentAgency, command: LookU
 
     The agency needs the permission `lookup`. The person can see that they were looked up, even if nothing was found.
     """
-    require_agency_right(agency, AgencyRight.LOOKUP)
+    require_agency_permission(agency, AgencyRight.LOOKUP)
     work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
     account = await find_account_by_iin_or_bin(work, secret, command.number)
     person = await get_access_log_id_of_person(work, secret, command.number)
@@ -100,7 +100,7 @@ async def list_case_benefits(
 
     People who received nothing or were erased are left out, so a page may have fewer items than `limit`.
     """
-    require_agency_right(agency, AgencyRight.BENEFITS)
+    require_agency_permission(agency, AgencyRight.BENEFITS)
     work, case = await _load_case_readable_by_agency(request, agency, application)
     people, next_cursor = await load_page_of_people_in_case(work, case, cursor, limit)
     benefits = await load_benefits_granted_in_case(work, case, people, language)
@@ -167,7 +167,7 @@ async def _load_case_readable_by_agency(request: Request, agency: Agency, applic
 async def _load_application_readable_by_agency(
     request: Request, agency: Agency, application: UUID
 ) -> tuple[UnitOfWork, Case]:
-    require_agency_right(agency, AgencyRight.APPLICATIONS)
+    require_agency_permission(agency, AgencyRight.APPLICATIONS)
     work, case = await _load_case_readable_by_agency(request, agency, application)
     if case.is_erased or is_annulment_pending_or_done(case):
         raise NotFound

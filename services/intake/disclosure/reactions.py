@@ -16,7 +16,7 @@ from shared.kernel.store.access_log import AgencyReader, record_agency_access
 from shared.kernel.store.event_store import EventRow
 from shared.web.agency_readings import group_people_by_case
 
-DISCLOSURES_OF_PERSON_SQL = (
+SELECT_EVENTS_DISCLOSING_PERSON_SQL = (
     "select data from events where type = 'NamesDisclosed'"
     " and jsonb_path_query_array(data::jsonb, '$.people[*].person') @> $1::text::jsonb"
 )
@@ -37,7 +37,7 @@ async def when_a_person_is_erased_then_tell_agencies(work: UnitOfWork, row: Even
     under a pseudonym if they had no account when their data was read.
     """
     pool, erased = work.store.pool, UUID(row.subject)
-    for found in await pool.fetch(DISCLOSURES_OF_PERSON_SQL, json.dumps([row.subject])):
+    for found in await pool.fetch(SELECT_EVENTS_DISCLOSING_PERSON_SQL, json.dumps([row.subject])):
         event = NamesDisclosed.model_validate_json(found["data"])
         for disclosed in event.people:
             if disclosed.person == erased:

@@ -12,7 +12,7 @@ from services.intake.account.login import get_installation_secret
 from services.intake.application.queries_api import build_scan_response
 from services.intake.application.scan_files import list_scan_digests_of_all_documents
 from services.intake.draft import commands, filing, handlers
-from services.intake.draft.missing_documents import turn_away_draft
+from services.intake.draft.missing_documents import record_documents_missing_from_draft
 from services.intake.draft.refusals import DraftIncomplete
 from services.intake.draft.schemas import (
     DraftApplicationListItem,
@@ -171,7 +171,10 @@ async def sign_and_file_application(
     except DraftIncomplete:
         if by.optional_key and command.consent:  # without the idempotency key, so that a retry is refused again
             record = partial(
-                turn_away_draft, acting=by.actor_context, secret=get_installation_secret(request), draft=draft
+                record_documents_missing_from_draft,
+                acting=by.actor_context,
+                secret=get_installation_secret(request),
+                draft=draft,
             )
             with suppress(Refused):
                 await get_service_node(request).execute_command(record, by.event_actor)
@@ -189,7 +192,7 @@ async def list_missing_documents(
 
     The applicant can still edit and file the draft.
     """
-    return await by.execute(turn_away_draft, get_installation_secret(request), draft)
+    return await by.execute(record_documents_missing_from_draft, get_installation_secret(request), draft)
 
 
 @router.post("/{draft}/end", name="discard", summary="Discard a draft")

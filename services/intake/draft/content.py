@@ -7,7 +7,11 @@ from pydantic import BaseModel, ConfigDict
 
 from services.intake.application.commands import RegisterApplication
 from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE
-from services.intake.application.scan_files import DigestsByCode, OneOrSeveralDigests, wrap_single_digests_in_tuples
+from services.intake.application.scan_files import (
+    OneOrSeveralDigests,
+    ScanDigestsByDocumentCode,
+    wrap_single_digests_in_tuples,
+)
 from services.intake.draft.refusals import DraftIncomplete
 from shared.contracts.canonical import canonical, digest_of
 from shared.procedure.format import Document, Procedure
@@ -58,7 +62,7 @@ class DraftContent(BaseModel):
     refused: dict[Language, RenderedProblem] | None = None
 
     @property
-    def files(self) -> DigestsByCode:
+    def files(self) -> ScanDigestsByDocumentCode:
         return wrap_single_digests_in_tuples(self.documents)
 
     def compute_content_digest(self, part: str | None = None) -> str:

@@ -39,7 +39,7 @@ from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition
 from shared.refusal import NotFound, Refused, raise_combined_request_errors
 from shared.web.commands import ActorContext
-from shared.web.portal_limits import require_procedure_open_to_portal
+from shared.web.portal_limits import require_portal_may_use_procedure
 
 
 class LoadedDraftApplication(NamedTuple):
@@ -76,7 +76,7 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraf
     """
     account = await accounts.load_account_by_id(work, acting.account)
     procedure = (await load_edition_in_force(work.store, command.procedure, work.now)).edition.procedure
-    require_procedure_open_to_portal(acting.caller, command.procedure)
+    require_portal_may_use_procedure(acting.caller, command.procedure)
     if submission.PORTAL_CHANNEL not in procedure.channels:
         raise SubmissionChannelNotAllowed(channel=submission.PORTAL_CHANNEL, offered=procedure.channels)
     pool, scope = work.store.pool, acting.caller.counter_scope

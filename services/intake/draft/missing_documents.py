@@ -13,7 +13,9 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
-async def turn_away_draft(work: UnitOfWork, acting: ActorContext, secret: bytes, draft: UUID) -> str:
+async def record_documents_missing_from_draft(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, draft: UUID
+) -> str:
     """Record which required documents a draft lacks, and return the record's id. Raise NoDocumentMissing.
 
     Repeating this on the same day with the same missing documents returns the existing record.

@@ -10,7 +10,7 @@ from services.intake.application.available_commands import POWER_OF_ATTORNEY_DOC
 from services.intake.draft.content import list_documents_to_upload
 from services.intake.draft.handlers import LoadedDraftApplication
 from shared.contracts.schema_names import published_as
-from shared.kernel.store.documents import StoredDocument
+from shared.kernel.store.documents import StoredDocumentMetadata
 from shared.procedure.act import RegulationEdition
 from shared.procedure.calls import Call, local_time_to_instant
 from shared.procedure.display_names import get_display_names, get_form_field_title
@@ -91,7 +91,7 @@ def build_draft_summary(draft: LoadedDraftApplication, language: Language) -> Dr
 
 def build_draft_response(
     draft: LoadedDraftApplication,
-    scans: dict[str, StoredDocument],
+    scans: dict[str, StoredDocumentMetadata],
     call: tuple[Call | None, Call | None],
     language: Language,
 ) -> DraftApplicationResponse:
@@ -193,7 +193,10 @@ def _get_form_field_title(command: str, field: str, language: Language) -> str:
 
 
 def _build_draft_document_responses(
-    draft: LoadedDraftApplication, missing_codes: Iterable[str], scans: dict[str, StoredDocument], language: Language
+    draft: LoadedDraftApplication,
+    missing_codes: Iterable[str],
+    scans: dict[str, StoredDocumentMetadata],
+    language: Language,
 ) -> list[DraftDocumentResponse]:
     titles, attached = get_display_names(draft.edition).documents, draft.content.files
     accepted = list_documents_to_upload(draft.edition.procedure)

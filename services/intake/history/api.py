@@ -9,7 +9,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.application.queries_api import load_case_without_access_check
 from services.intake.history.queries import load_person_history
 from services.intake.history.schemas import PersonHistoryResponse
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CaseAccessScope, CasePart, require_may_read_case_part
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
@@ -35,7 +35,7 @@ async def get_person_history(
     The provider's officials and auditors may read the list, but a settlement's offices may not.
     """
     case = await load_case_without_access_check(request, application)
-    require_may_read_case_part(caller, CasePart.EARLIER_HELP, CaseScope(case.registered.provider))
+    require_may_read_case_part(caller, CasePart.EARLIER_HELP, CaseAccessScope(case.registered.provider))
     history = await load_person_history(await get_service_node(request).begin_unit_of_work(), case, language)
     await log_data_access(request, caller, [application, *(item.id for item in history.items if not item.by_list)])
     return history

@@ -4,7 +4,7 @@ The applicant, the offices concerned and auditors may read such a record.
 """
 
 from services.intake.incomplete.domain import IncompletePackageRecord
-from shared.case.read_access import CasePart, CaseScope, can_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.identity.tokens import Caller
 
 
@@ -19,4 +19,4 @@ def is_incomplete_package_about_caller(caller: Caller, record: IncompletePackage
 
 
 def can_official_read_incomplete_package(caller: Caller, record: IncompletePackageRecord) -> bool:
-    return can_read_case_part(caller, CasePart.SUMMARY, CaseScope(record.provider, offices=[record.office]))
+    return can_read_case_part(caller, CasePart.SUMMARY, CaseAccessScope(record.provider, offices=[record.office]))

@@ -35,7 +35,7 @@ from shared.web.command_request import (
     log_data_access,
 )
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
-from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, READ_ONLY_POST, DocumentFinder
+from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, READ_ONLY_POST_DEPENDENCIES, DocumentFinder
 from shared.web.language import RequestLanguage
 
 ROLES_THAT_LIST_INCOMPLETE_PACKAGES = list_roles_reading_all_office_cases(CasePart.SUMMARY)
@@ -69,7 +69,7 @@ async def list_incomplete_packages(
 @router.post(
     "/incomplete-packages/searches",
     summary="Find one person's incomplete packages",
-    dependencies=READ_ONLY_POST,
+    dependencies=READ_ONLY_POST_DEPENDENCIES,
 )
 async def search_incomplete_packages(
     request: Request,

@@ -18,7 +18,7 @@ from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, 
 from shared.texts.sentences import translate_message
 
 
-def find_time_limits_without_room_for_hearing(text: ProcedureLintInput) -> Iterator[RegulationFault]:
+def find_time_limits_too_short_for_hearing(text: ProcedureLintInput) -> Iterator[RegulationFault]:
     """Yield a lint warning for each step where the applicant would have too little time to object before a refusal.
 
     The required time comes from the law as it was on the act's last day in force. So an act that was repealed before

@@ -29,6 +29,6 @@ def describe_time_limit_start(moment: TimeLimitStartPoint | None) -> TranslatedM
     )
 
 
-def describe_paragraph_or_assumption(paragraph: str | None) -> str:
+def describe_legal_source_of_rule(paragraph: str | None) -> str:
     """Return the paragraph that states a rule, for a lint message. Without a paragraph, return the words "an assumption"."""
     return paragraph or translate_message("an assumption")

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from services.intake.lint.durations import format_time_limit_for_finding_key, time_limits_differ
 from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.phrases import (
-    describe_paragraph_or_assumption,
+    describe_legal_source_of_rule,
     describe_time_limit,
     describe_time_limit_start,
 )
@@ -46,7 +46,7 @@ def _compare_time_limits(
             translate_message(
                 "{term} in {paragraph}",
                 term=describe_time_limit(term),
-                paragraph=describe_paragraph_or_assumption(place),
+                paragraph=describe_legal_source_of_rule(place),
             )
             for term, place in stated_limits
         ]
@@ -71,7 +71,7 @@ def find_conflicting_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
                 template = "{action} is of {actor} in {paragraph} but of {other} in {place}"
                 params = {
                     "actor": action.actor,
-                    "paragraph": describe_paragraph_or_assumption(action.paragraph),
+                    "paragraph": describe_legal_source_of_rule(action.paragraph),
                     "place": place.paragraph,
                 }
                 message = translate_message(template, action=action.code, other=place.actor, **params)
@@ -91,7 +91,7 @@ def find_conflicting_time_limit_starts(text: ProcedureLintInput) -> Iterator[Lin
                 message = translate_message(
                     template,
                     action=action.code,
-                    paragraph=describe_paragraph_or_assumption(action.paragraph),
+                    paragraph=describe_legal_source_of_rule(action.paragraph),
                     place=place.paragraph,
                     **params,
                 )

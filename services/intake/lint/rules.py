@@ -6,7 +6,7 @@ Rationale: docs/decisions/0013-detect-contradictions-with-lint-rules.md
 from collections.abc import Callable, Iterator
 
 from services.intake.lint.finding import LintFinding, ProcedureLintInput
-from services.intake.lint.phrases import describe_paragraph_or_assumption
+from services.intake.lint.phrases import describe_legal_source_of_rule
 from services.intake.lint.restatements import (
     find_conflicting_actors,
     find_conflicting_time_limit_starts,
@@ -88,7 +88,7 @@ def find_case_outcomes_without_action(text: ProcedureLintInput) -> Iterator[Lint
                 message = translate_message(
                     template,
                     outcome=end.outcome,
-                    paragraph=describe_paragraph_or_assumption(end.paragraph),
+                    paragraph=describe_legal_source_of_rule(end.paragraph),
                     step=step.code,
                 )
                 yield text.make_finding("branch-without-action", step.code, message, end.paragraph, action.paragraph)

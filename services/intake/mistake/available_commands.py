@@ -24,7 +24,7 @@ from shared.case.corrections import (
 )
 from shared.case.hearing import list_hearing_file_digests
 from shared.case.payment_details import get_payment_details
-from shared.case.read_access import CasePart, CaseScope, can_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.case.reports import collect_reports, get_attachment_title, list_report_attachments
 from shared.case.representation import get_representative, get_representative_name
 from shared.case.timeline import list_filed_application_documents
@@ -125,7 +125,9 @@ def _collect_values_to_prefill_registration(case: Case, caller: Caller) -> dict[
     registered, fields = case.registered, get_corrected_registration_fields(case)
     payment, representative = get_payment_details(case), get_representative(case)
     shows_cash = (
-        payment and payment.cash and can_read_case_part(caller, CasePart.WAY_OF_PAYMENT, CaseScope.from_case(case))
+        payment
+        and payment.cash
+        and can_read_case_part(caller, CasePart.WAY_OF_PAYMENT, CaseAccessScope.from_case(case))
     )
     contacts = {name: fields[f"applicant.{name}"] for name in ("name", "phone", "email", "language")}
     return {

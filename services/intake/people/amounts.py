@@ -9,7 +9,7 @@ from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.figures import ReferenceAmountNotSet, get_reference_amount, round_to_tiyn
 
 
-def get_mci_per_person(case: Case) -> Decimal | None:
+def get_benefit_per_person_in_mci(case: Case) -> Decimal | None:
     """Return the benefit per recipient in monthly calculation indexes (MCI), the unit in which laws state benefits.
 
     Return None if the benefit is not a fixed number of MCI.
@@ -18,7 +18,7 @@ def get_mci_per_person(case: Case) -> Decimal | None:
     return benefit.mci if benefit and not benefit.up_to else None
 
 
-async def calculate_sum_per_person(work: UnitOfWork, case: Case) -> Decimal | None:
+async def calculate_benefit_per_person_in_tenge(work: UnitOfWork, case: Case) -> Decimal | None:
     """Return each listed person's benefit in tenge, or None if it is not fixed or the year's calculation index is unknown."""
     gives = case.procedure.gives
     benefit = gives.find_benefit(case.registered.what) if gives else None

@@ -12,7 +12,7 @@ from services.intake.access import INTAKE_API_PREFIX, OfficialCaller, OfficialCo
 from services.intake.account.login import get_installation_secret
 from services.intake.people import handlers
 from services.intake.people.commands import CopyRecipientList, ExcludeBenefitRecipient
-from services.intake.people.copying import RecipientListCopy
+from services.intake.people.copying import RecipientListCopier
 from services.intake.people.documents import build_recipient_letters
 from services.intake.people.queries import (
     RecipientListState,
@@ -26,7 +26,7 @@ from services.intake.people.template import build_recipient_xlsx_template
 from services.intake.people.upload import RecipientListUpload
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, CaseScope, require_may_read_case_part
+from shared.case.read_access import READER_ROLES_BY_CASE_PART, CaseAccessScope, CasePart, require_may_read_case_part
 from shared.case.representation import can_act_for_applicant
 from shared.documents.published import load_act_document_settings
 from shared.identity.roles import Role
@@ -116,7 +116,7 @@ async def copy_recipient_list(
     """
     if by.optional_key is None:
         await by.execute(handlers.dry_run_recipient_list_copy, application)
-    return await RecipientListCopy(by, get_installation_secret(request), application).copy_earlier_list()
+    return await RecipientListCopier(by, get_installation_secret(request), application).copy_earlier_list()
 
 
 @router.post("/people/struck", name="strike", status_code=201, summary="Strike a person from the list")
@@ -223,6 +223,6 @@ async def _load_recipient_list_for_reader(
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
-        require_may_read_case_part(caller, CasePart.RECIPIENTS, CaseScope.from_case(case))
+        require_may_read_case_part(caller, CasePart.RECIPIENTS, CaseAccessScope.from_case(case))
     await log_data_access(request, caller, [application])
     return work, case, await load_recipient_list_state(work, await handlers.load_recipient_list(work, application))

@@ -17,7 +17,7 @@ from shared.contracts.canonical import canonical, digest_of
 from shared.web.command_execution import CommandAcceptedResponse
 
 
-class RecipientListCopy(RecipientListImport):
+class RecipientListCopier(RecipientListImport):
     async def copy_earlier_list(self) -> CommandAcceptedResponse:
         """Import the recipients of the earlier case's list. Calling this again resumes an interrupted copy.
 
@@ -43,7 +43,7 @@ class RecipientListCopy(RecipientListImport):
     async def _list_positions_to_copy(self, earlier: BenefitRecipientList) -> list[int]:
         positions = []
         async for position, row in self._iter_people(earlier):
-            if self.by.actor_context.identity.has_number(row.number):
+            if self.by.actor_context.identity.has_iin(row.number):
                 raise ListNamesUploader
             positions.append(position)
         if not positions:

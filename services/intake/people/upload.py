@@ -17,7 +17,7 @@ from fastapi import UploadFile
 
 from services.intake.account.known_names import SubmittedNameChecker
 from services.intake.people import handlers
-from services.intake.people.amounts import calculate_sum_per_person, get_mci_per_person
+from services.intake.people.amounts import calculate_benefit_per_person_in_tenge, get_benefit_per_person_in_mci
 from services.intake.people.check import (
     find_duplicate_people_positions,
     read_validated_people,
@@ -49,7 +49,7 @@ class RecipientListImport:
             running = handler(work, self.by.actor_context, *args)
             return await self.by.own_case_guard.run_handler(work, running)
 
-        label = self.by.build_command_label(handler)
+        label = self.by.build_command_span_label(handler)
         await get_service_node(self.by.request).execute_command(run_in_unit_of_work, self.by.event_actor, label=label)
 
 
@@ -70,7 +70,10 @@ class RecipientListUpload(RecipientListImport):
             await upload.close()
             work = await self.by.begin_unit_of_work()
             case = await load_case(work, self.application)
-            act_sum, act_mci = await calculate_sum_per_person(work, case), get_mci_per_person(case)
+            act_sum, act_mci = (
+                await calculate_benefit_per_person_in_tenge(work, case),
+                get_benefit_per_person_in_mci(case),
+            )
             checked = await validate_table_in_subprocess(
                 partial(validate_recipient_spreadsheet, file, act_sum, rows_path, act_mci=act_mci)
             )
@@ -116,4 +119,4 @@ class RecipientListUpload(RecipientListImport):
 
     def _list_contains_uploader(self, rows_path: Path) -> bool:
         identity = self.by.actor_context.identity
-        return any(identity.has_number(person.number) for person in read_validated_people(rows_path))
+        return any(identity.has_iin(person.number) for person in read_validated_people(rows_path))

@@ -15,7 +15,7 @@ from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
-SWITCH_OFF_WARNING_PERIOD = timedelta(days=30)
+DISABLED_POLICY_WARNING_PERIOD = timedelta(days=30)
 """How long pages warn the provider's head and the auditor that a policy was switched off. It should outlast a vacation."""
 
 
@@ -53,6 +53,6 @@ async def _load_when_policies_were_last_disabled(work: UnitOfWork) -> dict[tuple
         result[event.provider, event.policy] = PolicySwitchedOffResponse(
             at=row.at,
             by=operator if operator and operator.name != UNKNOWN_NAME_PLACEHOLDER else None,
-            is_recent=datetime.now(UTC) - row.at < SWITCH_OFF_WARNING_PERIOD,
+            is_recent=datetime.now(UTC) - row.at < DISABLED_POLICY_WARNING_PERIOD,
         )
     return result

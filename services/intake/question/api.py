@@ -7,7 +7,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_agency_right
+from services.intake.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_agency_permission
 from services.intake.application.answers import build_fee_response, build_question_responses
 from services.intake.application.queries_api import CallerAllowedToReadCases, load_case_with_access_check
 from services.intake.question import commands, handlers
@@ -65,7 +65,7 @@ async def answer_question(
 
     Repeating the same answer changes nothing, so the request needs no idempotency key.
     """
-    require_agency_right(agency, AgencyRight.ANSWERS)
+    require_agency_permission(agency, AgencyRight.ANSWERS)
     issuer = DocumentIssuer(
         CommandSignatureRecorder(request.app.state.notary, request.app.state.secret), is_demo_installation(request)
     )

@@ -10,7 +10,7 @@ from uuid import UUID
 from services.intake.agency.domain import Agency
 from services.intake.agency.queries import list_agencies
 from services.intake.application.domain import Application
-from services.intake.application.fee import build_fee_payment_question
+from services.intake.application.fee import build_event_asking_if_fee_is_paid
 from services.intake.application.handlers import authorize_official, load_current_case
 from services.intake.hearing.handlers import announce_refusal_by_system
 from services.intake.question import refusals, rules
@@ -45,7 +45,7 @@ async def ask_question(work: UnitOfWork, acting: ActorContext, application: UUID
     if not rules.select_agencies_that_answer_question(await list_agencies(work), case, code):
         raise refusals.NoAgencyAnswersQuestion
     if not rules.is_question_waiting_for_answer(case, code):
-        about_fee = await build_fee_payment_question(work, case) if code == FEE_QUESTION else None
+        about_fee = await build_event_asking_if_fee_is_paid(work, case) if code == FEE_QUESTION else None
         work.record_integration_event(case.subject, about_fee or QuestionAsked(happened_at=work.now, question=code))
     return case.subject
 

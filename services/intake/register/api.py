@@ -16,9 +16,9 @@ from services.intake.register.commands import (
 )
 from services.intake.register.export import MAX_EXPORTED_ROWS, stream_register_workbook
 from services.intake.register.filters import (
+    CallerAllowedToReadRegister,
     RegisterFilters,
     RegisterPredicate,
-    RegisterReader,
     build_register_predicate,
     format_readable_cases_sql,
 )
@@ -29,7 +29,7 @@ from services.intake.register.schemas import (
     RegisterCounts,
     RegisterPage,
     build_counts_response,
-    build_register_rows,
+    build_register_row_responses,
 )
 from services.intake.search.conditions import build_search_condition
 from shared.case.read_access import CasePart, list_offices_with_readable_cases, list_roles_reading_all_office_cases
@@ -52,7 +52,7 @@ router = APIRouter(
 @router.get("", summary="List the cases of the caller's offices, with the person first")
 async def list_register(
     request: Request,
-    caller: RegisterReader,
+    caller: CallerAllowedToReadRegister,
     language: RequestLanguage,
     asked: Annotated[RegisterPageParameters, Query()],
 ) -> RegisterPage:
@@ -83,7 +83,7 @@ async def search_register(
 
 @router.get("/counts", summary="Count the matching cases by outcome and by lateness")
 async def count_register(
-    request: Request, caller: RegisterReader, filters: Annotated[RegisterFilters, Query()]
+    request: Request, caller: CallerAllowedToReadRegister, filters: Annotated[RegisterFilters, Query()]
 ) -> RegisterCounts:
     work = await begin_unit_of_work_for_reading(request, caller)
     predicate = await build_register_predicate(work, caller, filters)
@@ -91,7 +91,9 @@ async def count_register(
 
 
 @router.get("/choices", summary="List the values of the register's filters, with their titles")
-async def list_register_choices(request: Request, caller: RegisterReader, language: RequestLanguage) -> RegisterChoices:
+async def list_register_choices(
+    request: Request, caller: CallerAllowedToReadRegister, language: RequestLanguage
+) -> RegisterChoices:
     return await build_register_filter_choices(await begin_unit_of_work_for_reading(request, caller), caller, language)
 
 
@@ -103,7 +105,7 @@ async def list_register_choices(request: Request, caller: RegisterReader, langua
 )
 async def export_register(
     request: Request,
-    caller: RegisterReader,
+    caller: CallerAllowedToReadRegister,
     language: RequestLanguage,
     asked: Annotated[SortedRegisterFilters, Query()],
 ) -> Response:
@@ -136,7 +138,7 @@ async def _build_register_page(
     found = await projections.fetch_register_page(
         work.store, predicate, _choose_permitted_sort_order(caller, asked), asked.cursor, asked.limit
     )
-    items = await build_register_rows(work, caller, found.rows, language)
+    items = await build_register_row_responses(work, caller, found.rows, language)
     await log_data_access(request, caller, [item.id for item in items if item.applicant])
     return RegisterPage(items=items, next=found.next, total=found.total)
 

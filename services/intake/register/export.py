@@ -9,11 +9,11 @@ from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.properties import PageSetupProperties
 
 from services.intake.register.projections import fetch_rows_by_id
-from services.intake.register.schemas import RegisterRow, build_register_rows
+from services.intake.register.schemas import RegisterRow, build_register_row_responses
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.xlsx import new_workbook, set_column_widths, write_row
-from shared.tables.xlsx_stream import StreamedCell, WorkbookStream
+from shared.tables.xlsx_stream import StreamedCellValue, WorkbookStream
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
 
@@ -42,7 +42,7 @@ async def stream_register_workbook(
     with closing(WorkbookStream(_build_empty_workbook(len(applications), language))) as stream:
         for start in range(0, len(applications), EXPORTED_ROWS_PER_BATCH):
             rows = await fetch_rows_by_id(work.store, applications[start : start + EXPORTED_ROWS_PER_BATCH])
-            items = await build_register_rows(work, reader, rows, language)
+            items = await build_register_row_responses(work, reader, rows, language)
             yield stream.append_rows(_build_spreadsheet_cells_for_case(item, language) for item in items)
         yield stream.finish()
 
@@ -59,7 +59,7 @@ def _build_empty_workbook(row_count: int, language: Language) -> Workbook:
     return book
 
 
-def _build_spreadsheet_cells_for_case(row: RegisterRow, language: Language) -> tuple[StreamedCell, ...]:
+def _build_spreadsheet_cells_for_case(row: RegisterRow, language: Language) -> tuple[StreamedCellValue, ...]:
     return (
         row.applicant or "",
         row.number,

@@ -25,7 +25,9 @@ FILTER_VALUE_FOR_EMPTY_FIELD = "none"
 """The filter value that selects cases without an executor, a settlement or an open step."""
 
 RegisterOutcome = Literal["running", "granted", "refused", "withdrawn"]
-RegisterReader = Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.PROGRESS)))]
+CallerAllowedToReadRegister = Annotated[
+    Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.PROGRESS)))
+]
 
 
 class PeriodAndServiceFilters(BaseModel):

@@ -9,7 +9,7 @@ from datetime import date, datetime
 from typing import Any
 
 from services.intake.register.filters import RegisterOutcome
-from services.intake.search.context import RegisterContext
+from services.intake.search.context import RegisterProjectionContext
 from services.intake.search.projections import list_open_steps_by_deadline
 from shared.calendar.calendar import Calendar
 from shared.calendar.explanation import days_between
@@ -34,7 +34,7 @@ SORT_KEY_FOR_ERASED_NAME = "\uffff"
 _SORT_CODE_BY_KAZAKH_LETTER = {ord(letter): 0x400 + place for place, letter in enumerate(KAZAKH_ALPHABET)}
 
 
-def build_register_rows(subject: str, rows: list[EventRow], context: RegisterContext) -> ReadModelRows:
+def build_register_rows(subject: str, rows: list[EventRow], context: RegisterProjectionContext) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
     if is_annulled(case) or find_decision_cancelled_event(case):
         return []
@@ -168,7 +168,7 @@ def _get_business_grant_sum(case: Case) -> str | None:
     return case.awarded or None if case.registered.project.amount else None
 
 
-def _calculate_sum_proposed_by_commission(case: Case, context: RegisterContext) -> str | None:
+def _calculate_sum_proposed_by_commission(case: Case, context: RegisterProjectionContext) -> str | None:
     """Return the sum in tenge that a commission has voted to grant and that still awaits the final decision.
 
     Return None if there is no such sum. A benefit is converted to tenge with the monthly calculation index of the day

@@ -12,7 +12,7 @@ from services.intake.register.filters import RegisterOutcome
 from shared.case.limits import get_time_limit_title
 from shared.case.loading import load_regulation_editions
 from shared.case.officials import Official, load_names_of_officials
-from shared.case.read_access import CasePart, CaseScope, can_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -106,7 +106,7 @@ def build_counts_response(counts: Mapping[str, int]) -> RegisterCounts:
     return RegisterCounts(**(by_outcome | dict(counts)), all=sum(by_outcome.values()))
 
 
-async def build_register_rows(
+async def build_register_row_responses(
     work: UnitOfWork, reader: Caller, rows: Sequence[EventRow], language: Language
 ) -> list[RegisterRow]:
     editions = await load_regulation_editions(work.store, {row["edition"] for row in rows})
@@ -135,7 +135,7 @@ def _build_row(
     ]
     missed = [limit for limit in limits if limit.due < now]
     due_action = next((limit.action for limit in limits if limit.due == row["due"] and not limit.done_at), None)
-    is_readable = can_read_case_part(reader, CasePart.SUMMARY, CaseScope(row["provider"], row["offices"]))
+    is_readable = can_read_case_part(reader, CasePart.SUMMARY, CaseAccessScope(row["provider"], row["offices"]))
     return RegisterRow(
         **{name: row[name] for name in ("number", "procedure", "unit", "step", "outcome", "unanswered")},
         **{name: row[name] for name in ("channel", "anew_of", "has_open_complaint")},

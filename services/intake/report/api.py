@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import BeforeValidator, Field
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.register.filters import RegisterFilters, RegisterReader
+from services.intake.register.filters import CallerAllowedToReadRegister, RegisterFilters
 from services.intake.report.actions import build_report_on_procedure_actions
 from services.intake.report.lines import build_report
 from services.intake.report.projections import query_grouped_report_rows
@@ -36,7 +36,10 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["register"])
     "/register/report", summary="Count and sum the register's cases", dependencies=READ_YOUR_WRITES_DEPENDENCIES
 )
 async def get_register_report(
-    request: Request, caller: RegisterReader, language: RequestLanguage, filters: Annotated[RegisterFilters, Query()]
+    request: Request,
+    caller: CallerAllowedToReadRegister,
+    language: RequestLanguage,
+    filters: Annotated[RegisterFilters, Query()],
 ) -> RegisterReportResponse:
     """Return counts and sums of the cases that the register lists under the same filters. No applicant is named."""
     work = await begin_unit_of_work_for_reading(request, caller)
@@ -50,7 +53,7 @@ async def get_register_report(
 )
 async def get_action_report(
     request: Request,
-    caller: RegisterReader,
+    caller: CallerAllowedToReadRegister,
     language: RequestLanguage,
     act: str,
     procedure: str,
@@ -72,7 +75,10 @@ async def get_action_report(
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
 async def export_register_report(
-    request: Request, caller: RegisterReader, language: RequestLanguage, filters: Annotated[RegisterFilters, Query()]
+    request: Request,
+    caller: CallerAllowedToReadRegister,
+    language: RequestLanguage,
+    filters: Annotated[RegisterFilters, Query()],
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     report = await build_report(work, await query_grouped_report_rows(work, caller, filters), language)

@@ -21,7 +21,7 @@ from shared.procedure.figures import OperatorEnteredReferenceAmounts
 
 
 @dataclass(frozen=True, slots=True)
-class RegisterContext(ProjectionContext):
+class RegisterProjectionContext(ProjectionContext):
     """The data, other than a case's own events, that is needed to build the case's row in the register.
 
     - `reference_amounts_by_act`: the amounts that the operator entered, which convert a proposed benefit to tenge.
@@ -37,11 +37,15 @@ class RegisterContext(ProjectionContext):
         return [self.get_case(case.service, subject, self.earlier_events[subject]) for subject in subjects]
 
 
-async def load_register_context(store: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> RegisterContext:
+async def load_register_context(
+    store: EventStore, vault: KeyVault, rows: Sequence[EventRow]
+) -> RegisterProjectionContext:
     earlier = await _load_events_of_replaced_cases(store, rows)
     context = await load_projection_context(store, vault, [*rows, *(r for case in earlier.values() for r in case)])
     amounts = await _load_reference_amounts(store, rows, context)
-    return RegisterContext(context.keys, context.editions, reference_amounts_by_act=amounts, earlier_events=earlier)
+    return RegisterProjectionContext(
+        context.keys, context.editions, reference_amounts_by_act=amounts, earlier_events=earlier
+    )
 
 
 async def _load_events_of_replaced_cases(store: EventStore, rows: Sequence[EventRow]) -> dict[str, list[EventRow]]:

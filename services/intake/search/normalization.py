@@ -5,7 +5,7 @@ import unicodedata
 from collections.abc import Iterable
 
 from services.intake.numbers import normalize_application_number
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 from shared.texts.spelling import split_into_search_words
 
 MAX_SEARCH_WORD_LENGTH = 60
@@ -57,7 +57,7 @@ def build_tsquery(search_text: str) -> str:
 
 def extract_iin_or_bin(search_text: str) -> str | None:
     """Return the IIN or BIN in a search text, ignoring any words around it, or None."""
-    match = IIN_PATTERN.fullmatch(compact_pasted_number(search_text))
+    match = IIN_PATTERN.fullmatch(remove_separators_from_pasted_number(search_text))
     return match[1] if match else None
 
 

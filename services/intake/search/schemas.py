@@ -9,7 +9,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.intake.search.projections import NO_DEADLINE, ApplicationCounts, SortOrder
 from shared.case.loading import load_regulation_editions
 from shared.case.officials import Official, load_names_of_officials
-from shared.case.read_access import CasePart, CaseScope, can_read_case_part
+from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -105,7 +105,7 @@ def _build_application_summary(
         state_name=getattr(statuses[row["status"]], language) if row["status"] in statuses else row["state"],
         service=getattr(get_display_names(edition).short, language),
         about=row["about"]
-        if can_read_case_part(reader, CasePart.SUMMARY, CaseScope(row["provider"], [row["office"]]))
+        if can_read_case_part(reader, CasePart.SUMMARY, CaseAccessScope(row["provider"], [row["office"]]))
         else None,
         doing=next_action and getattr(next_action, language),
         due=due and due.astimezone(edition.provider_calendar.zone),

@@ -15,7 +15,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page
 from shared.texts.languages import Language
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 
 
 async def search_officials(
@@ -42,7 +42,7 @@ async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str
     The list is empty if there is no such account. Return None if the text is not a number at all. Raise
     InvalidIdentificationNumber if it is a number but not a valid IIN or BIN.
     """
-    digits = compact_pasted_number(search_text)
+    digits = remove_separators_from_pasted_number(search_text)
     if not digits.isdecimal():
         return None
     try:

@@ -11,9 +11,9 @@ from services.intake.application.registration import (
 )
 from services.intake.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
 from shared.case.case import FIRST_APPLIED_AT_KEY, Case
-from shared.case.held_grant import find_grant_held_by_applicant
+from shared.case.held_grant import find_grant_already_awarded_to_applicant
 from shared.case.representation import get_representative, get_representative_name
-from shared.case.successors import FIRST_DECIDED_AT_KEY, find_last_decision
+from shared.case.successors import FIRST_DECISION_TIME_KEY, find_last_decision
 from shared.case.timeline import list_filed_application_documents
 from shared.contracts.personal import Personal
 from shared.contracts.successors import Predecessor
@@ -44,7 +44,7 @@ def build_successor_registration(
                 Predecessor(application=case.application, number=registered.number),
             ),
             "after_complaint": after_complaint,
-            "held": find_grant_held_by_applicant(case),
+            "held": find_grant_already_awarded_to_applicant(case),
         }
     )
 
@@ -56,7 +56,7 @@ def _build_time_limit_start_times(case: Case, at: datetime) -> dict[str, datetim
     are kept.
     """
     earlier, decision = case.registered.moments, find_last_decision(case)
-    first = {FIRST_APPLIED_AT_KEY: case.applied_at, FIRST_DECIDED_AT_KEY: decision.at if decision else at}
+    first = {FIRST_APPLIED_AT_KEY: case.applied_at, FIRST_DECISION_TIME_KEY: decision.at if decision else at}
     return first | earlier | {name: at for name in ("receipt", "call-close") if name in earlier}
 
 

@@ -8,8 +8,8 @@ from pydantic_core import from_json
 from services.notification.cabinet.projections import ApplicationStateRow
 from shared.case.read_access import (
     READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
     CasePart,
-    CaseScope,
     can_read_case_part,
     require_may_read_case_part,
 )
@@ -38,10 +38,10 @@ def choose_readable_case_part(caller: Caller, row: ApplicationStateRow) -> CaseP
     return CasePart.PROGRESS
 
 
-def build_case_access_scope(row: ApplicationStateRow) -> CaseScope:
+def build_case_access_scope(row: ApplicationStateRow) -> CaseAccessScope:
     state = from_json(row.state)
     steps = (*state["open"], *state["timeline"])
-    return CaseScope(
+    return CaseAccessScope(
         row.provider,
         offices=state["offices"],
         is_contract_open=any(step["kind"] == SIGN_CONTRACT_STEP_KIND for step in steps),

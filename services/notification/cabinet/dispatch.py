@@ -41,7 +41,9 @@ class ApplicationUpdatesSubscriber:
 
     def enqueue_changes(self, rows: Iterable[ApplicationStateRow], position: EventStorePosition) -> None:
         """Queue the changed applications for sending, except those that the subscriber's restricted login may not see."""
-        self.mailbox.enqueue_newer_application_states((r for r in rows if r.is_in_scope(self.counter_scope)), position)
+        self.mailbox.enqueue_newer_application_states(
+            (r for r in rows if r.is_visible_to_office_limited_login(self.counter_scope)), position
+        )
 
     def select_relevant_changes(self, changes: "ChangedApplicationsIndex") -> list[ApplicationStateRow]:
         """Return the changed rows that this subscriber should receive."""

@@ -65,7 +65,7 @@ def describe_hearing(case: Case) -> dict[str, Any] | None:
     }
 
 
-def find_awaited_objection_deadline(hearing: Mapping[str, Any] | None) -> str | None:
+def find_pending_objection_deadline(hearing: Mapping[str, Any] | None) -> str | None:
     """Return the deadline for objecting to an announced refusal, or None if the hearing is over or the applicant has replied."""
     if not hearing or hearing["state"] != "open" or hearing["waived_at"]:
         return None

@@ -138,7 +138,7 @@ class SubscriptionAccess:
         row = await projections.find_application(node.store, self.application)
         if row is None:
             raise NotFound
-        if row.is_in_cabinet_of(caller, await node.clock.now()):
+        if row.is_visible_to_applicant_or_representative(caller, await node.clock.now()):
             return None, row.application, caller.account
         if not any(caller.has_role(role) for role in READER_ROLES_BY_CASE_PART[CasePart.PROGRESS]):
             raise NotFound

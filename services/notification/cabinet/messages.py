@@ -17,11 +17,11 @@ from services.notification.cabinet.notice_params import (
     get_decision_maker_title,
 )
 from services.notification.cabinet.payment_messages import (
-    find_event_that_asks_for_bank_account,
+    find_trigger_of_bank_account_request,
     format_sum,
     select_payment_message,
 )
-from services.notification.cabinet.succession import select_succession_message
+from services.notification.cabinet.succession import select_message_about_cancelled_decision
 from services.notification.cabinet.titles import get_action_title, get_benefit_stop_reason_title, join_document_titles
 from shared.case.annulment import is_annulment_pending_or_done, is_event_about_annulment
 from shared.case.applicant_turns import StartedApplicantStep, iter_steps_started_for_applicant
@@ -125,7 +125,7 @@ def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | Non
     Usually this is `event` itself. The message about a new contract waits until the contract can be signed.
     """
     if isinstance(event.body, PaymentHeld):
-        return find_event_that_asks_for_bank_account(case, event)
+        return find_trigger_of_bank_account_request(case, event)
     if not isinstance(event.body, ContractDrawn):
         return event
     candidates, step = [event], case.get_current_step(SIGN_CONTRACT_STEP_KIND)
@@ -138,7 +138,9 @@ def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | Non
 
 
 def _build_applicant_message(case: Case, event: CaseEvent, sent_at: datetime) -> dict[str, Any] | None:
-    selected = select_succession_message(case, event.body) or _select_message_template(case, event, event.body)
+    selected = select_message_about_cancelled_decision(case, event.body) or _select_message_template(
+        case, event, event.body
+    )
     template, params = selected or (None, {})
     if template is None:
         return None

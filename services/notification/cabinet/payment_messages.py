@@ -42,7 +42,7 @@ def format_sum(amount: str) -> str | None:
     return format_money(amount) if amount else None
 
 
-def find_event_that_asks_for_bank_account(case: Case, held: CaseEvent) -> CaseEvent | None:
+def find_trigger_of_bank_account_request(case: Case, held: CaseEvent) -> CaseEvent | None:
     """Return the event that triggers the message asking the applicant for a bank account, or None if none is sent.
 
     The message waits until the case ends, because it would reveal the decision early. It is not sent if the payment

@@ -48,7 +48,7 @@ def list_benefit_payments(case: Case) -> list[dict[str, Any]]:
     return entries
 
 
-def find_day_treasury_made_last_payment(case: Case) -> str | None:
+def find_confirmed_date_of_last_payment(case: Case) -> str | None:
     """Return the day on which the treasury made the benefit's latest payment, or None if it has not confirmed the payment."""
     sent = [payment for payment in list_benefit_payments(case) if not payment["back"]]
     return sent[-1].get("paid_on") if sent else None

@@ -109,7 +109,7 @@ class ApplicationStateRow:
         represents = account == self.representative and self.represented_until and now < self.represented_until
         return account == self.account or bool(represents)
 
-    def is_in_scope(self, scope: CounterScope | None) -> bool:
+    def is_visible_to_office_limited_login(self, scope: CounterScope | None) -> bool:
         """Return whether a login that is limited to certain offices (`scope`) may see the application. None means no limit.
 
         A login is limited if its password was set with a code from an office's counter.
@@ -122,9 +122,11 @@ class ApplicationStateRow:
             UUID(predecessors[0]["id"] if predecessors else self.application), state["offices"]
         )
 
-    def is_in_cabinet_of(self, caller: Caller, now: datetime) -> bool:
+    def is_visible_to_applicant_or_representative(self, caller: Caller, now: datetime) -> bool:
         """Return whether the caller may see the application as its applicant or representative."""
-        return self.is_visible_to_account(caller.account, now) and self.is_in_scope(caller.counter_scope)
+        return self.is_visible_to_account(caller.account, now) and self.is_visible_to_office_limited_login(
+            caller.counter_scope
+        )
 
 
 def build_application_read_model_row(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
@@ -194,7 +196,9 @@ async def list_applications_for_account(
             SELECT_ACCOUNT_APPLICATIONS_SQL, caller.account, *(after or (None, None)), limit, now
         )
         visible += [
-            row for row in await _to_application_state_rows(store, rows) if row.is_in_scope(caller.counter_scope)
+            row
+            for row in await _to_application_state_rows(store, rows)
+            if row.is_visible_to_office_limited_login(caller.counter_scope)
         ]
         if len(rows) < limit:
             break

@@ -4,7 +4,7 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
-from shared.case.award import find_announced_ranking
+from shared.case.award import find_competition_result_announced_to_applicant
 from shared.case.case import Case
 
 
@@ -21,7 +21,7 @@ class StandingResponse(BaseModel):
 
 def describe_competition_result(case: Case) -> dict[str, Any] | None:
     """Return the application's points and rank in a competition, or None until the applicant has been told the result."""
-    announced, scores = find_announced_ranking(case), case.procedure.scores
+    announced, scores = find_competition_result_announced_to_applicant(case), case.procedure.scores
     if announced is None or scores is None:
         return None
     vote, is_preliminary = announced

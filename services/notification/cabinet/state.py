@@ -27,7 +27,7 @@ from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.annulment import is_annulled
 from shared.case.assignment import get_involved_offices
-from shared.case.award import get_granted_sum_if_announced
+from shared.case.award import get_granted_sum_if_applicant_notified
 from shared.case.carry_out import describe_payment_deadline
 from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons
 from shared.case.complaints import is_overpayment_debt_disputed
@@ -88,7 +88,7 @@ def build_application_state(case: Case) -> JsonObject:
         "path": describe_case_path(case),
         "documents": list_filed_application_documents(case, build_display_name_placeholder),
         "reports": build_case_reports_json(case),
-        "awarded": get_granted_sum_if_announced(case),
+        "awarded": get_granted_sum_if_applicant_notified(case),
         "standing": describe_competition_result(case),
         "grant_payment": describe_grant_payment(case),
         "given": build_granted_benefit(case),

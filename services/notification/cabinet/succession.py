@@ -6,9 +6,9 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from shared.case.award import get_granted_sum_if_announced
+from shared.case.award import get_granted_sum_if_applicant_notified
 from shared.case.case import Case
-from shared.case.held_grant import find_grant_held_by_applicant
+from shared.case.held_grant import find_grant_already_awarded_to_applicant
 from shared.case.successors import (
     calculate_increase_over_earlier_grants,
     find_decision_cancelled_event,
@@ -52,7 +52,7 @@ def describe_predecessor_and_successor_cases(case: Case) -> dict[str, Any] | Non
     cancellation, held = find_decision_cancelled_event(case), case.registered.held
     if not (cancellation or case.registered.anew_of):
         return None
-    awarded = get_granted_sum_if_announced(case)
+    awarded = get_granted_sum_if_applicant_notified(case)
     return {
         "predecessors": [{"id": str(p.application), "number": p.number} for p in case.registered.predecessors],
         "applied_at": case.format_local_time(case.applied_at),
@@ -71,13 +71,13 @@ def describe_predecessor_and_successor_cases(case: Case) -> dict[str, Any] | Non
     }
 
 
-def select_succession_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str, Any]] | None:
+def select_message_about_cancelled_decision(case: Case, body: CaseFact) -> tuple[str, Mapping[str, Any]] | None:
     """Return the template and parameters of the message about a cancelled decision, or about the case that replaces it."""
     match body:
         case DecisionCancelled(number=number, reason=reason):
             is_refusal = case.progress.ended is None or case.progress.ended.outcome == "refused"
             reasons = {"reasons": reason.text} if reason else {}
-            is_held = case.progress.ended and (case.procedure.people or find_grant_held_by_applicant(case))
+            is_held = case.progress.ended and (case.procedure.people or find_grant_already_awarded_to_applicant(case))
             kind = "refusal" if is_refusal else "grant" if is_held else "lapsed-grant"
             return f"{kind}-cancelled", {"successor": number, **reasons}
         case AnyRegistered(predecessors=[*_, earlier], held=held):

@@ -9,10 +9,10 @@ from typing import Literal
 from uuid import UUID
 
 from services.notification.deadline.non_step_deadlines import (
-    NonStepDeadline,
-    find_non_step_deadline_as_of,
-    get_step_code_for_non_step_deadline,
-    list_non_step_deadlines,
+    ComplaintOrPaymentDeadline,
+    find_complaint_or_payment_deadline_at_time,
+    get_fallback_step_code_for_deadline,
+    list_complaint_and_payment_deadlines,
 )
 from services.notification.deadline.rules import EscalationRules
 from shared.case.case import Case
@@ -46,14 +46,14 @@ def is_action_escalated(case: Case, action: str, due: datetime, complaint: UUID 
     return any((e.action, e.due, e.complaint) == (action, due, complaint) for e in list_active_escalations(case))
 
 
-def is_non_step_deadline_escalated(case: Case, deadline: NonStepDeadline) -> bool:
+def is_non_step_deadline_escalated(case: Case, deadline: ComplaintOrPaymentDeadline) -> bool:
     return is_action_escalated(case, deadline.action, deadline.due, deadline.complaint_id)
 
 
 def find_new_escalations(case: Case, now: datetime, rules: EscalationRules) -> Iterator[ActionEscalated]:
     """Yield an escalation for each deadline that is past its grace period, at most once per action and deadline."""
     yield from _find_new_step_escalations(case, now, rules)
-    for beside in list_non_step_deadlines(case):
+    for beside in list_complaint_and_payment_deadlines(case):
         if (
             beside.due + rules.grace_period < now
             and not beside.is_held
@@ -62,7 +62,7 @@ def find_new_escalations(case: Case, now: datetime, rules: EscalationRules) -> I
             yield ActionEscalated(
                 happened_at=now,
                 action=beside.action,
-                escalated_step=get_step_code_for_non_step_deadline(case),
+                escalated_step=get_fallback_step_code_for_deadline(case),
                 due=beside.due,
                 to=rules.to,
                 complaint=beside.complaint_id,
@@ -155,7 +155,9 @@ def _get_reason_to_withdraw_escalation(
 ) -> Literal["done-in-time", "term-moved"] | None:
     """Return the code of the reason why an escalation turned out to be wrong, or None if it still stands."""
     if escalation.action in CODES_OF_DEADLINES_WITHOUT_STEP:
-        stood = find_non_step_deadline_as_of(case, escalation.action, escalation.complaint, escalation.due)
+        stood = find_complaint_or_payment_deadline_at_time(
+            case, escalation.action, escalation.complaint, escalation.due
+        )
         if stood is None:
             return "done-in-time"
         return "term-moved" if stood.is_held or stood.due > escalation.due else None

@@ -23,7 +23,7 @@ from shared.procedure.kinds import DeadlineBesideStepsCode
 
 
 @dataclass(frozen=True, slots=True)
-class NonStepDeadline:
+class ComplaintOrPaymentDeadline:
     """An open deadline that belongs to no step of the procedure, such as the deadline for answering a complaint.
 
     - `action`: the code that events and tasks use where they would otherwise name an action of the procedure.
@@ -50,7 +50,7 @@ class NonStepDeadline:
         return self.complaint.id if self.complaint else None
 
 
-def list_non_step_deadlines(case: Case) -> list[NonStepDeadline]:
+def list_complaint_and_payment_deadlines(case: Case) -> list[ComplaintOrPaymentDeadline]:
     """Return the case's open deadlines for complaints and payments. One complaint's deadlines are adjacent, earliest first."""
     deadlines = [d for complaint in list_complaints(case) for d in _iter_complaint_deadlines(case, complaint)]
     deadlines += filter(
@@ -59,25 +59,27 @@ def list_non_step_deadlines(case: Case) -> list[NonStepDeadline]:
     if (payment := find_payment_deadline(case)) and payment.is_escalating:
         roles, causes = (Role.EXECUTOR,), (payment.payable_since_event,)
         deadlines.append(
-            NonStepDeadline(
+            ComplaintOrPaymentDeadline(
                 "carry_out", roles, payment.since, payment.deadline, payment.paragraph, causes, is_held=payment.is_held
             )
         )
     return deadlines
 
 
-def _iter_complaint_deadlines(case: Case, complaint: CaseComplaint) -> Iterator[NonStepDeadline]:
+def _iter_complaint_deadlines(case: Case, complaint: CaseComplaint) -> Iterator[ComplaintOrPaymentDeadline]:
     if not complaint.is_open:
         return
     since, rule = complaint.registered.received_at, complaint.rule
     causes = tuple(e for e in case.events.values() if e.body is complaint.registered or e.body is complaint.passed_on)
-    build = partial(NonStepDeadline, since=since, paragraph=rule.paragraph, causes=causes, complaint=complaint)
+    build = partial(
+        ComplaintOrPaymentDeadline, since=since, paragraph=rule.paragraph, causes=causes, complaint=complaint
+    )
     if complaint.state == "registered":
         yield build("pass_on_complaint", (Role.CHANCELLERY, Role.HEAD), deadline=complaint.pass_on_deadline)
     yield build("answer_complaint", (Role.CHANCELLERY,), deadline=complaint.answer_deadline)
 
 
-def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> NonStepDeadline | None:
+def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> ComplaintOrPaymentDeadline | None:
     """Return the deadline for resuming a stopped benefit after a successful complaint.
 
     Return None if no resumption is pending. That is usual, because most benefits are resumed automatically.
@@ -89,15 +91,17 @@ def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> N
         return None
     since, causes = decided.happened_at, tuple(e for e in case.events.values() if e.body is decided)
     deadline = compute_deadline(since, rule.term, case.calendar)
-    return NonStepDeadline("resume_benefit", (Role.EXECUTOR,), since, deadline, rule.paragraph, causes, complaint)
+    return ComplaintOrPaymentDeadline(
+        "resume_benefit", (Role.EXECUTOR,), since, deadline, rule.paragraph, causes, complaint
+    )
 
 
-def find_non_step_deadline_as_of(
+def find_complaint_or_payment_deadline_at_time(
     case: Case, action: str, complaint: UUID | None, at: datetime
-) -> NonStepDeadline | None:
+) -> ComplaintOrPaymentDeadline | None:
     """Return a complaint's or a payment's deadline as it was at the time `at`, or None if the work was done by then."""
     events = [event for event in case.events.values() if event.at <= at or _starts_or_moves_deadline(event)]
-    deadlines = list_non_step_deadlines(case.copy_with_events(events))
+    deadlines = list_complaint_and_payment_deadlines(case.copy_with_events(events))
     return next((d for d in deadlines if (d.action, d.complaint_id) == (action, complaint)), None)
 
 
@@ -110,7 +114,7 @@ def _starts_or_moves_deadline(event: CaseEvent) -> bool:
     return event.step is not None or isinstance(event.body, kinds)
 
 
-def get_step_code_for_non_step_deadline(case: Case) -> str:
+def get_fallback_step_code_for_deadline(case: Case) -> str:
     """Return the step code to put in a reminder or escalation about a complaint's or a payment's deadline.
 
     Such a deadline belongs to no step, but consumers of these events require one. The last completed step is used.

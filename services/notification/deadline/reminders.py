@@ -5,9 +5,9 @@ from datetime import datetime
 from uuid import UUID
 
 from services.notification.deadline.non_step_deadlines import (
-    NonStepDeadline,
-    get_step_code_for_non_step_deadline,
-    list_non_step_deadlines,
+    ComplaintOrPaymentDeadline,
+    get_fallback_step_code_for_deadline,
+    list_complaint_and_payment_deadlines,
 )
 from services.notification.deadline.rules import load_reminder_rules
 from shared.case.case import Case
@@ -29,19 +29,19 @@ def find_due_reminders(case: Case, now: datetime) -> Iterator[ActionDueSoon]:
                 due=limit.at,
                 to=opened.step.role,
             )
-    for beside in list_non_step_deadlines(case):
+    for beside in list_complaint_and_payment_deadlines(case):
         if (at := get_non_step_deadline_reminder_time(case, beside)) and at <= now <= beside.due:
             yield ActionDueSoon(
                 happened_at=now,
                 action=beside.action,
-                open_step=get_step_code_for_non_step_deadline(case),
+                open_step=get_fallback_step_code_for_deadline(case),
                 due=beside.due,
                 to=beside.roles[0],
                 complaint=beside.complaint_id,
             )
 
 
-def get_non_step_deadline_reminder_time(case: Case, beside: NonStepDeadline) -> datetime | None:
+def get_non_step_deadline_reminder_time(case: Case, beside: ComplaintOrPaymentDeadline) -> datetime | None:
     """Return when to remind officials of a complaint's or a payment's deadline.
 
     Return None if the reminder was already sent, or if the office is waiting for the applicant.

@@ -13,7 +13,7 @@ from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.projections import FIRST_PAGE_KEY, fetch_unsent_messages
-from services.notification.mail.result_rules import is_result_void
+from services.notification.mail.result_rules import is_case_result_invalidated
 from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
@@ -99,7 +99,11 @@ async def _compose_result_email(
     Raise EventDependencyMissing if the service that issued the documents has not sent them yet.
     """
     address, language = await load_applicant_contact(work, case)
-    if not address or is_result_void(case) or (files := await load_result_files_from_events(work, order)) is None:
+    if (
+        not address
+        or is_case_result_invalidated(case)
+        or (files := await load_result_files_from_events(work, order)) is None
+    ):
         return None
     texts, number = load_display_names("result-mail"), case.registered.number
     params = {"number": number, "megabytes": MAX_MAILED_RESULT_MEGABYTES}

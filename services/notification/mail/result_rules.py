@@ -30,13 +30,13 @@ def find_decision_notice(case: Case) -> CaseEvent | None:
     return next((e for e in notices if e.step and e.step.outcome in DECISION_OUTCOMES), None)
 
 
-def find_service_holding_result(case: Case) -> ResultIssuer | None:
+def find_service_storing_result_documents(case: Case) -> ResultIssuer | None:
     """Return the service that holds the documents of an ended case's result, or None if the case has no valid result.
 
     If a commission's decision has no document of its own, the notice to the applicant serves as the result.
     """
     ended = case.progress.ended
-    if ended is None or ended.outcome in OUTCOMES_WITHOUT_RESULT_DOCUMENTS or is_result_void(case):
+    if ended is None or ended.outcome in OUTCOMES_WITHOUT_RESULT_DOCUMENTS or is_case_result_invalidated(case):
         return None
     bodies = [event.body for event in case.progress.effective_events]
     if any(isinstance(body, ApplicationRefused) for body in (*bodies, ended.ending_event.body)):
@@ -58,7 +58,7 @@ def find_open_result_mail_request(case: Case) -> CaseEvent | None:
     return None if order and order.choice == request.id else request
 
 
-def is_result_void(case: Case) -> bool:
+def is_case_result_invalidated(case: Case) -> bool:
     """Return whether a case's result must not be e-mailed: the decision is cancelled, data is erased, or the IIN was wrong."""
     return (
         case.is_erased
@@ -73,14 +73,16 @@ def get_result_mail_state(case: Case, now: datetime) -> ResultMailState:
     A request counts as `not-asked` if the case ended without a valid result. It counts as `failed` if its e-mail is
     still unsent after the maximum message age, so that the applicant can ask again.
     """
-    if find_open_result_mail_request(case) and (case.progress.ended is None or find_service_holding_result(case)):
+    if find_open_result_mail_request(case) and (
+        case.progress.ended is None or find_service_storing_result_documents(case)
+    ):
         return "asked"
     if not (orders := list_case_events_of_type(case, ResultCopyOrdered)):
         return "not-asked"
     order = orders[-1]
     if any(e.body.message == order.id for e in case.events.values() if isinstance(e.body, NoticeDelivered)):
         return "sent"
-    if is_result_void(case):
+    if is_case_result_invalidated(case):
         return "not-asked"
     is_given_up = any(
         e.body.message == order.id for e in case.events.values() if isinstance(e.body, NoticeNotDelivered)

@@ -222,7 +222,7 @@ async def fetch_missed_deadlines_to_escalate(
     ]
 
 
-async def fetch_due_reminders(store: EventStore, now: datetime, after: str) -> list[str]:
+async def fetch_applications_due_for_reminder(store: EventStore, now: datetime, after: str) -> list[str]:
     """Return one page of applications for which a reminder is due."""
     return [row["subject"] for row in await store.pool.fetch(SELECT_DUE_REMINDERS_SQL, now, after)]
 

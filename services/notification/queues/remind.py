@@ -3,7 +3,7 @@
 import asyncio
 
 from services.notification.deadline.reminders import find_due_reminders
-from services.notification.queues.projections import fetch_due_reminders
+from services.notification.queues.projections import fetch_applications_due_for_reminder
 from shared.case.loading import load_case
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import Conflict
@@ -26,7 +26,7 @@ async def send_due_reminders(node: ServiceNode) -> int:
     recorded.
     """
     now, last, written = await node.clock.now(), "", 0
-    while applications := await fetch_due_reminders(node.store, now, last):
+    while applications := await fetch_applications_due_for_reminder(node.store, now, last):
         for application in applications:
             with start_span("remind", subjects=[application]):
                 written += await _record_due_reminders_for_case(node, application)

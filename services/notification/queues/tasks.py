@@ -15,7 +15,10 @@ from services.notification.deadline.domain import (
     list_active_escalations,
     list_unescalated_deadlines,
 )
-from services.notification.deadline.non_step_deadlines import NonStepDeadline, list_non_step_deadlines
+from services.notification.deadline.non_step_deadlines import (
+    ComplaintOrPaymentDeadline,
+    list_complaint_and_payment_deadlines,
+)
 from services.notification.deadline.refusal_schedule import build_refusal_hearing_schedule, list_hearing_replies
 from services.notification.deadline.reminders import (
     get_non_step_deadline_reminder_time,
@@ -186,7 +189,7 @@ def _iter_complaint_and_payment_task_rows(case: Case, recorded: Mapping[UUID, da
     If a complaint has two open deadlines, the earlier one becomes the task. The later one is shown as its
     `case_deadline`.
     """
-    for _, group in groupby(list_non_step_deadlines(case), key=lambda beside: beside.complaint_id):
+    for _, group in groupby(list_complaint_and_payment_deadlines(case), key=lambda beside: beside.complaint_id):
         deadlines = list(group)
         task = deadlines[0]
         for role in task.roles:
@@ -210,7 +213,7 @@ def _iter_complaint_and_payment_task_rows(case: Case, recorded: Mapping[UUID, da
 
 
 def _build_non_step_escalation_columns(
-    case: Case, deadlines: Sequence[NonStepDeadline], role: Role, recorded: Mapping[UUID, datetime]
+    case: Case, deadlines: Sequence[ComplaintOrPaymentDeadline], role: Role, recorded: Mapping[UUID, datetime]
 ) -> dict[str, object]:
     running = [beside for beside in deadlines if not beside.is_held]
     missed = {(d.action, d.due, d.complaint_id): d.due for d in running if is_non_step_deadline_escalated(case, d)}
@@ -231,7 +234,7 @@ def _build_non_step_escalation_columns(
 
 
 def _build_complaint_or_payment_task_json(
-    case: Case, deadlines: Sequence[NonStepDeadline], role: Role
+    case: Case, deadlines: Sequence[ComplaintOrPaymentDeadline], role: Role
 ) -> dict[str, Any]:
     task, *later = deadlines
     title = get_time_limit_title(case.procedure, task.action).text_by_language

@@ -6,7 +6,7 @@ from fastapi import APIRouter, Depends, Request
 
 from services.notification.cabinet.access import ApplicantCaller
 from services.notification.received import projections
-from services.notification.received.payment_details import describe_listed_person_payment
+from services.notification.received.payment_details import describe_payment_to_listed_recipient
 from services.notification.received.schemas import (
     ReceivedBenefitResponse,
     build_benefit_from_own_application,
@@ -45,7 +45,7 @@ async def list_my_benefits(
             if not is_case_within_login_scope(case, caller.counter_scope):
                 continue
             if row["gives"]:
-                payment = await describe_listed_person_payment(work, case, row)
+                payment = await describe_payment_to_listed_recipient(work, case, row)
                 benefits.append(build_benefit_from_recipient_list(case, row, payment, language))
             elif gives := get_granted_benefit(case):
                 benefits.append(build_benefit_from_own_application(case, gives, language))

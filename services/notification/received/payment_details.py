@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from services.notification.cabinet.payment_details import describe_payment_destination, describe_payment_details
-from services.notification.cabinet.payments import find_day_treasury_made_last_payment
+from services.notification.cabinet.payments import find_confirmed_date_of_last_payment
 from shared.case.case import Case
 from shared.case.payment_details import PaymentHoldReason, find_payment_hold_reason
 from shared.contracts.commission import PaymentMade
@@ -23,13 +23,13 @@ def describe_applicant_payment(case: Case) -> dict[str, Any]:
     paid = case.get_latest_event(PaymentMade)
     return {
         "payment": describe_payment_details(case),
-        "paid_on": find_day_treasury_made_last_payment(case),
+        "paid_on": find_confirmed_date_of_last_payment(case),
         "paid_to": describe_payment_destination(paid.to if paid else None),
         "held": find_payment_hold_reason(case),
     }
 
 
-async def describe_listed_person_payment(work: UnitOfWork, case: Case, benefit: EventRow) -> dict[str, Any]:
+async def describe_payment_to_listed_recipient(work: UnitOfWork, case: Case, benefit: EventRow) -> dict[str, Any]:
     """Return the response fields `payment`, `paid_on`, `paid_to` and `held` for a person on a list of recipients.
 
     `benefit` is that person's row in the read model of received benefits.

@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.result_rules import (
     find_open_result_mail_request,
-    find_service_holding_result,
+    find_service_storing_result_documents,
     get_result_mail_state,
     list_case_events_of_type,
 )
@@ -63,7 +63,7 @@ def _authorize_applicant_or_clerk(work: UnitOfWork, caller: Caller, case: Case) 
 async def _require_result_can_be_emailed(work: UnitOfWork, case: Case, has_mail_server: bool) -> None:
     if not has_mail_server:
         raise refusals.NoMailServer
-    if case.progress.ended and find_service_holding_result(case) is None:
+    if case.progress.ended and find_service_storing_result_documents(case) is None:
         raise refusals.NoResultToMail
     if len(list_case_events_of_type(case, ResultCopyOrdered)) >= MAX_RESULT_EMAILS_PER_CASE:
         raise refusals.ResultMailedTooOften(times=MAX_RESULT_EMAILS_PER_CASE)
@@ -76,7 +76,7 @@ def request_result_files_for_email_if_due(work: UnitOfWork, case: Case) -> None:
     if (
         case.progress.ended
         and (request := find_open_result_mail_request(case))
-        and (issuer := find_service_holding_result(case))
+        and (issuer := find_service_storing_result_documents(case))
     ):
         order = ResultCopyOrdered(happened_at=work.now, choice=request.id, issuer=issuer, files=uuid4())
         work.record_integration_event(case.subject, order)

@@ -8,7 +8,7 @@ from starlette.datastructures import FormData
 
 from shared.texts.pasted import remove_invisible_characters
 
-ACCESS_RIGHTS_BY_GROUP = {
+AGENCY_PERMISSIONS_BY_GROUP = {
     "nameless": ("cases", "terms", "money", "evaluations"),
     "personal": ("people", "lookup", "pay", "answers", "applications", "benefits", "portal"),
 }

@@ -13,7 +13,7 @@ from services.portal.session import render_login
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 AGENCIES_API_PATH = f"{INTAKE_API_PATH}/agencies"
-AGENCY_FORM_MARKER_INPUT_NAME = "agency-form"
+SIGNED_AGENCY_NAME_INPUT_NAME = "agency-form"
 """The name of the hidden, signed input that ties the form to the user's account and to the agency being edited."""
 SECRETS_ALREADY_SHOWN_COOKIE = "secrets-shown"
 """The name of the cookie that prevents a page reload from showing an agency's secrets a second time.
@@ -60,7 +60,7 @@ async def restore_agency_form(visit: PortalRequestContext, kept: Mapping[str, li
 
     Raises ForgedForm if the form belongs to another account.
     """
-    name = visit.signer.verify(visit.account_id, kept[AGENCY_FORM_MARKER_INPUT_NAME][0])["name"]
+    name = visit.signer.verify(visit.account_id, kept[SIGNED_AGENCY_NAME_INPUT_NAME][0])["name"]
     agency = await visit.api.get(f"{AGENCIES_API_PATH}/{name}") if name else None
     sent = FormData([(field, value) for field, values in kept.items() for value in values])
     return await _render_agency_form(visit, agency, form.read_agency_form_values(sent))
@@ -161,7 +161,7 @@ async def _render_agency_form(
         problem=problem,
         wrong=form.list_field_errors(problem),
         procedures=await _fetch_procedures(visit),
-        rights_by_group=form.ACCESS_RIGHTS_BY_GROUP,
+        rights_by_group=form.AGENCY_PERMISSIONS_BY_GROUP,
         questions=form.AGENCY_QUESTION_CODES,
     )
 

@@ -20,13 +20,15 @@ async def render_procedure_previews(
     for preview in previews:
         figures = []
         for diagram in DIAGRAMS_ADAPTER.validate_python(preview["diagrams"]):
-            marks = mark_changes(say, diagram, preview["changes"])
+            marks = highlight_changed_diagram_boxes(say, diagram, preview["changes"])
             figures.append((diagram, await asyncio.to_thread(render_inline_figure, diagram, marks)))
         rendered.append({**preview, "figures": figures})
     return rendered
 
 
-def mark_changes(say: PageFormatter, diagram: Diagram, changes: Sequence[Mapping[str, Any]]) -> dict[str, Mark]:
+def highlight_changed_diagram_boxes(
+    say: PageFormatter, diagram: Diagram, changes: Sequence[Mapping[str, Any]]
+) -> dict[str, Mark]:
     """Return the highlight for each diagram box that the uploaded act adds or changes, by box code.
 
     A box counts as added only if all of its steps are new. Otherwise it counts as changed, and its notes name the new

@@ -24,13 +24,13 @@ async def render_case_figure(visit: PortalRequestContext, state: Mapping[str, An
     procedure = state["procedure"] if isinstance(state["procedure"], str) else state["procedure"]["code"]
     if not (diagrams := await fetch_diagrams(visit, procedure, state["edition"])):
         return None
-    marks = CaseProgressMarker(state, diagrams[0], visit.build_formatter()).mark_nodes()
+    marks = CaseProgressHighlighter(state, diagrams[0], visit.build_formatter()).build_node_highlights()
     picture = Picture(procedure=procedure, edition=state["edition"], language=visit.language, marks=marks)
     return await render_figure(visit, diagrams[0], picture)
 
 
 @dataclass(frozen=True)
-class CaseProgressMarker:
+class CaseProgressHighlighter:
     """Works out how to highlight each box of a diagram to show one case's progress.
 
     `state` is the case as the cabinet or notification API returns it, or as intake does, with fewer fields.
@@ -40,7 +40,7 @@ class CaseProgressMarker:
     diagram: Diagram
     say: PageFormatter
 
-    def mark_nodes(self) -> dict[str, Mark]:
+    def build_node_highlights(self) -> dict[str, Mark]:
         marks = {node.code: self._build_box_highlight(node) for node in self.diagram.nodes if node.steps}
         marks |= {
             node.code: self._build_end_node_highlight(node)

@@ -4,7 +4,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
-from shared.texts.pasted import compact_pasted_number
+from shared.texts.pasted import remove_separators_from_pasted_number
 
 INCOMPLETE_PACKAGES_PATH = f"{INTAKE_API_PATH}/incomplete-packages"
 
@@ -18,7 +18,10 @@ async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
         found = await visit.api.get(INCOMPLETE_PACKAGES_PATH, cursor=visit.request.query_params.get("from"))
         return visit.render_page("incomplete/list.html", found=found, sought="", is_wrong=False)
     async with visit.request.form() as form:
-        sought, cursor = compact_pasted_number(str(form.get("number", ""))), str(form.get("cursor", "")) or None
+        sought, cursor = (
+            remove_separators_from_pasted_number(str(form.get("number", ""))),
+            str(form.get("cursor", "")) or None,
+        )
     try:
         search = {"number": sought, "cursor": cursor}
         found = (await visit.api.send_request("POST", f"{INCOMPLETE_PACKAGES_PATH}/searches", json=search)).json()

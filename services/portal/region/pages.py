@@ -21,7 +21,7 @@ from services.portal.region import value_form
 from services.portal.region.value_form import Inputs, Values, select_inputs_by_name_prefix
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
-SIGNED_FORM_SUBJECT_INPUT_NAME = "values-of"
+SIGNED_FORM_STATE_INPUT_NAME = "values-of"
 """The name of the hidden, signed input that carries the form's state between requests.
 
 The state names the act and the procedures being edited, and holds the input from the form's first page.
@@ -114,14 +114,14 @@ async def regional_values_page(visit: PortalRequestContext) -> Response:
     return await session.render_login(visit, 401, to=visit.request.url.path, kept=submitted)
 
 
-async def restore_values_page(visit: PortalRequestContext, submitted: Submitted) -> Response:
+async def restore_regional_values_form_after_login(visit: PortalRequestContext, submitted: Submitted) -> Response:
     """Show the form that the operator was filling in when the session ended. Raises ForgedForm."""
     return await _render_regional_values_page(visit, *_read_regional_values_form(visit, submitted))
 
 
 def _read_regional_values_form(visit: PortalRequestContext, submitted: Submitted) -> tuple[dict[str, Any], Inputs]:
     typed = {name: str(values[-1]).strip() for name, values in submitted.items()}
-    return visit.signer.verify(visit.account_id, typed.get(SIGNED_FORM_SUBJECT_INPUT_NAME, "")), typed
+    return visit.signer.verify(visit.account_id, typed.get(SIGNED_FORM_STATE_INPUT_NAME, "")), typed
 
 
 async def _handle_regional_values_form(visit: PortalRequestContext, submitted: Submitted) -> Response:

@@ -72,7 +72,7 @@ def list_actions_shared_by_all_cases(cases: Sequence[SelectedCase]) -> list[Json
     return sorted(actions, key=lambda action: not action["is_step"])
 
 
-def list_actions_open_to_some_cases(cases: Sequence[SelectedCase], shared: Sequence[Json]) -> list[Json]:
+def list_bulk_actions_available_for_some_cases(cases: Sequence[SelectedCase], shared: Sequence[Json]) -> list[Json]:
     """Return the bulk actions that complete a step for only some of the selected cases, with the ids of those cases."""
     shared_names, partial = {action["name"] for action in shared}, []
     for name in COMMANDS_ALLOWED_IN_BULK:

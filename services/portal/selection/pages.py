@@ -22,8 +22,8 @@ from services.portal.forms import (
 from services.portal.selection.actions import (
     Json,
     SelectedCase,
-    list_actions_open_to_some_cases,
     list_actions_shared_by_all_cases,
+    list_bulk_actions_available_for_some_cases,
     select_commands_allowed_in_bulk,
 )
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
@@ -62,7 +62,7 @@ async def bulk_action_page(visit: PortalRequestContext) -> Response:
         others=[_build_bulk_action_link(visit, other, ids) for other in shared if other is not action],
         partial=[
             _build_bulk_action_link(visit, other, other["ids"])
-            for other in list_actions_open_to_some_cases(cases, shared)
+            for other in list_bulk_actions_available_for_some_cases(cases, shared)
         ],
         back=_get_return_url(visit),
         **(await prepare_command_form(visit, action) if action else {}),

@@ -230,7 +230,7 @@ class UnitOfWork:
         self._keys = self._keys.merge(await self.vault.create_key(person))
 
     @property
-    def read_subjects(self) -> Sequence[str]:
+    def loaded_subject_ids(self) -> Sequence[str]:
         """The subjects, such as applications, whose events this unit of work has loaded."""
         return self._prefetch_hint.subjects
 

@@ -33,7 +33,7 @@ SET_CHECKPOINT_SQL = (
 )
 DELETE_HELD_BACK_EVENTS_SQL = "delete from held where reader = $1"
 REASSIGN_HELD_BACK_EVENTS_SQL = "update held set reader = $1 where reader = $2"
-REBUILD_CHUNK_SIZE = 200
+SUBJECTS_PER_REBUILD_CHUNK = 200
 MAX_CONCURRENT_QUERIES = 3
 """Limits a rebuild's queries, so that connections remain for commands and readers."""
 MIN_ROWS_FOR_WORKER_PROCESSES = 2_000
@@ -104,7 +104,7 @@ async def _fill_shadow_table(projector: Projector, shadow_table: str, progress: 
     query_slots, tasks = asyncio.Semaphore(MAX_CONCURRENT_QUERIES), deque[asyncio.Task[int]]()
     workers: ProcessPoolExecutor | None = None
     try:
-        while subjects := await projector.list_event_subject_ids(last, REBUILD_CHUNK_SIZE):
+        while subjects := await projector.list_event_subject_ids(last, SUBJECTS_PER_REBUILD_CHUNK):
             last = subjects[-1]
             tasks.append(
                 asyncio.create_task(_rebuild_read_model_chunk(projector, shadow_table, subjects, query_slots, workers))

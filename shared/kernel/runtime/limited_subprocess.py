@@ -30,7 +30,7 @@ SUBPROCESS_NICE_INCREMENT = 10
 RESOURCE_LIMIT_EXIT_CODES = -signal.SIGXCPU, -signal.SIGABRT
 """Exit codes of a subprocess that hit the CPU limit, or hit the memory limit inside native code."""
 MAX_SUBPROCESS_MESSAGE_BYTES = 1_000_000
-SendMessage = Callable[..., None]
+SubprocessMessageSender = Callable[..., None]
 MessageHandler = Callable[[list[Any]], Awaitable[None]]
 
 

@@ -68,7 +68,7 @@ class TooManyFiles(Refused):
     param_names = ("files",)
 
 
-class StoredDocument(NamedTuple):
+class StoredDocumentMetadata(NamedTuple):
     """The metadata of a stored document. `size` is in bytes."""
 
     digest: str
@@ -103,7 +103,7 @@ def require_allowed_file_count(count: int, field: str = "/documents") -> None:
         raise TooManyFiles(files=MAX_FILES_PER_DOCUMENT).attach_to_field(field)
 
 
-async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: bytes) -> StoredDocument:
+async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: bytes) -> StoredDocumentMetadata:
     """Encrypt and store a person's document. Storing the same bytes again changes nothing.
 
     Raises UnsupportedDocumentFormat or RequestBodyTooLarge.
@@ -129,10 +129,10 @@ async def store_documents(pool: DbPool, keys: KeyRing, documents: Sequence[tuple
         await connection.executemany(INSERT_DOCUMENT_SQL, [(p, *document, sealed) for p, document, sealed in encrypted])
 
 
-async def find_stored_documents(pool: DbPool, person: UUID, digests: list[str]) -> dict[str, StoredDocument]:
+async def find_stored_documents(pool: DbPool, person: UUID, digests: list[str]) -> dict[str, StoredDocumentMetadata]:
     """Return the metadata of this person's stored documents among `digests`, keyed by digest."""
     rows = await pool.fetch(SELECT_DOCUMENT_INFO_SQL, person, digests) if digests else []
-    return {r["digest"]: StoredDocument(r["digest"], r["media_type"], r["size"]) for r in rows}
+    return {r["digest"]: StoredDocumentMetadata(r["digest"], r["media_type"], r["size"]) for r in rows}
 
 
 async def load_document(pool: DbPool, keys: KeyRing, person: UUID, digest: str) -> DocumentContent:
@@ -153,6 +153,8 @@ async def delete_documents(pool: DbPool, person: UUID) -> None:
     await pool.execute(DELETE_DOCUMENTS_SQL, person)
 
 
-def _build_metadata_and_encrypt_document(keys: KeyRing, person: UUID, content: bytes) -> tuple[StoredDocument, bytes]:
-    document = StoredDocument(hashlib.sha256(content).hexdigest(), detect_media_type(content), len(content))
+def _build_metadata_and_encrypt_document(
+    keys: KeyRing, person: UUID, content: bytes
+) -> tuple[StoredDocumentMetadata, bytes]:
+    document = StoredDocumentMetadata(hashlib.sha256(content).hexdigest(), detect_media_type(content), len(content))
     return document, keys.encrypt_bytes(person, content)

@@ -12,7 +12,7 @@ from aiokafka.errors import NodeNotReadyError
 
 
 @contextmanager
-def report_missing_controller(admin: AIOKafkaAdminClient) -> Iterator[None]:
+def raise_not_ready_if_controller_missing(admin: AIOKafkaAdminClient) -> Iterator[None]:
     """Raise NodeNotReadyError if a request in the `with` block fails because the cluster has no controller."""
     try:
         yield

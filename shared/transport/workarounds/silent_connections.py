@@ -35,7 +35,7 @@ _SOCKET_OPTIONS = (
 unpatched_kafka_connect = AIOKafkaConnection.connect
 
 
-def detect_silent_connections() -> None:
+def patch_aiokafka_to_drop_dead_connections() -> None:
     """Make every aiokafka client in this process drop a connection a few seconds after its link has failed."""
     AIOKafkaConnection.connect = _connect_with_timeouts
 

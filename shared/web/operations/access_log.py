@@ -54,14 +54,14 @@ async def _list_access_log_entries(
         PersonalDataAccessResponse(
             **dict(o),
             name=o.agency.title if o.agency else officials[o.account].name,
-            what=describe_route(o.route, language),
+            what=describe_data_read_by_route(o.route, language),
         )
         for o in page.items
     ]
     return Page(items=items, next=page.next)
 
 
-def describe_route(route: str, language: Language) -> str:
+def describe_data_read_by_route(route: str, language: Language) -> str:
     """Return a translated label for the data that a route reads, for display in the access log.
 
     The label comes from the last segment of the route's path that has a translation.

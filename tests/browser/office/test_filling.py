@@ -57,7 +57,7 @@ class Interruption:
 @pytest.fixture(scope="module", params=[12, exhaustive_case(300)])
 def cases(request: pytest.FixtureRequest) -> Iterator[int]:
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(schemas, "DEFAULT_FILLING_CASES", request.param)
+        patch.setattr(schemas, "DEFAULT_SAMPLE_CASE_COUNT", request.param)
         patch.setattr(runner, "CLOCK_IDLE_SECONDS_BEFORE_FILLING", 0.0)
         yield request.param
 

@@ -13,7 +13,12 @@ from services.commission.access import (
     SittingViewerCaller,
 )
 from services.commission.award.call_budget import CallBudget
-from services.commission.award.calls import CallKey, load_call_budget, load_current_call, load_current_calls
+from services.commission.award.calls import (
+    CallForApplicationsKey,
+    load_call_budget,
+    load_latest_call_definition,
+    load_latest_call_definitions,
+)
 from services.commission.sitting.access import load_sitting_for_reader
 from services.commission.sitting.competition import commands, handlers, queries
 from services.commission.sitting.competition.schemas import (
@@ -24,8 +29,8 @@ from services.commission.sitting.competition.schemas import (
 )
 from shared.case.read_access import (
     READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
     CasePart,
-    CaseScope,
     can_read_case_part,
     require_may_read_case_part,
 )
@@ -114,9 +119,9 @@ async def list_calls(
     work = await begin_unit_of_work_for_reading(request, caller)
     calls = [
         current
-        for current in (await load_current_calls(work)).values()
+        for current in (await load_latest_call_definitions(work)).values()
         if (current.call.tenge or current.edition.procedure.scores)
-        and can_read_case_part(caller, CasePart.PAYMENTS, CaseScope(current.edition.procedure.provider.code))
+        and can_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(current.edition.procedure.provider.code))
     ]
     await work.prefetch_events((), [CallBudget.create_id(*current.key) for current in calls])
     return [
@@ -131,8 +136,8 @@ async def get_call_line(
 ) -> CallLineResponse:
     """Return the remaining budget of a call for applications, and its waiting list."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    current = await load_current_call(work, CallKey(f"{act}/{procedure}", call))
-    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseScope(current.edition.procedure.provider.code))
+    current = await load_latest_call_definition(work, CallForApplicationsKey(f"{act}/{procedure}", call))
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(current.edition.procedure.provider.code))
     response = await queries.load_call_waiting_list(work, current, language)
     await log_data_access(request, caller, [entry.application for entry in response.line])
     return response

@@ -11,12 +11,12 @@ from uuid import UUID
 
 from services.commission.award.call_budget import CallBudget
 from services.commission.award.calls import (
-    CallKey,
-    CurrentCall,
+    CallForApplicationsKey,
+    LatestCallDefinition,
     calculate_call_money_left,
     load_call_budget,
     load_cases_of_call,
-    load_current_call,
+    load_latest_call_definition,
 )
 from services.commission.body.rules import CompetitionRules, get_sitting_rules
 from services.commission.sitting.access import load_cases, load_sittings
@@ -145,7 +145,7 @@ class Contest:
     `entries` is keyed by the id of each application's latest case.
     """
 
-    current: CurrentCall
+    current: LatestCallDefinition
     budget: CallBudget
     entries: Mapping[UUID, CompetitionEntry]
 
@@ -209,7 +209,7 @@ class Contest:
         ]
 
 
-async def load_contest(work: UnitOfWork, current: CurrentCall) -> Contest:
+async def load_contest(work: UnitOfWork, current: LatestCallDefinition) -> Contest:
     budget = await load_call_budget(work, current)  # first, so that a later grant makes this command run again
     chains: dict[UUID, list[Case]] = {}
     for case in sorted(await load_cases_of_call(work, current), key=lambda case: len(case.registered.predecessors)):
@@ -222,7 +222,9 @@ async def load_contest(work: UnitOfWork, current: CurrentCall) -> Contest:
 async def load_contest_of_sitting(work: UnitOfWork, sitting: Sitting) -> Contest:
     """Load the call that this sitting ranks, with its budget and all its applications. Raises NotACompetition."""
     rules = sitting.competition
-    return await load_contest(work, await load_current_call(work, CallKey(rules.procedure, rules.call)))
+    return await load_contest(
+        work, await load_latest_call_definition(work, CallForApplicationsKey(rules.procedure, rules.call))
+    )
 
 
 async def find_inherited_score(work: UnitOfWork, case: Case) -> KeptScore | None:

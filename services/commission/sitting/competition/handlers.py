@@ -22,7 +22,7 @@ from services.commission.sitting.competition.commands import (
 from services.commission.sitting.competition.contest import CompetitionEntry, Contest, load_contest_of_sitting
 from services.commission.sitting.competition.ranking import CompetitorResult
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
-from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_barred_members
+from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_members_with_conflict_of_interest
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import (
@@ -125,7 +125,7 @@ async def close_ranking(
     if not items:
         raise NoAgendaItemDecided
     cases = [contest.entries[item.application].case for item in items if not item.standing]
-    recuse_barred_members(sitting, await find_conflicts_of_interest(work, sitting, cases), language)
+    recuse_members_with_conflict_of_interest(sitting, await find_conflicts_of_interest(work, sitting, cases), language)
     raise_combined_request_errors(find_obstacles_to_closing_ranking(contest, sitting, at, command.silent))
     note = get_display_name_for_code("sitting-record", "note", choose_official_language(language))
     for case in cases:

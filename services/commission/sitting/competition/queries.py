@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from services.commission.award.call_budget import CallBudget
-from services.commission.award.calls import CurrentCall, calculate_call_money_left
+from services.commission.award.calls import LatestCallDefinition, calculate_call_money_left
 from services.commission.body.domain import DecidingBody
 from services.commission.body.rules import get_competition_rules
 from services.commission.entitlement.budget import ZERO_GRANT_SHARE
@@ -102,7 +102,7 @@ async def load_ranking(
 
 
 def build_call_budget_response(
-    current: CurrentCall, budget: CallBudget, language: Language
+    current: LatestCallDefinition, budget: CallBudget, language: Language
 ) -> schemas.CallMoneyResponse:
     return schemas.CallMoneyResponse(
         procedure=current.key.procedure,
@@ -112,14 +112,14 @@ def build_call_budget_response(
         opens=current.opens,
         closes=current.closes,
         money=_format_tenge(current.call.tenge),
-        reserved=f"{budget.sum_shares(is_final=True):.2f}",
-        earmarked=f"{budget.sum_shares(is_final=False):.2f}",
+        reserved=f"{budget.calculate_total_granted(is_final=True):.2f}",
+        earmarked=f"{budget.calculate_total_granted(is_final=False):.2f}",
         free=_format_tenge(calculate_call_money_left(current, budget)),
     )
 
 
 async def load_call_waiting_list(
-    work: UnitOfWork, current: CurrentCall, language: Language
+    work: UnitOfWork, current: LatestCallDefinition, language: Language
 ) -> schemas.CallLineResponse:
     contest = await load_contest(work, current)
     ranked = [entry.case for entry in contest.entries.values() if entry.ranked]

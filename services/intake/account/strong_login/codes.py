@@ -25,7 +25,7 @@ Such a code cannot be guessed from its stored digest, so the digest needs no sal
 """
 
 
-def build_totp(secret: str) -> TOTP:
+def build_totp_generator(secret: str) -> TOTP:
     """Return the TOTP code generator for a base 32 secret. It uses the only parameters that all authenticator apps support."""
     return TOTP(b32decode(secret), TOTP_DIGITS, SHA1(), TOTP_STEP_SECONDS)  # noqa: S303 - HMAC-SHA1 is not broken
 
@@ -37,7 +37,7 @@ def is_totp_code(code: str) -> bool:
 
 def find_time_step_matching_totp_code(secret: str, code: str) -> int | None:
     """Return the number of the 30-second time step that this TOTP code belongs to, or None if no step near now matches."""
-    totp, typed = build_totp(secret), normalize_one_time_code(code).encode()
+    totp, typed = build_totp_generator(secret), normalize_one_time_code(code).encode()
     current_step = int(time()) // TOTP_STEP_SECONDS
     for step in range(current_step + TOTP_DRIFT_STEPS, current_step - TOTP_DRIFT_STEPS - 1, -1):
         try:

@@ -7,7 +7,7 @@ from pydantic import BaseModel, Field
 
 from services.intake.account.domain import Account
 from services.intake.account.schemas import SessionTokensResponse
-from services.intake.account.strong_login.codes import build_totp
+from services.intake.account.strong_login.codes import build_totp_generator
 
 RecoveryCodes = Annotated[
     list[str],
@@ -61,6 +61,6 @@ def build_enrolment_response(account: Account, totp_secret: str) -> EnrolmentRes
     The label that the authenticator app shows has only the last four digits of the IIN, because such apps often copy
     their data to a cloud.
     """
-    uri = build_totp(totp_secret).get_provisioning_uri(f"...{(account.number.text or '')[-4:]}", "Reglament")
+    uri = build_totp_generator(totp_secret).get_provisioning_uri(f"...{(account.number.text or '')[-4:]}", "Reglament")
     qr_code = segno.make_qr(uri, error="m").svg_data_uri(light="white", omitsize=True)
     return EnrolmentResponse(secret=totp_secret, uri=uri, qr_code=qr_code)
