@@ -53,12 +53,18 @@ HAS_RETURNED_PAYMENT_SQL = (
 It is the equivalent of `Entitlement.has_returned_payment`. Like `HAS_PAYMENT_DETAILS_SQL`, it reads the event store,
 because earlier releases published no integration event when a bank account was entered.
 """
+TRANSFER_STATE_SQL = f"""case
+  when months = 0 or goods then null
+  when not {HAS_PAYMENT_DETAILS_SQL} then 'unbanked'
+  when {HAS_RETURNED_PAYMENT_SQL} then 'returned'
+  else 'payable' end"""
+"""Says whether the money that is due can be sent to the bank, or why not. It is null if no money is due."""
 EntitlementCategory = Literal["due", "payable", "unbanked", "returned", "goods", "running", "stopped", "owing"]
 SQL_FILTER_BY_ENTITLEMENT_CATEGORY: Mapping[EntitlementCategory, str] = {
     "due": "months > 0 and not goods",
-    "payable": f"months > 0 and not goods and {HAS_PAYMENT_DETAILS_SQL} and not {HAS_RETURNED_PAYMENT_SQL}",
-    "unbanked": f"months > 0 and not goods and not {HAS_PAYMENT_DETAILS_SQL}",
-    "returned": f"months > 0 and not goods and {HAS_PAYMENT_DETAILS_SQL} and {HAS_RETURNED_PAYMENT_SQL}",
+    "payable": "transfer_state = 'payable'",
+    "unbanked": "transfer_state = 'unbanked'",
+    "returned": "transfer_state = 'returned'",
     "goods": "months > 0 and goods",
     "running": "due <> '{}'",
     "stopped": "stopped",
@@ -66,12 +72,13 @@ SQL_FILTER_BY_ENTITLEMENT_CATEGORY: Mapping[EntitlementCategory, str] = {
 }
 FROM_PROVIDER_ENTITLEMENTS_SQL = (
     "from views.entitlements, lateral"
-    " (select count(*) as months, sum(unpaid) as sum from unnest(due, sums) as month(day, unpaid) where day <= $2) by_today"
+    " (select count(*) as months, sum(unpaid) as sum from unnest(due, sums) as month(day, unpaid) where day <= $2) by_today,"
+    # Without `offset 0`, PostgreSQL would repeat the state's lookups wherever a query uses the column.
+    f" lateral (select {TRANSFER_STATE_SQL} as transfer_state offset 0) transfer"
     " where provider = $1"
 )
 BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL = (
-    f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and months > 0 and not goods"
-    f" and (not {HAS_PAYMENT_DETAILS_SQL} or {HAS_RETURNED_PAYMENT_SQL})"
+    f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and transfer_state in ('unbanked', 'returned')"
     " and (select type from events where stream = 'entitlement:' || entitlement"
     " and type in ('entitlement.held', 'entitlement.details-set', 'entitlement.paid') order by version desc limit 1)"
     " is distinct from 'entitlement.held' limit $3"
