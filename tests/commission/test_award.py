@@ -264,3 +264,12 @@ async def test_operator_learns_whether_a_budget_is_set_but_not_its_amount(region
     await region.set_budget("4000000")
     assert await get_this_year(OPERATOR) == {"year": 2019, "is_set": True, "amounts": None}
     assert (await get_this_year(HEAD))["amounts"]["available"] == "4000000.00"
+
+
+@pytest.mark.parametrize(("since", "grants_this_year"), [("2019-12-31", True), ("2020-01-01", False)])
+async def test_provider_grants_from_the_year_in_which_its_act_takes_effect(office, since, grants_this_year) -> None:
+    edition = json.loads(load_test_edition().text)
+    edition["act"]["in_force"] |= {"since": since, "until": None}
+    region = await open_region(office, edition)
+    [provider] = [p for p in await office.get_json(OPERATOR, "/budgets") if p["provider"] == region.code]
+    assert (provider["is_active"], provider["grants_this_year"]) == (True, grants_this_year)

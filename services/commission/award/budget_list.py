@@ -17,7 +17,8 @@ class GrantingProvider:
     """A provider that grants money and so can have a yearly budget.
 
     `is_required` is true if the provider's benefits cannot be granted without a budget. For sums that a commission
-    grants, a budget is optional.
+    grants, a budget is optional. `first_year` is the year in which the earliest of its unexpired acts takes effect, or
+    None if all have expired.
     """
 
     code: str
@@ -25,7 +26,7 @@ class GrantingProvider:
     zone: ZoneInfo
     years: tuple[int, int]
     is_required: bool
-    is_active: bool
+    first_year: int | None
 
 
 async def load_granting_providers(work: UnitOfWork) -> dict[str, GrantingProvider]:
@@ -39,13 +40,16 @@ async def load_granting_providers(work: UnitOfWork) -> dict[str, GrantingProvide
         is_required = bool(procedure.gives and procedure.gives.budget)
         if is_required or procedure.awards_sum:
             earlier, year = holders.get(procedure.provider.code), work.now.astimezone(zone).year
+            first_years = [] if edition.act.has_expired(work.now) else [edition.act.in_force.since.year]
+            if earlier and earlier.first_year:
+                first_years.append(earlier.first_year)
             holders[procedure.provider.code] = GrantingProvider(
                 procedure.provider.code,
                 procedure.provider.title,
                 zone,
                 (year, year + 1),
                 is_required=is_required or bool(earlier and earlier.is_required),
-                is_active=not edition.act.has_expired(work.now) or bool(earlier and earlier.is_active),
+                first_year=min(first_years, default=None),
             )
     return holders
 
@@ -62,6 +66,7 @@ async def build_provider_budgets_response(
         provider=holder.code,
         title=getattr(holder.title, language),
         is_required=holder.is_required,
-        is_active=holder.is_active,
+        is_active=holder.first_year is not None,
+        grants_this_year=holder.first_year is not None and holder.first_year <= holder.years[0],
         years=years,
     )

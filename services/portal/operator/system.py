@@ -4,7 +4,6 @@ force.
 
 import asyncio
 from collections.abc import Mapping
-from datetime import date
 from typing import Any
 
 import httpx
@@ -45,7 +44,7 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
     stuck = sorted((item for s in services for item in s["standing"]), key=lambda item: item["since"] or "")
     formatter = PageFormatter(visit.language, visit.api.now, {})
     current = [p for act in acts for p in act["procedures"] if p["in_force"] or formatter.is_not_yet_in_force(p)]
-    unfunded = [provider for provider in budgets if lacks_this_years_budget(provider, current)]
+    unfunded = [provider for provider in budgets if provider["grants_this_year"] and not provider["years"][0]["is_set"]]
     missing_setup = {
         "budgets": [provider for provider in unfunded if provider["is_required"]],
         "figures": [(act, figure) for act in acts for figure in act["figures"] if figure["lacking_from"]],
@@ -70,13 +69,6 @@ async def _retry_dead_letter(visit: PortalRequestContext, form: Mapping[str, str
     dead_letter = f"records/parked/{record}" if "record" in form else f"parked/{reader}/{subject}"
     path = f"/api/{service}/v1/{dead_letter}/retry"
     await visit.api.send_command("POST", path, form.get("key", ""))
-
-
-def lacks_this_years_budget(provider: dict[str, Any], procedures: list[dict[str, Any]]) -> bool:
-    """Return whether a provider needs a budget for this year and has none. An act that starts next year needs none yet."""
-    budget = provider["years"][0]
-    starts = [date.fromisoformat(p["interval"]["since"]) for p in procedures if p["provider"] == provider["provider"]]
-    return bool(provider["is_active"]) and not budget["is_set"] and any(day.year <= budget["year"] for day in starts)
 
 
 async def _fetch_service_status(visit: PortalRequestContext, name: str) -> ServiceStatus:
