@@ -136,3 +136,8 @@ async def test_language_switch_opens_the_other_version(browser) -> None:
 @pytest.mark.parametrize("path", ["en/head", "ru/nobody", "ru/head.md", "ru/nothing.webp", "%2E%2E/overview.webp"])
 async def test_unknown_guide_or_picture_is_not_found(browser, path: str) -> None:
     assert (await browser.get(f"/help/{path}")).status_code == 404
+
+
+@pytest.mark.parametrize("path", ["/help/", "/help/ru"])
+async def test_shortened_url_leads_to_the_list_of_guides(browser, path: str) -> None:
+    assert (await browser.get(path)).headers["location"] == "/help"

@@ -18,6 +18,11 @@ async def help_page(visit: PortalRequestContext) -> Response:
     return visit.render_page("help/guides.html", guides=guides)
 
 
+async def redirect_to_help_page(visit: PortalRequestContext) -> Response:
+    """Lead a reader who has shortened a guide's URL to the list of guides."""
+    return visit.redirect("/help")
+
+
 async def guide_page(visit: PortalRequestContext) -> Response:
     """Show a user guide in the language named in its URL. Switching the portal's language redirects to the other version."""
     language, name = visit.request.path_params["language"], visit.request.path_params["guide"]
@@ -37,4 +42,9 @@ def serve_picture(request: Request) -> Response:
 
 
 PICTURE_ROUTE = Route("/help/{language}/{picture}.webp", serve_picture)
-ROUTES: tuple[PageRoute, ...] = (("/help", help_page, ()), ("/help/{language}/{guide}", guide_page, ()))
+ROUTES: tuple[PageRoute, ...] = (
+    ("/help", help_page, ()),
+    ("/help/", redirect_to_help_page, ()),
+    ("/help/{language}", redirect_to_help_page, ()),
+    ("/help/{language}/{guide}", guide_page, ()),
+)
