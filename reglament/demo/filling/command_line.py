@@ -24,11 +24,12 @@ async def fill_office_and_wait(url: str, cases: int) -> dict[str, Any]:
             if error.status in (404, 405):
                 raise NotServing(f"{url} is not a demo installation; start one with `reglament run --demo`") from None
             raise
-        with track_progress("Filling the office", cases, "cases") as progress:
+        with track_progress("Preparing the staff and the examples", cases, "cases") as progress:
             while filling["state"] == "filling":
                 await asyncio.sleep(POLL_SECONDS)
                 filling = await client.get(f"{OFFICE_FILLING_API_PATH}/{filling['id']}")
-                progress.title, progress.done = f"Filling the office: {filling['day']}", filling["done"]
+                if filling["done"]:
+                    progress.title, progress.done = f"Filling the office: {filling['day']}", filling["done"]
     return filling
 
 

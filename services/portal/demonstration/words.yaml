@@ -18,6 +18,7 @@ demo-filling-how:
   ru: "Сотрудники день за днём проживают три месяца: принимают заявления, обходят дома, заседают. Когда они закончат, страница откроется сама."
   en: "The staff work through three months, day by day: they take applications, visit homes and hold sittings. Your page opens by itself when they finish."
 demo-registered: {kk: "Тіркелген өтініштер: {0} / {1}", ru: "Принято заявлений: {0} из {1}", en: "Applications registered: {0} of {1}"}
+demo-preparing: {kk: "Қызметкерлер мен үлгілер дайындалып жатыр", ru: "Готовим сотрудников и примеры", en: "Preparing the staff and the examples"}
 demo-look-now: {kk: "Күтпей, қазір қарау", ru: "Заглянуть, не дожидаясь конца", en: "Look in without waiting"}
 demo-other-people: {kk: "Немесе басқа рөлді таңдаңыз", ru: "Или выберите другую роль", en: "Or choose another role"}
 demo-as-secretary: {kk: "Комиссия хатшысы", ru: "Секретарь комиссии", en: "Commission's secretary"}

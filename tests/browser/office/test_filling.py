@@ -79,8 +79,9 @@ async def test_one_button_fills_the_office_even_after_an_interruption(
         await page.goto("/")
         assert await page.locator("main button").count() == {12: 6, 300: 11}[cases]
         await page.get_by_role("button", name="Open the head's overview").click()
-        await expect(page.get_by_role("progressbar")).to_have_attribute("max", str(cases))
+        await expect(page.get_by_role("progressbar")).to_be_visible()
         await interruption.is_reached.wait()
+        await expect(page.get_by_role("progressbar")).to_have_attribute("max", str(cases), timeout=60_000)
         await assert_clock_is_taken(installation)
         await assert_progress_page_is_accessible(browser, installation)
         interruption.may_fail.set()
