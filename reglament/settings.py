@@ -14,8 +14,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 from pydantic import BaseModel, ConfigDict, Field, FilePath, field_validator
 from pydantic_core import PydanticCustomError
 
-from reglament.gateway.upstreams import is_http_url
-from shared.environment import ConfigurationError, load_settings
+from shared.environment import ConfigurationError, is_http_url, load_settings, read_secret_file
 from shared.identity.tokens import load_private_key, load_public_key
 from shared.transport.cluster import KafkaCluster
 
@@ -99,10 +98,8 @@ class Settings(BaseModel):
         """Return the content of a secret file, or None if this process was not given it. Raises ConfigurationError."""
         path = self.secrets / name
         try:
-            return path.read_text("utf-8-sig").strip() if path.exists() else None  # Notepad writes a byte order mark.
-        except UnicodeError:
-            raise ConfigurationError(f"{path}: save the secret in UTF-8") from None
-        except OSError as error:
+            return read_secret_file(path) if path.exists() else None
+        except OSError as error:  # This process may not open the folder.
             raise ConfigurationError(f"{path}: {error.strerror}") from None
 
     def require_secret(self, name: str) -> str:

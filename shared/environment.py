@@ -1,7 +1,9 @@
-"""Load settings from environment variables into a pydantic model. An error names the variable that is wrong."""
+"""Read settings from environment variables and secret files. An error names the variable or file that is wrong."""
 
 from collections.abc import Mapping
+from pathlib import Path
 from typing import TypeVar
+from urllib.parse import urlsplit
 
 from pydantic import BaseModel, ValidationError
 
@@ -38,3 +40,22 @@ def load_settings(
         raise ConfigurationError(
             f"{variable_name}: {HINT_BY_ERROR_TYPE.get(first_error['type'], first_error['msg'])}"
         ) from None
+
+
+def read_secret_file(path: Path) -> str:
+    """Return the password or key that a file holds. Raises ConfigurationError."""
+    try:
+        return path.read_text("utf-8-sig").strip()  # Notepad writes a byte order mark.
+    except UnicodeError:
+        raise ConfigurationError(f"{path}: save the secret in UTF-8") from None
+    except OSError as error:
+        raise ConfigurationError(f"{path}: {error.strerror}") from None
+
+
+def is_http_url(text: str) -> bool:
+    """Return True if the text is an http or https URL with a host, and its port, if it has one, is valid."""
+    try:
+        url = urlsplit(text)
+        return url.scheme in ("http", "https") and bool(url.hostname) and url.port != 0
+    except ValueError:
+        return False

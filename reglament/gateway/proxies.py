@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import ssl
 from collections.abc import Mapping
 from typing import Self
 
@@ -9,9 +10,9 @@ from starlette.types import ASGIApp
 
 from reglament.gateway.portal_proxy import PortalProxy
 from reglament.gateway.proxy_http import ServiceProxy
-from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamUrls, is_http_url
+from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamUrls
 from shared.contracts.topics import SERVICES
-from shared.environment import ConfigurationError
+from shared.environment import ConfigurationError, is_http_url
 from shared.kernel.runtime.disk_space import DISK_FULL_REASON
 
 SERVICE_BY_API_NAME = {**{service: service for service in SERVICES}, "cabinet": "notification", "agencies": "intake"}
@@ -37,6 +38,11 @@ def _require_usable_upstream(service: str, url: str) -> None:
         raise ConfigurationError(
             f"UPSTREAM_{service.upper()}: write http://host:port or https://host:port, with commas between several URLs"
         )
+    if url.startswith("https:") and (authorities := os.environ.get("SSL_CERT_FILE")):
+        try:  # OpenSSL itself ignores a file that it cannot read, and every request would then fail.
+            ssl.create_default_context(cafile=authorities)
+        except OSError:
+            raise ConfigurationError(f"SSL_CERT_FILE: {authorities} is missing or holds no PEM certificate") from None
 
 
 class ServiceProxies:

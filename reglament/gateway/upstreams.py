@@ -6,7 +6,6 @@ from functools import cache
 from itertools import count
 from pathlib import Path
 from typing import Literal, get_args
-from urllib.parse import urlsplit
 
 from shared.contracts.services import Service
 from shared.tls import allow_self_made_certificate_authority
@@ -22,15 +21,6 @@ UPSTREAM_NAMES: tuple[str, ...] = get_args(UpstreamName)
 def load_upstream_tls_context() -> ssl.SSLContext:
     """Return the TLS context for connecting to services over HTTPS. It trusts SSL_CERT_FILE, or else the system's authorities."""
     return allow_self_made_certificate_authority(ssl.create_default_context())
-
-
-def is_http_url(text: str) -> bool:
-    """Return True if the text is an http or https URL with a host, and its port, if it has one, is valid."""
-    try:
-        url = urlsplit(text)
-        return url.scheme in ("http", "https") and bool(url.hostname) and url.port != 0
-    except ValueError:
-        return False
 
 
 class UpstreamUrls:

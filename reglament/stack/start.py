@@ -45,7 +45,7 @@ from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.log_files import LogRotator
 from services.notification.settings import check_mail_settings
 from shared.eds.trust import load_trust_config
-from shared.environment import ConfigurationError
+from shared.environment import ConfigurationError, read_secret_file
 from shared.kernel.runtime.disk_space import HOME_DISK_MONITOR
 from shared.procedure.editions import InvalidRegulation
 from shared.progress import track_progress
@@ -144,7 +144,7 @@ def _start_stack(
         shutil.rmtree(home.path / SUPERVISOR_REQUESTS_FOLDER, ignore_errors=True)
     secrets = write_secrets(home, list_agencies_without_password_file())
     check_mail_settings({**os.environ, "SMTP_PASSWORD": "", "SECRETS": str(secrets)})  # Fail early.
-    servers = LocalServers(home.path, brokers, (secrets / "kafka-admin").read_text("utf-8-sig").strip(), listener)
+    servers = LocalServers(home.path, brokers, read_secret_file(secrets / "kafka-admin"), listener)
     exit_stack.callback(servers.stop)
     with preload_service_code():
         servers.start()

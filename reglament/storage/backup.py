@@ -12,7 +12,7 @@ import json
 import os
 import shutil
 import subprocess
-from collections.abc import AsyncIterator, Callable, Iterator, Sequence
+from collections.abc import AsyncIterator, Callable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from errno import EINVAL
 from io import BytesIO
@@ -36,9 +36,11 @@ from reglament.storage.backup_encryption import (
     parse_public_keys,
 )
 from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
+from reglament.storage.home import SECRET_LENGTH_BYTES
 from reglament.storage.home_folder import TEMPORARY_FILE_SUFFIX, write_owner_only_file
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
+from shared.identity.tokens import load_private_key
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
 from shared.progress import track_progress
 
@@ -63,6 +65,8 @@ async def create_backup(
     require_installation(home)
     keys, is_full = parse_public_keys(encrypt_to), set(services) == set(SERVICES)
     _require_matching_encryption(folder, is_encrypted=bool(keys), is_full=is_full)
+    if is_full:
+        _require_intact_secrets(home)
     external = await find_external_postgres(home, may_have_moved=True)
     with open_postgres(home, ignore_host=external is None) as cluster:
         await require_connection(cluster)
@@ -121,6 +125,23 @@ def _use_staging_folder(folder: Path) -> Iterator[Path]:
 def require_installation(home: Path) -> None:
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation")
+
+
+def are_secrets_intact(content_by_file_name: Mapping[str, bytes]) -> bool:
+    """Return True if the installation's secret and signing key are both present and complete."""
+    try:
+        load_private_key(content_by_file_name["signing-key.pem"])
+        return len(bytes.fromhex(content_by_file_name["secret"].decode())) >= SECRET_LENGTH_BYTES
+    except (KeyError, ValueError):
+        return False
+
+
+def _require_intact_secrets(home: Path) -> None:
+    """Raise BackupOrRestoreError if the new backup could not be restored, so that it never replaces a good one."""
+    if not are_secrets_intact({name: (home / name).read_bytes() for name in SECRET_FILES if (home / name).exists()}):
+        raise BackupOrRestoreError(
+            f"the secret or the signing key in {home} is missing or damaged; copy it from the last backup's folder vault"
+        )
 
 
 async def record_backup_completed(cluster: PostgresCluster, taken_at: datetime, *, is_encrypted: bool) -> None:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from reglament.storage.home_folder import write_owner_only_file
 from shared.contracts.services import SERVICES
+from shared.environment import read_secret_file
 
 SECRETS_FOLDER = "secrets"
 POSTGRES_SERVICE_ROLES = (*SERVICES, "demonstration")
@@ -17,7 +18,7 @@ def write_postgres_passwords(home: Path) -> dict[str, str]:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     folder.chmod(0o700)
     write_missing_passwords(folder, [f"postgres-{role}" for role in POSTGRES_SERVICE_ROLES])
-    return {role: (folder / f"postgres-{role}").read_text("utf-8-sig").strip() for role in POSTGRES_SERVICE_ROLES}
+    return {role: read_secret_file(folder / f"postgres-{role}") for role in POSTGRES_SERVICE_ROLES}
 
 
 def write_missing_passwords(folder: Path, names: Iterable[str]) -> None:

@@ -21,7 +21,7 @@ from deploy.postgres.provision import (
 from deploy.postgres.session import open_session
 from reglament.settings import Settings
 from reglament.storage import stores
-from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, record_backup_completed
+from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, are_secrets_intact, record_backup_completed
 from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.external_postgres import (
@@ -30,12 +30,11 @@ from reglament.storage.external_postgres import (
     require_own_databases,
     require_usable_server,
 )
-from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, SECRET_LENGTH_BYTES, InstallationHome
+from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
 from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
-from shared.identity.tokens import load_private_key
 from shared.progress import track_progress
 from shared.texts.bundled_yaml import load_bundled_yaml
 
@@ -157,24 +156,17 @@ def find_restorable_dumps(backup: BackupFolder) -> dict[str, str]:
     return files
 
 
-def _has_usable_secrets(backup: BackupFolder) -> bool:
-    try:
-        load_private_key(backup.read_file("vault/signing-key.pem"))
-        return len(bytes.fromhex(backup.read_file("vault/secret").decode())) >= SECRET_LENGTH_BYTES
-    except ValueError:
-        return False
-
-
 def restore_secrets(backup: BackupFolder, home: Path) -> None:
     """Create `home` with the backup's secrets. Raises BackupOrRestoreError if one of them is damaged."""
-    if not _has_usable_secrets(backup):
+    contents = {name: backup.read_file(f"vault/{name}") for name in SECRET_FILES}
+    if not are_secrets_intact(contents):
         raise BackupOrRestoreError(
             f"the secret or the signing key in {backup.path / 'vault'} is damaged; use another copy of the backup"
         )
     home.mkdir(mode=0o700, parents=True)
-    for name in SECRET_FILES:
+    for name, content in contents.items():
         (home / name).touch(mode=0o600)
-        (home / name).write_bytes(backup.read_file(f"vault/{name}"))
+        (home / name).write_bytes(content)
 
 
 async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str], home: Path) -> None:

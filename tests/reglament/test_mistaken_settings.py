@@ -11,6 +11,10 @@ from reglament.cli import app
 from reglament.distributed.processes import run_api, run_portal
 from reglament.gateway.proxies import read_upstream_urls
 from reglament.settings import Settings
+from reglament.storage.backup import create_backup
+from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.home import InstallationHome
+from reglament.storage.passwords import write_postgres_passwords
 from shared.environment import ConfigurationError
 
 
@@ -53,6 +57,32 @@ def test_mistyped_url_of_another_process_is_named(monkeypatch: pytest.MonkeyPatc
         read_upstream_urls()
     with pytest.raises(ConfigurationError, match="PORTAL_INTERFACE"):
         Settings.from_environment({"PORTAL_INTERFACE": url})
+
+
+@pytest.mark.parametrize("file", ["missing.pem", "text.pem"])
+def test_gateway_names_unreadable_authorities_only_if_it_needs_them(tmp_path, monkeypatch, file) -> None:
+    (tmp_path / "text.pem").write_text("not a certificate")
+    monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / file))
+    assert "intake" in read_upstream_urls()
+    monkeypatch.setenv("UPSTREAM_INTAKE", "https://127.0.0.1:8000")
+    with pytest.raises(ConfigurationError, match=f"SSL_CERT_FILE: .*{file}"):
+        read_upstream_urls()
+
+
+def test_database_password_in_another_encoding_is_named(tmp_path) -> None:
+    write_postgres_passwords(tmp_path)
+    (tmp_path / "secrets" / "postgres-intake").write_text("құпия", "utf-16")
+    with pytest.raises(ConfigurationError, match="postgres-intake: save the secret in UTF-8"):
+        write_postgres_passwords(tmp_path)
+
+
+@pytest.mark.parametrize("name", ["secret", "signing-key.pem"])
+async def test_home_with_a_damaged_key_is_not_backed_up(tmp_path, name) -> None:
+    home = InstallationHome.open(tmp_path / "home").path
+    (home / name).write_bytes((home / name).read_bytes()[:40])
+    with pytest.raises(BackupOrRestoreError, match="missing or damaged"):
+        await create_backup(home, tmp_path / "backup")
+    assert not (tmp_path / "backup").exists()
 
 
 async def test_process_names_the_address_that_it_cannot_use(tmp_path: Path) -> None:
