@@ -119,3 +119,10 @@ async def test_budget_shows_what_the_supported_cases_would_leave():
     page = (await portal_browser(api, session=make_token("head", "abai")).get("/?lang=en")).text
     assert 'Short by</dt>\n<dd class="late">150\u00a0₸' in page
     assert "Waiting for confirmation: 2" in page
+
+
+async def test_tasks_due_today_include_those_at_sittings():
+    deadlines = ("2016-01-29T18:30:00+06:00", "2016-02-01T18:30:00+06:00", "2016-02-02T18:30:00+06:00", None)
+    waiting = {"items": [{"sitting": "s", "due": due} for due in deadlines]}
+    browser = open_portal(work={"counts": {"all": 9, "today": 2}}, waiting=waiting)
+    assert "3 are due today" in (await browser.get("/")).text

@@ -16,7 +16,7 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
 from services.portal.award.pages import BUDGETS_PATH
 from services.portal.diagrams.load import fetch_service_workload
-from services.portal.formatting import DEFAULT_TIME_ZONE
+from services.portal.formatting import DEFAULT_TIME_ZONE, PageFormatter
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.policies import fetch_recently_switched_off_policies
 from services.portal.outages import none_if_service_down
@@ -87,10 +87,12 @@ async def _count_users_own_tasks(visit: PortalRequestContext, payers: list[dict[
         _fetch_if_available(visit, f"{INTAKE_API_PATH}/counter-requests"),
     )
     at_sittings = [task for task in (waiting or {"items": []})["items"] if task["sitting"]]
+    formatter = PageFormatter(visit.language, visit.api.now, {})
+    urgencies = [formatter.get_deadline_urgency(formatter.earliest_deadline(task)) for task in at_sittings]
     may_confirm_payments = "head" in visit.roles or "executor" in visit.roles
     return {
         "tasks": queue["counts"]["all"] + len(at_sittings) if queue else None,
-        "today": queue["counts"]["today"] if queue else 0,
+        "today": queue["counts"]["today"] + urgencies.count("soon") if queue else 0,
         "confirmations": len(requests or ()) + sum(payer["unconfirmed"] for payer in payers if may_confirm_payments),
     }
 
