@@ -262,7 +262,9 @@ async def stream_changes_over_websocket(
         return
     with OPEN_WEBSOCKETS_GAUGE.labels(store.service).track_inprogress():
         close_status = await socket.serve(
-            greeting[1], _send_updates_and_heartbeats(socket, store, watcher, choose_interval_seconds), watcher.authorize
+            greeting[1],
+            _send_updates_and_heartbeats(socket, store, watcher, choose_interval_seconds),
+            watcher.authorize,
         )
     if close_status:
         await socket.close(*close_status)

@@ -395,3 +395,16 @@ async def test_benefit_in_kind_names_its_goods_once_the_case_has_ended(installat
     await installation.wait_until_consistent(case.application)
     [given] = (await e_sobes.get(f"{CASES}/{case.application}/benefits"))["items"]
     assert (given["goods"], given["sum"]) == ("Екі тонна көмір", "118920.00")
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_successor_of_an_online_case_links_to_no_signed_form(installation: Installation) -> None:
+    case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-refused")[1])
+    await case.play_all_actions()
+    await installation.wait_until_consistent(case.application)
+    head = await installation.stage.get_client("head")
+    successor = await head.command(f"/api/intake/v1/applications/{case.application}/cancellation", {"reason": "-"})
+    _, client = await connect_agency(installation, "applications")
+    filed = await client.get(f"{CASES}/{successor['id']}/application")
+    assert (filed["channel"], filed["form"]) == ("portal", None)

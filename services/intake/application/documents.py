@@ -9,7 +9,7 @@ from typing import Any
 from services.intake.application.domain import SignedApplication
 from services.intake.application.receipt import OneTimeCodeOnReceipt
 from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE, StoredFormAnswers
-from services.intake.application.submission import PAPER_CHANNEL
+from services.intake.application.submission import PAPER_CHANNEL, PORTAL_CHANNEL
 from shared.case.case import Case
 from shared.case.total_deadline import get_overall_case_deadline
 from shared.contracts.intake import Document
@@ -95,6 +95,11 @@ def _build_form_answer_rows(case: Case) -> list[dict[str, Any]]:
         else []
     )
     return [*settlement_answer, *(_build_form_answer_row(case, field, text) for field, text in answers.items())]
+
+
+def has_form_signed_online(case: Case) -> bool:
+    """Return True if the applicant signed this case's form online. A successor inherits the channel, but not the form."""
+    return case.registered.channel == PORTAL_CHANNEL and not case.registered.anew_of
 
 
 def build_signed_application_form(case: Case, signed_application: SignedApplication, specimen: bool) -> PdfDocument:

@@ -21,7 +21,6 @@ from services.intake.application.queries_api import (
     load_case_without_access_check,
 )
 from services.intake.application.receipt import OneTimeCodeOnReceipt
-from services.intake.application.submission import PORTAL_CHANNEL
 from shared.case.case import Case
 from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part, require_read_access
 from shared.case.remedies import describe_remedies_against_refusal, find_refusal
@@ -98,11 +97,9 @@ async def list_printable_documents(
 
 def _list_issued_documents(case: Case, language: Language) -> list[PrintableDocumentListItem]:
     base_url = f"{INTAKE_API_PREFIX}/applications/{case.application}"
-    from_home = (
-        case.registered.channel == PORTAL_CHANNEL and not case.registered.anew_of
-    )  # a replacement case has no signed form
+    has_form = documents.has_form_signed_online(case)
     refused = case.get_latest_event(ApplicationRefused) is not None
-    kinds = [*(["application"] if from_home else []), "receipt", *(["refusal"] if refused else [])]
+    kinds = [*(["application"] if has_form else []), "receipt", *(["refusal"] if refused else [])]
     if case.is_erased:
         kinds = ["receipt"]  # It is rendered anew each time, without the erased data.
     return [build_document_link(kind, f"{base_url}/{kind}/paper", language) for kind in kinds]

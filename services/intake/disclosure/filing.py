@@ -4,8 +4,8 @@ from typing import Any
 from uuid import UUID
 
 from services.intake.account.accounts import account_stream_id, find_account_by_iin_or_bin
+from services.intake.application.documents import has_form_signed_online
 from services.intake.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
-from services.intake.application.submission import PORTAL_CHANNEL
 from services.intake.disclosure.people import get_applicant_number_and_name
 from services.intake.disclosure.schemas import (
     FilingApplicantResponse,
@@ -83,7 +83,7 @@ def build_filed_application_response(
             if member.number.text in others
         ],
         project=get_corrected_form_answers(case),
-        form=f"{path}/form" if registered.channel == PORTAL_CHANNEL else None,
+        form=f"{path}/form" if has_form_signed_online(case) else None,
         documents=[
             FilingDocumentResponse(
                 code=document["code"],

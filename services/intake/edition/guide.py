@@ -79,7 +79,7 @@ class ServiceGuideResponse(BaseModel):
     day: date
     eligibility: TrilingualName | None = Field(description="Who qualifies; the office's details may replace this text")
     benefits: list[GuideBenefitResponse]
-    mci: str | None = Field(description="The monthly calculation index in tenge, if an amount depends on it")
+    mci: str | None = Field(description="The monthly calculation index in tenge, if a benefit depends on it")
     awards_sum: bool = Field(description="The applicant asks for a sum, and a commission may grant it or less")
     ceiling: str | None = Field(description="The most that an applicant may ask for, in tenge")
     fee: str | None = Field(None, description="What the applicant pays, in tenge; null without a fee or the year's MCI")
