@@ -78,10 +78,11 @@ FROM_PROVIDER_ENTITLEMENTS_SQL = (
     " where provider = $1"
 )
 BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL = (
-    f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and transfer_state in ('unbanked', 'returned')"
-    " and (select type from events where stream = 'entitlement:' || entitlement"
+    # `case` makes PostgreSQL look up the events only for the few benefits that are on hold.
+    f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and case when transfer_state in ('unbanked', 'returned')"
+    " then (select type from events where stream = 'entitlement:' || entitlement"
     " and type in ('entitlement.held', 'entitlement.details-set', 'entitlement.paid') order by version desc limit 1)"
-    " is distinct from 'entitlement.held' limit $3"
+    " is distinct from 'entitlement.held' end limit $3"
 )
 PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL = (
     f"select entitlement, {PAYEE_PSEUDONYM_SQL} as mark"
