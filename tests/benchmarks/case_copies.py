@@ -22,7 +22,7 @@ CASES_AND_COPIES_SQL = (
 LIST_READ_MODEL_COLUMNS_SQL = """select table_name, array_agg(column_name::text order by ordinal_position) as names,
   array_agg(udt_name::text order by ordinal_position) as types
   from information_schema.columns where table_schema = 'views' group by table_name"""
-ID_COLUMN_NAMES = ("subject", "person", "applicant", "entitlement", "message", "id")
+ID_COLUMN_NAMES = ("subject", "person", "account", "applicant", "entitlement", "message", "id")
 """The columns of read models in which each copy needs an id of its own."""
 
 
