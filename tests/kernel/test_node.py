@@ -223,6 +223,22 @@ async def test_plan_cached_for_small_table_does_not_scan_large_table(
     await owner.close()
 
 
+async def test_polling_at_the_end_of_a_large_table_reuses_its_plan(scratch_databases, store: EventStore) -> None:
+    owner = await asyncpg.connect(scratch_databases[0].owner_dsn)
+    for first in range(0, 20_000, 200):
+        await owner.execute(INSERT_MANY_SQL["events"], first, first + 199)
+    await owner.execute("analyze events")
+    end = await owner.fetchrow("select max(tx), max(position) from events")
+    await owner.close()
+    sql = POLL_EVENTS_SQL % "version >= 0"  # No other test has prepared this statement.
+    async with store.pool.acquire() as connection:
+        for _ in range(10):
+            await connection.fetch(sql, *end, 500)
+        assert (
+            await connection.fetchval("select generic_plans from pg_prepared_statements where statement = $1", sql) > 0
+        )
+
+
 class TestConnectionLostDuringCommit:
     @pytest.mark.parametrize("when", ["before", "after"])
     async def test_a_command_with_a_key_takes_effect_once(

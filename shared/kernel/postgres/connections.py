@@ -35,6 +35,8 @@ SESSION_SETTINGS = {
     # Every frequent query has an index. PostgreSQL keeps a plan until the table's statistics change, which takes
     # minutes. A plan made while the table was small would keep scanning all of it as it grows.
     "enable_seqscan": "off",
+    # A cached plan overestimates its rows, so on a large table PostgreSQL would compile even a query that reads none.
+    "jit": "off",
 }
 DISABLE_TIMEOUTS_SQL = (
     "set idle_in_transaction_session_timeout = 0; set transaction_timeout = 0; set statement_timeout = 0"

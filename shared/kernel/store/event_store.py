@@ -33,9 +33,10 @@ from shared.kernel.store.stream_locks import (
 from shared.telemetry.metrics import EVENT_APPEND_SECONDS_HISTOGRAM
 from shared.telemetry.spans import trace_event_store_append
 
+# The subselects hide the values from the planner. Otherwise PostgreSQL plans every poll again once the table has grown.
 READ_AFTER_POSITION_SQL = (
-    f"{SELECT_EVENTS_SQL} where (tx, position) > ($1, $2)"
-    " and tx < pg_snapshot_xmin(pg_current_snapshot()) and %s order by tx, position limit $3"
+    f"{SELECT_EVENTS_SQL} where (tx, position) > ((select $1::xid8), (select $2::bigint))"
+    " and tx < pg_snapshot_xmin(pg_current_snapshot()) and %s order by tx, position limit (select $3::bigint)"
 )
 ALL_EVENTS_FILTER = "true"
 INTEGRATION_EVENTS_FILTER = "subject is not null"
