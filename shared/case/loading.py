@@ -22,6 +22,7 @@ from shared.kernel.store.vault import KeyRing
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition, parse_edition
+from shared.procedure.expiry import list_unexpired_editions
 
 PUBLISHED_EDITION_DIGESTS_SQL = "select subject from events where type = 'EditionPublished' order by at, subject"
 _regulation_edition_text_cache: dict[str, str] = {}  # cache by digest; the text behind a digest never changes
@@ -111,9 +112,7 @@ async def load_regulation_edition_contents(
 ) -> list[RegulationEdition]:
     """Return the parsed content of every edition. With `active_at`, leave out acts that have expired by that time."""
     contents = [published.edition for published in await load_published_editions(store)]
-    return (
-        contents if active_at is None else [edition for edition in contents if not edition.act.has_expired(active_at)]
-    )
+    return contents if active_at is None else list_unexpired_editions(contents, active_at)
 
 
 async def load_case(work: UnitOfWork, application: UUID | str) -> Case:

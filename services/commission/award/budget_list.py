@@ -1,6 +1,7 @@
 """Lists the providers that grant money, with their budgets for this year and the next."""
 
 from dataclasses import dataclass
+from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from services.commission.award.schemas import BudgetYearResponse, ProviderBudgetsResponse
@@ -8,7 +9,9 @@ from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.schemas import build_budget_response
 from shared.case.loading import load_regulation_edition_contents
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
+from shared.procedure.expiry import list_unexpired_editions
 from shared.texts.languages import Language
 
 
@@ -34,24 +37,30 @@ async def load_granting_providers(work: UnitOfWork) -> dict[str, GrantingProvide
 
     Providers of expired acts are included, because the last cases under those acts may still await a decision.
     """
-    holders: dict[str, GrantingProvider] = {}
+    editions_by_provider: dict[str, list[RegulationEdition]] = {}
     for edition in await load_regulation_edition_contents(work.store):
-        procedure, zone = edition.procedure, ZoneInfo(edition.act.zone)
-        is_required = bool(procedure.gives and procedure.gives.budget)
-        if is_required or procedure.awards_sum:
-            earlier, year = holders.get(procedure.provider.code), work.now.astimezone(zone).year
-            first_years = [] if edition.act.has_expired(work.now) else [edition.act.in_force.since.year]
-            if earlier and earlier.first_year:
-                first_years.append(earlier.first_year)
-            holders[procedure.provider.code] = GrantingProvider(
-                procedure.provider.code,
-                procedure.provider.title,
-                zone,
-                (year, year + 1),
-                is_required=is_required or bool(earlier and earlier.is_required),
-                first_year=min(first_years, default=None),
-            )
-    return holders
+        if _requires_budget(edition) or edition.procedure.awards_sum:
+            editions_by_provider.setdefault(edition.procedure.provider.code, []).append(edition)
+    return {code: _build_granting_provider(editions, work.now) for code, editions in editions_by_provider.items()}
+
+
+def _requires_budget(edition: RegulationEdition) -> bool:
+    return bool(edition.procedure.gives and edition.procedure.gives.budget)
+
+
+def _build_granting_provider(editions: list[RegulationEdition], now: datetime) -> GrantingProvider:
+    provider, zone = editions[-1].procedure.provider, ZoneInfo(editions[-1].act.zone)
+    year = now.astimezone(zone).year
+    return GrantingProvider(
+        provider.code,
+        provider.title,
+        zone,
+        (year, year + 1),
+        is_required=any(map(_requires_budget, editions)),
+        first_year=min(
+            (edition.act.in_force.since.year for edition in list_unexpired_editions(editions, now)), default=None
+        ),
+    )
 
 
 async def build_provider_budgets_response(

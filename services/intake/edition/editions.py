@@ -8,9 +8,9 @@ from shared.case import loading
 from shared.contracts.intake import EditionPublished
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventStore
-from shared.procedure.act import LegalAct
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
+from shared.procedure.expiry import exclude_ended_editions
 
 EDITION_DIGESTS_SQL = """select subject from events where type = 'EditionPublished' and data::jsonb ->> 'procedure' = $1
   order by at, subject"""
@@ -49,7 +49,7 @@ async def load_edition_in_force(store: EventStore, procedure: str, at: datetime)
     editions = await load_regulation_editions(store, procedure)
     if not editions:
         raise UnknownProcedure
-    editions = _exclude_expired_editions(editions, get_date_in_act_time_zone(editions[-1], at))
+    editions = exclude_ended_editions(editions, get_date_in_act_time_zone(editions[-1], at))
     candidates = [p for p in editions if p.edition.act.in_force.includes_day(get_date_in_act_time_zone(p, at))]
     if not candidates:
         raise LegalActNotInForce(
@@ -79,34 +79,9 @@ def select_current_edition(
     """
     day = on or get_date_in_act_time_zone(editions[-1], now)
     return next(
-        (p for p in reversed(_exclude_expired_editions(editions, day)) if p.edition.act.in_force.includes_day(day)),
+        (p for p in reversed(exclude_ended_editions(editions, day)) if p.edition.act.in_force.includes_day(day)),
         editions[-1],
     ), day
-
-
-def _exclude_expired_editions(editions: list[PublishedEdition], day: date) -> list[PublishedEdition]:
-    """Return the editions of a regulation, without those that a later edition has ended by this day.
-
-    A legal act is first published without an end date. A later edition adds the end date, and that date then applies to
-    the earlier editions too.
-    """
-    acts = [published.edition.act for published in editions]
-    return [
-        p
-        for i, p in enumerate(editions)
-        if not any(_is_ended_by_later_edition(later, acts[i], day) for later in acts[i + 1 :])
-    ]
-
-
-def _is_ended_by_later_edition(later: LegalAct, earlier: LegalAct, day: date) -> bool:
-    """Return whether an earlier edition of a regulation has expired by `day` because a later edition set an end date.
-
-    If the later edition records a repeal, its end date applies to every edition that began before that date. Otherwise
-    the end date applies only to editions with the same start date. So the end of a temporary amendment does not end the
-    original edition.
-    """
-    since, until = earlier.in_force.since, later.in_force.until
-    return until is not None and since < until <= day and (bool(later.repealed_by) or since == later.in_force.since)
 
 
 def get_date_in_act_time_zone(published: PublishedEdition, at: datetime) -> date:
