@@ -50,6 +50,7 @@ PAGES_SHOWING_INPUT = {
 NON_PAGE_ROUTE_SUFFIXES = (
     *("/live", "/documents/{digest}", "/paper", "/papers/{paper:int}", "/file", "/password/code", "/login/resume"),
     *(".zip", ".xlsx", "/sheet.{kind}", ".{format}", ".css", ".js", ".webp", ".svg"),
+    *("/help/", "/help/{language}", "/help/{language}/"),
 )
 
 

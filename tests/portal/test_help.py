@@ -138,6 +138,6 @@ async def test_unknown_guide_or_picture_is_not_found(browser, path: str) -> None
     assert (await browser.get(f"/help/{path}")).status_code == 404
 
 
-@pytest.mark.parametrize("path", ["/help/", "/help/ru"])
+@pytest.mark.parametrize("path", ["/help/", "/help/ru", "/help/ru/"])
 async def test_shortened_url_leads_to_the_list_of_guides(browser, path: str) -> None:
     assert (await browser.get(path)).headers["location"] == "/help"

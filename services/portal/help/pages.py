@@ -46,5 +46,6 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/help", help_page, ()),
     ("/help/", redirect_to_help_page, ()),
     ("/help/{language}", redirect_to_help_page, ()),
+    ("/help/{language}/", redirect_to_help_page, ()),
     ("/help/{language}/{guide}", guide_page, ()),
 )
