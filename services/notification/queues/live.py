@@ -74,9 +74,9 @@ async def serve_work_queue_socket(websocket: WebSocket) -> None:
     node: ServiceNode = websocket.app.state.node
 
     def create_work_queue_watcher(hello: WebSocketLoginMessage, caller: Caller) -> WorkQueueWatcher:
+        _open_sockets.add(websocket)
         return WorkQueueWatcher(node, caller, hello.language or caller.language)
 
-    _open_sockets.add(websocket)
     try:
         await stream_changes_over_websocket(
             websocket,
@@ -86,4 +86,4 @@ async def serve_work_queue_socket(websocket: WebSocket) -> None:
             lambda: choose_update_interval_seconds(len(_open_sockets)),
         )
     finally:
-        _open_sockets.remove(websocket)
+        _open_sockets.discard(websocket)
