@@ -137,7 +137,7 @@ def are_secrets_intact(content_by_file_name: Mapping[str, bytes]) -> bool:
 
 
 def _require_intact_secrets(home: Path) -> None:
-    """Raise BackupOrRestoreError if the new backup could not be restored, so that it never replaces a good one."""
+    """Raise BackupOrRestoreError if a secret is damaged, so that the backup keeps its intact copy."""
     if not are_secrets_intact({name: (home / name).read_bytes() for name in SECRET_FILES if (home / name).exists()}):
         raise BackupOrRestoreError(
             f"the secret or the signing key in {home} is missing or damaged; copy it from the last backup's folder vault"

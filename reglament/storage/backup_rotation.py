@@ -46,6 +46,8 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
     owner = _compute_backup_owner_id(home)
     with lock_backup_folder(folder):
         new = folder / datetime.now(UTC).strftime(FOLDER_NAME_FORMAT)
+        if new.exists():
+            raise BackupOrRestoreError(f"{new} exists already; try again in a second")
         new.mkdir(mode=0o700)
         try:
             (new / BACKUP_OWNER_ID_FILE).write_text(owner)

@@ -234,7 +234,10 @@ def create_key_pair() -> tuple[bytes, bytes]:
 
 def load_private_key(pem: bytes) -> Ed25519PrivateKey:
     """Load the signing key from PEM. Raises ValueError if it is not an Ed25519 key."""
-    key = load_pem_private_key(pem, password=None)
+    try:
+        key = load_pem_private_key(pem, password=None)
+    except TypeError:
+        raise ValueError("the signing key must not have a passphrase") from None
     if not isinstance(key, Ed25519PrivateKey):
         raise ValueError("the signing key isn't Ed25519")
     return key
