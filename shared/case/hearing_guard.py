@@ -165,7 +165,7 @@ def require_applicant_heard(
     hearing = find_hearing_of_refusal(case, step)
     objections = hearing.objections if hearing else ()
     if is_required:
-        _require_objection_period_over(case, hearing, ground, at)
+        _require_applicant_heard_on_ground(case, hearing, ground, at)
         if unanswered := [objection for objection in objections if not answers.get(objection.id)]:
             raise refusals.ObjectionNotAnswered(received=case.format_local_time(unanswered[0].body.happened_at))
     if answers.keys() - {objection.id for objection in objections}:
@@ -178,7 +178,7 @@ def require_applicant_heard(
     )
 
 
-def _require_objection_period_over(case: Case, hearing: Hearing | None, ground: str, at: datetime) -> None:
+def _require_applicant_heard_on_ground(case: Case, hearing: Hearing | None, ground: str, at: datetime) -> None:
     if hearing is None:
         raise refusals.RefusalNotAnnounced
     if hearing.intent.ground != ground:

@@ -51,7 +51,7 @@ def get_accounts_of_case_parties(case: Case) -> set[UUID]:
     return {case.registered.applicant.account, *(r.account for r in list_representatives(case) if r and r.account)}
 
 
-def get_iins_of_case_parties(case: Case) -> set[str]:
+def get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
     """Return the IINs of the parties whose accounts the case does not name, such as the members of the household."""
     numbers = {member.number.text for member in case.registered.household}
     numbers |= {r.number.text for r in list_representatives(case) if r and not r.account}
@@ -66,7 +66,7 @@ async def is_caller_party_to_case(work: UnitOfWork, identity: CallerIdentity, ca
     account = identity.caller.account
     return (
         account in get_accounts_of_case_parties(case)
-        or any(map(identity.has_iin, get_iins_of_case_parties(case)))
+        or any(map(identity.has_iin, get_iins_of_parties_without_linked_account(case)))
         or bool(await _select_accounts_on_recipient_list(work, case, [account]))
     )
 
@@ -82,7 +82,7 @@ async def select_officials_who_are_parties(work: UnitOfWork, case: Case, officia
     parties = get_accounts_of_case_parties(case).intersection(officials) | await _select_accounts_on_recipient_list(
         work, case, officials
     )
-    if party_numbers := get_iins_of_case_parties(case):
+    if party_numbers := get_iins_of_parties_without_linked_account(case):
         numbers = await load_iins_of_officials(work, officials)
         parties |= {account for account, number in numbers.items() if number in party_numbers}
     return parties

@@ -10,6 +10,7 @@ from shared.contracts.canonical import canonical, digest_of
 from shared.contracts.schema_names import published_as
 from shared.eds.certificates import Certificate
 from shared.eds.der import ASN1_PARSE_ERRORS
+from shared.eds.ocsp import MAX_OCSP_RESPONSE_AGE, get_ocsp_response_time, require_certificate_not_revoked
 from shared.eds.refusals import CertificateRevocationStatusUnknown, SignatureDoesNotMatchText
 from shared.eds.revocation_lists import (
     InvalidRevocationList,
@@ -17,14 +18,7 @@ from shared.eds.revocation_lists import (
     require_not_on_revocation_lists,
     verify_revocation_list,
 )
-from shared.eds.verification import (
-    MAX_OCSP_RESPONSE_AGE,
-    VerifiedSignature,
-    extract_signer_certificate,
-    get_ocsp_response_time,
-    require_certificate_not_revoked,
-    verify_cms_signature,
-)
+from shared.eds.verification import VerifiedSignature, extract_signer_certificate, verify_cms_signature
 
 MAX_OCSP_WAIT = timedelta(days=1)
 """How long a received signature may wait for the certification authority's response. The value is an assumption."""

@@ -15,6 +15,7 @@ from functools import cache
 from typing import TypeVar
 
 from shared.eds.evidence import DigitalSignatureEvidence, RevocationListEvidence
+from shared.eds.ocsp import require_good_ocsp_status, verify_ocsp_status
 from shared.eds.ocsp_memory import NegativeOcspStatusStore
 from shared.eds.refusals import (
     CertificateRevocationStatusUnknown,
@@ -25,15 +26,9 @@ from shared.eds.revocation_list_archive import archive_revocation_list
 from shared.eds.revocation_list_sources import load_revocation_lists
 from shared.eds.revocation_lists import RevocationList, require_not_on_revocation_lists
 from shared.eds.trust import SignatureTrustConfig
-from shared.eds.verification import (
-    VerifiedSignature,
-    decode_signature,
-    require_good_ocsp_status,
-    verify_cms_signature,
-    verify_ocsp_status,
-)
+from shared.eds.verification import VerifiedSignature, decode_signature, verify_cms_signature
 from shared.kernel.postgres.pool import DbPool
-from shared.kernel.projections.fold import start_projection_worker_pool
+from shared.kernel.projections.fold import start_worker_process_pool
 from shared.refusal import Refused
 
 ResultT = TypeVar("ResultT")
@@ -44,7 +39,7 @@ MAX_VERIFY_CPU_SECONDS = 5
 @cache
 def _get_shared_worker_pool() -> ProcessPoolExecutor:
     """Return the worker pool shared by this process. It is started for the first signature."""
-    return start_projection_worker_pool(1)
+    return start_worker_process_pool(1)
 
 
 @dataclass(frozen=True)
@@ -136,7 +131,7 @@ async def _run_check_in_worker_process(
         )
     except BrokenProcessPool:
         _get_shared_worker_pool.cache_clear()
-    retry_pool = start_projection_worker_pool(1)
+    retry_pool = start_worker_process_pool(1)
     try:
         return await loop.run_in_executor(retry_pool, _run_with_cpu_limit, MAX_VERIFY_CPU_SECONDS, check, *args)
     except BrokenProcessPool as error:

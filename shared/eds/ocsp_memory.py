@@ -8,7 +8,7 @@ import hashlib
 from dataclasses import dataclass, field
 from datetime import timedelta
 
-from shared.eds.verification import OcspStatus
+from shared.eds.ocsp import OcspStatus
 from shared.kernel.postgres.pool import DbPool
 
 STORED_OCSP_STATUS_LIFETIME = timedelta(days=30)

@@ -10,7 +10,7 @@ from pathlib import Path
 from shared.eds.certificates import Certificate
 from shared.eds.download import MAX_REVOCATION_LIST_BYTES, DownloadFailed, download_revocation_list
 from shared.eds.revocation_lists import InvalidRevocationList, RevocationList, verify_revocation_list
-from shared.kernel.projections.fold import start_projection_worker_pool
+from shared.kernel.projections.fold import start_worker_process_pool
 from shared.telemetry.log import log
 
 DOWNLOAD_INTERVAL_SECONDS = 60
@@ -125,7 +125,7 @@ async def verify_revocation_list_without_blocking(content: bytes, issuers: Seque
     """
     if len(content) <= MAX_LIST_BYTES_TO_VERIFY_IN_THREAD:
         return await asyncio.to_thread(verify_revocation_list, content, issuers)
-    pool = start_projection_worker_pool(1)
+    pool = start_worker_process_pool(1)
     try:
         return await asyncio.get_running_loop().run_in_executor(pool, verify_revocation_list, content, issuers)
     finally:

@@ -55,7 +55,7 @@ def can_be_same_person(first: str, second: str) -> bool:
     return all(any(_is_initial_or_typo_of(word, other) for other in longer) for word in shorter)
 
 
-def hash_each_word_of_name(secret: bytes, mark: str, name: str) -> tuple[str, ...]:
+def hash_name_words_for_same_person_check(secret: bytes, mark: str, name: str) -> tuple[str, ...]:
     """Return a keyed hash of each word of a name except initials, to compare it later without keeping the name.
 
     The hashes depend on the person's pseudonym, `mark`, so they do not show who else has the same name. They are stored in

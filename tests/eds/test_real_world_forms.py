@@ -15,6 +15,7 @@ from shared.eds import gost
 from shared.eds.certificates import Certificate
 from shared.eds.der import SEQUENCE_TAG, encode_der, get_original_der_bytes
 from shared.eds.evidence import DigitalSignatureEvidence
+from shared.eds.ocsp import build_ocsp_request, require_certificate_not_revoked
 from shared.eds.refusals import (
     CertificateRevocationStatusUnknown,
     CertificateRevoked,
@@ -24,7 +25,7 @@ from shared.eds.refusals import (
 )
 from shared.eds.revocation_lists import verify_revocation_list
 from shared.eds.signed_data import SignedData
-from shared.eds.verification import build_ocsp_request, require_certificate_not_revoked, verify_cms_signature
+from shared.eds.verification import verify_cms_signature
 from tests.eds.fuzz.mutations import replace_encoded_value
 from tests.eds.keys import (
     HOUR,

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from reglament.demo.certificates import SIGNER_KEY_USAGE, CertificateWithKey
+from shared.eds.ocsp import require_certificate_not_revoked
 from shared.eds.refusals import (
     CertificateExpired,
     CertificateIssuerNotTrusted,
@@ -14,7 +15,7 @@ from shared.eds.refusals import (
     CertificateRevoked,
     SignatureDoesNotMatchText,
 )
-from shared.eds.verification import require_certificate_not_revoked, verify_cms_signature
+from shared.eds.verification import verify_cms_signature
 from tests.eds.keys import BIN, IIN, NOW, OCSP_GOOD, OCSP_REVOKED, OTHERS_IIN, FakeAuthority
 
 TEXT = b'{"file":"7eab16","number":"KRG/2019/000002"}'

@@ -54,7 +54,7 @@ def choose_applicant_question(office: DemoOffice, case: PlannedCase) -> Question
     return case.make_seeded_random("question").choice(office.questions)
 
 
-def build_report(office: DemoOffice, case: PlannedCase, step: str) -> dict[str, Any]:
+def build_official_report_payload(office: DemoOffice, case: PlannedCase, step: str) -> dict[str, Any]:
     outcome = case.scenario.outcomes.get(step, "positive")
     return {"step": step, "outcome": outcome, "findings": choose_report_findings(office, case, step, outcome)}
 

@@ -203,7 +203,7 @@ class ActionSender:
 
     async def report(self, action: Action) -> None:
         """Submit an official's report on the application, with the planned outcome."""
-        body = payloads.build_report(self.office, action.cases[0], action.step)
+        body = payloads.build_official_report_payload(self.office, action.cases[0], action.step)
         await self._send_procedure_step_command(action, "expertise", "applications/{}/reports", body)
 
     async def inquire(self, action: Action) -> None:

@@ -34,7 +34,7 @@ from services.commission.people.shares import load_listed_person_entitlement, st
 from shared.case.case import Case
 from shared.case.refusals import UnknownRefusalGround
 from shared.identity.digests import compute_person_pseudonym
-from shared.identity.names import hash_each_word_of_name
+from shared.identity.names import hash_name_words_for_same_person_check
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
@@ -75,7 +75,7 @@ async def record_reasons_to_stop_benefits(
             work,
             recipients_by_mark[mark],
             ReasonToStopBenefits(ground, entry.since, acting.account),
-            hash_each_word_of_name(secret, mark, entry.name),
+            hash_name_words_for_same_person_check(secret, mark, entry.name),
         )
     ]
     return " ".join([provider, *stopped])

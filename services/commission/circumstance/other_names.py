@@ -14,7 +14,7 @@ from services.commission.people.granting import get_people_removed_from_list
 from shared.case.case import Case
 from shared.case.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.contracts.people import ListedPerson, PeopleProposed, part_of
-from shared.identity.names import hash_each_word_of_name
+from shared.identity.names import hash_name_words_for_same_person_check
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -50,7 +50,7 @@ async def describe_people_reported_under_other_names(
     doubted = []
     for person, stream in zip(people, streams, strict=True):
         recipient = await work.find_aggregate(BenefitRecipient, stream)
-        words = hash_each_word_of_name(secret, person.mark, person.name)
+        words = hash_name_words_for_same_person_check(secret, person.mark, person.name)
         if recipient and (reasons := recipient.list_stop_reasons_under_other_names(words)):
             doubted.append((person, recipient, reasons))
     await forget_stop_reasons_of_erased_recipients(work, [recipient for _, recipient, _ in doubted])

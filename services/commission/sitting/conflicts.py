@@ -17,7 +17,7 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import NobodyMayPreside, SecretaryIsParty
 from services.commission.sitting.state import ProtocolExclusions
 from shared.case.case import Case
-from shared.case.parties import get_iins_of_case_parties, select_officials_who_are_parties
+from shared.case.parties import get_iins_of_parties_without_linked_account, select_officials_who_are_parties
 from shared.case.representation import list_representatives
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language, choose_official_language
@@ -61,7 +61,7 @@ async def find_conflicts_of_interest(
 
 
 def _find_members_who_are_parties_by_iin(case: Case, numbers: dict[UUID, str]) -> set[UUID]:
-    party_numbers = get_iins_of_case_parties(case) | {case.registered.applicant.number.text}
+    party_numbers = get_iins_of_parties_without_linked_account(case) | {case.registered.applicant.number.text}
     party_numbers |= {person.number.text for person in list_representatives(case) if person}
     return {member for member, number in numbers.items() if number in party_numbers}
 

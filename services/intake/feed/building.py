@@ -22,7 +22,7 @@ from services.intake.feed.fold import (
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.people import PeopleListed
 from shared.kernel.commands.cache import BYPASS_CACHE
-from shared.kernel.projections.fold import start_projection_worker_pool
+from shared.kernel.projections.fold import start_worker_process_pool
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, EventStorePosition
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL
 from shared.kernel.store.vault import KeyVault
@@ -105,7 +105,7 @@ class FeedBuilder:
         if self._subjects_computed_while_behind < MIN_SUBJECTS_FOR_WORKER_PROCESSES:
             return await compute_feed_rows_in_this_process(tasks, context)
         cores = len(os.sched_getaffinity(0))
-        self._workers = self._workers or start_projection_worker_pool(cores)
+        self._workers = self._workers or start_worker_process_pool(cores)
         picklable = [task._replace(rows=[tuple(row) for row in task.rows]) for task in tasks]  # type: ignore[misc]
         futures = [
             self._workers.submit(compute_feed_rows_in_worker, picklable[i::cores], context) for i in range(cores)

@@ -142,7 +142,7 @@ def build_organisation_response(
         region=organisation.region,
         facts=list(scoring_input.facts),
         set_aside=set_aside,
-        rows=[_build_sheet_row_result_response(number, row_verdict) for number, row_verdict in verdicts.items()],
+        rows=[_build_evaluation_row_result_response(number, row_verdict) for number, row_verdict in verdicts.items()],
         history=[_build_history_entry(row, organisation.period, language) for row in history],
         left_out=organisation.exclusion_reason,
         version=organisation.version,
@@ -155,7 +155,7 @@ def build_organisation_response(
     )
 
 
-def _build_sheet_row_result_response(number: str, row_verdict: OrganisationVerdict) -> RowShown:
+def _build_evaluation_row_result_response(number: str, row_verdict: OrganisationVerdict) -> RowShown:
     gaps = {gap.fact: gap.why for gap in row_verdict.lacks}
     return RowShown(
         number=number,

@@ -309,7 +309,7 @@ class UnitOfWork:
         if self.pending_rows or idempotency_record or self._security_entries:
             await self.store.append(self.build_append_batch(idempotency_record))
         for signal in self._change_signals:
-            self.store.notify_change(signal)
+            self.store.wake_aggregate_watchers(signal)
         for aggregate in cacheable:
             if not aggregate.pending_events and (
                 rows := [row for row in self.pending_rows if row.stream == aggregate.id]

@@ -66,7 +66,7 @@ def _serialize_rows(rows: Sequence[dict[str, Any]]) -> JsonRows:
     return json_rows
 
 
-def start_projection_worker_pool(count: int) -> ProcessPoolExecutor:
+def start_worker_process_pool(count: int) -> ProcessPoolExecutor:
     """Create a pool of worker processes that compute read model rows.
 
     They have no database connection and write nothing.

@@ -15,7 +15,7 @@ from shared.kernel.postgres import connections
 from shared.kernel.postgres.collation import enforce_code_point_collation
 from shared.kernel.projections.fold import (
     compute_read_model_rows_in_worker,
-    start_projection_worker_pool,
+    start_worker_process_pool,
     to_picklable_events,
 )
 from shared.kernel.projections.projection import Projector
@@ -112,7 +112,7 @@ async def _fill_shadow_table(projector: Projector, shadow_table: str, progress: 
             if len(tasks) > (cores + 1 if workers else 2):
                 progress.done += await tasks.popleft()
             if progress.done > MIN_ROWS_FOR_WORKER_PROCESSES and cores > 1 and not workers:
-                workers = start_projection_worker_pool(cores)
+                workers = start_worker_process_pool(cores)
         while tasks:
             progress.done += await tasks.popleft()
     finally:

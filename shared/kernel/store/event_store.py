@@ -241,7 +241,7 @@ class EventStore:
         self.commit_signal.set()
         self.wake_waiting_readers(has_new_events, only_copies)
 
-    def notify_change(self, signal: str) -> None:
+    def wake_aggregate_watchers(self, signal: str) -> None:
         """Wake the background loops that wait for a change to one kind of aggregate.
 
         `signal` is a key of `change_signals`. Other processes are notified too, if LISTEN/NOTIFY is running.

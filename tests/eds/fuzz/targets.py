@@ -15,17 +15,16 @@ from reglament.demo.certificates import CertificateWithKey, append_signature
 from shared.eds import gost
 from shared.eds.certificates import Certificate
 from shared.eds.der import ASN1_PARSE_ERRORS, get_original_der_bytes, iterate_der_elements
-from shared.eds.revocation_lists import InvalidRevocationList, require_not_on_revocation_lists, verify_revocation_list
-from shared.eds.signed_data import SignedData, find_cms_attribute_values
-from shared.eds.time_stamps import verify_time_stamp
-from shared.eds.verification import (
+from shared.eds.ocsp import (
     build_ocsp_request,
-    decode_signature,
     get_ocsp_response_time,
     read_ocsp_response_status,
     require_certificate_not_revoked,
-    verify_cms_signature,
 )
+from shared.eds.revocation_lists import InvalidRevocationList, require_not_on_revocation_lists, verify_revocation_list
+from shared.eds.signed_data import SignedData, find_cms_attribute_values
+from shared.eds.time_stamps import verify_time_stamp
+from shared.eds.verification import decode_signature, verify_cms_signature
 from shared.refusal import Refused
 from tests.eds.fuzz.mutations import replace_encoded_value
 from tests.eds.keys import (
