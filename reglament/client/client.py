@@ -8,6 +8,9 @@ from uuid import uuid4
 
 import httpx
 
+PENDING_EVENTS_STATUSES = (404, 409)
+"""With a Retry-After header, these statuses mean that another service's events have not arrived yet."""
+PENDING_EVENTS_RETRY_SECONDS = 0.05
 PATIENCE = 20.0
 """For how many seconds a request is retried when the server asks for a retry."""
 
@@ -86,17 +89,18 @@ class Client:
         """Send a GET request and return the JSON.
 
         If a consistency token (`after`) is given, retry until the read model includes the command that returned the
-        token.
+        token. Also retry while the service is waiting for another service's events.
         """
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
             response = await self.http.get(path, params=params or None, headers=self._build_headers())
-            is_pending = response.status_code == 404 and "Retry-After" in response.headers
+            is_pending = response.status_code in PENDING_EVENTS_STATUSES and "Retry-After" in response.headers
             if (
                 not (is_pending or "Reglament-Behind" in response.headers)
                 or asyncio.get_running_loop().time() > deadline
             ):
                 return _parse_json_or_raise_api_error(response)
+            await asyncio.sleep(PENDING_EVENTS_RETRY_SECONDS)
 
     async def file(self, path: str) -> tuple[str, bytes]:
         """Download a file and return its name and content."""
@@ -154,7 +158,8 @@ class Client:
             response = await self.http.request(method, path, headers=self._build_headers() | headers, **options)
             if "Retry-After" not in response.headers or asyncio.get_running_loop().time() > deadline:
                 return response
-            await asyncio.sleep(0.05 if response.status_code in (404, 409) else float(response.headers["Retry-After"]))
+            is_pending = response.status_code in PENDING_EVENTS_STATUSES
+            await asyncio.sleep(PENDING_EVENTS_RETRY_SECONDS if is_pending else float(response.headers["Retry-After"]))
 
     def _build_headers(self) -> dict[str, str]:
         bearer = {"Authorization": f"Bearer {self.token}"} if self.token else {}

@@ -166,10 +166,12 @@ def count_damage_by_kind(problems: list[str]) -> dict[str, int]:
         "out_of_order": ("earlier version", "is out of order"),
         "stuck": ("holds back", "is parked", "is stuck"),
     }
-    counts = {kind: sum(any(w in line for w in words) for line in problems) for kind, words in kinds.items()}
-    return counts | {
-        "otherwise": sum(not any(w in line for words in kinds.values() for w in words) for line in problems)
-    }
+    counts = dict.fromkeys((*kinds, "otherwise"), 0)
+    for line in problems:
+        matching = [kind for kind, words in kinds.items() if any(word in line for word in words)]
+        # "stuck" wins, because its description quotes an error, which may contain any words.
+        counts["stuck" if "stuck" in matching else next(iter(matching), "otherwise")] += 1
+    return counts
 
 
 async def _read_rows(store: EventStore, projection_name: str) -> list[str]:
