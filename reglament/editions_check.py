@@ -7,7 +7,7 @@ from deploy.requirements import ServerRequirement
 from shared.procedure.act import RegulationEdition
 from shared.texts.amounts import TENGE_DECIMAL_PLACES
 
-MIN_PLAUSIBLE_FRACTIONAL_SUM_TENGE = 1000
+MIN_PLAUSIBLE_TENGE_AMOUNT_WITH_DECIMALS = 1000
 
 
 def check_published_benefit_amounts(editions: Iterable[RegulationEdition]) -> list[ServerRequirement]:
@@ -34,4 +34,4 @@ def check_published_benefit_amounts(editions: Iterable[RegulationEdition]) -> li
 
 def _may_be_misread_thousands_separator(tenge: Decimal) -> bool:
     decimals = len(str(tenge).partition(".")[2])
-    return decimals > TENGE_DECIMAL_PLACES or (decimals > 0 and tenge < MIN_PLAUSIBLE_FRACTIONAL_SUM_TENGE)
+    return decimals > TENGE_DECIMAL_PLACES or (decimals > 0 and tenge < MIN_PLAUSIBLE_TENGE_AMOUNT_WITH_DECIMALS)

@@ -18,7 +18,7 @@ SELECT_EDITION_EVENTS_SQL = "select data from events where type = 'EditionPublis
 SELECT_POLICY_EVENTS_SQL = "select data from events where subject = $1 order by version"
 
 
-async def check_policies(cluster: PostgresCluster) -> list[ServerRequirement]:
+async def check_policies_and_benefit_amounts(cluster: PostgresCluster) -> list[ServerRequirement]:
     """Return the results for `reglament check` about provider policies and published benefit amounts.
 
     A policy that is switched off, or an amount that looks too small, causes only a warning.

@@ -39,13 +39,13 @@ def build_health_and_demo_app(
     if isinstance(clock, DemonstrationClock):
         filler = OfficeFiller(clock)
         app.include_router(_build_clock_router(clock, filler))
-        app.include_router(_build_signing_router(DemoCertificateAuthority(keys.secret, clock)))
+        app.include_router(_build_demo_signing_router(DemoCertificateAuthority(keys.secret, clock)))
         if get_operator_token:
             app.include_router(build_demo_router(DEMO_API_PREFIX, DemoSession(get_operator_token, filler)))
     return app
 
 
-def _build_signing_router(authority: DemoCertificateAuthority) -> APIRouter:
+def _build_demo_signing_router(authority: DemoCertificateAuthority) -> APIRouter:
     router = APIRouter(prefix=DEMO_API_PREFIX, dependencies=[Depends(allow_anyone)])
 
     @router.websocket("/ncalayer")

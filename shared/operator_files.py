@@ -40,12 +40,14 @@ class InvalidRegulation(Exception):
         super().__init__("; ".join(map(str, self.errors)))
 
 
-def read_operator_file(path: Path, content_type: type[ContentT], describe: ErrorDescriber | None = None) -> ContentT:
+def load_operator_yaml_file(
+    path: Path, content_type: type[ContentT], describe: ErrorDescriber | None = None
+) -> ContentT:
     """Read a YAML file and validate it as `content_type`. Raise InvalidRegulation."""
-    return parse_operator_yaml(path, read_operator_text(path), content_type, describe)
+    return parse_operator_yaml(path, read_operator_file_as_text(path), content_type, describe)
 
 
-def read_operator_text(path: Path) -> str:
+def read_operator_file_as_text(path: Path) -> str:
     """Return the text of a file. Raise InvalidRegulation if it cannot be read or is not in UTF-8."""
     not_utf8 = translate_message("the text isn't in UTF-8; save it again as UTF-8")
     try:
@@ -131,6 +133,6 @@ def build_regulation_file_fault(path: Path, text: str, loc: YamlKeyPath, message
     return RegulationFileFault(path, strict_yaml.find_line_of_key_path(text, loc), ".".join(map(str, loc)), message)
 
 
-def locate_fault_in_file(path: Path, loc: YamlKeyPath, message: str) -> RegulationFileFault:
+def build_fault_with_line_from_file(path: Path, loc: YamlKeyPath, message: str) -> RegulationFileFault:
     """Build the error record for a mistake that was found after parsing. The file is read again to find its line."""
-    return build_regulation_file_fault(path, read_operator_text(path), loc, message)
+    return build_regulation_file_fault(path, read_operator_file_as_text(path), loc, message)

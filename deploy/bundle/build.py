@@ -34,7 +34,7 @@ class BundleBuildFailed(Exception):
     """A step of building the installer failed. The message includes the error output of the program that failed."""
 
 
-def build_bundle(folder: Path, python_version: str) -> Path:
+def build_offline_installer(folder: Path, python_version: str) -> Path:
     """Build the offline installer for this machine's platform in `folder`, and return its path.
 
     Raises BundleBuildFailed or KafkaUnavailable.
@@ -46,10 +46,10 @@ def build_bundle(folder: Path, python_version: str) -> Path:
         shutil.copytree(fetch_jars(), content / "kafka", ignore=_list_non_jar_files)
         shutil.copytree(REPOSITORY_ROOT / "docs", content / "docs")
         _collect_wheels(content, version, python_version)
-        return pack_bundle(content, folder, f"{version}-{datetime.now(UTC):%Y%m%d.%H%M%S}", python_version)
+        return pack_installer_file(content, folder, f"{version}-{datetime.now(UTC):%Y%m%d.%H%M%S}", python_version)
 
 
-def pack_bundle(content: Path, folder: Path, release: str, python_version: str) -> Path:
+def pack_installer_file(content: Path, folder: Path, release: str, python_version: str) -> Path:
     """Join the install script and an archive of `content` into one installer file, and return its path.
 
     A checksum file is written next to the installer.
@@ -129,7 +129,7 @@ def main() -> None:
     arguments = parser.parse_args()
     try:
         with show_progress(), track_progress("Building the bundle", is_logged=True):
-            bundle = build_bundle(arguments.folder, arguments.python_version)
+            bundle = build_offline_installer(arguments.folder, arguments.python_version)
         sys.stdout.write(f"{bundle}\n")
     except (BundleBuildFailed, KafkaUnavailable, OSError) as error:
         sys.exit(str(error))

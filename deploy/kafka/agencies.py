@@ -15,7 +15,12 @@ from shared.contracts.intake import ApplicationRegistered
 from shared.contracts.questions import QuestionAnswered
 from shared.contracts.sensitive import SensitiveModel
 from shared.contracts.topics import BY_NAME, SERVICES
-from shared.operator_files import InvalidRegulation, locate_fault_in_file, read_operator_file, read_operator_text
+from shared.operator_files import (
+    InvalidRegulation,
+    build_fault_with_line_from_file,
+    load_operator_yaml_file,
+    read_operator_file_as_text,
+)
 from shared.texts.pasted import remove_invisible_characters
 
 _RESERVED_USER_NAMES = ("admin", *SERVICES)
@@ -72,12 +77,12 @@ def load_agency_entries(path: Path | None = None) -> list[KafkaAgency]:
     Raises InvalidRegulation.
     """
     path = path or find_agencies_file()
-    entries = read_operator_file(path, list[KafkaAgency])
+    entries = load_operator_yaml_file(path, list[KafkaAgency])
     names = [agency.name for agency in entries]
     for index, name in enumerate(names):
         if name in names[:index]:
             message = f"{name} is named twice; list all its topics in one entry"
-            raise InvalidRegulation([locate_fault_in_file(path, [index, "name"], message)])
+            raise InvalidRegulation([build_fault_with_line_from_file(path, [index, "name"], message)])
     return entries
 
 
@@ -100,7 +105,7 @@ def read_agency_passwords(path: Path | None = None) -> dict[str, str]:
             try:
                 passwords[agency.name] = _read_password(path.parent / agency.password)
             except ValueError as error:
-                faults.append(locate_fault_in_file(path, [index, "password"], str(error)))
+                faults.append(build_fault_with_line_from_file(path, [index, "password"], str(error)))
     if faults:
         raise InvalidRegulation(faults)
     return passwords
@@ -114,7 +119,7 @@ def _read_password(file: Path) -> str:
     if not os.path.isfile(file):  # noqa: PTH113 - Path.is_file raises for a folder that may not be entered
         raise ValueError("no such file can be opened; write the path of a file that holds the password")
     try:
-        lines = read_operator_text(file).strip().splitlines()
+        lines = read_operator_file_as_text(file).strip().splitlines()
     except InvalidRegulation as unreadable:
         raise ValueError(str(unreadable)) from None
     if len(lines) != 1:

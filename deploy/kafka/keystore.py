@@ -62,7 +62,7 @@ def load_keystore(path: Path) -> Keystore:
         raise ValueError("is in UTF-16; save it again as UTF-8")
     if pem.count(b"-----BEGIN ") != pem.count(b"-----END "):
         raise ValueError("has a key or a certificate that is cut off; copy each from its BEGIN line to its END line")
-    key = _parse_key(pem)
+    key = _parse_private_key(pem)
     try:
         chain = x509.load_pem_x509_certificates(pem)
         certified_key = chain[0].public_key()
@@ -75,7 +75,7 @@ def load_keystore(path: Path) -> Keystore:
     return Keystore(key, chain)
 
 
-def _parse_key(pem: bytes) -> RSAPrivateKey | EllipticCurvePrivateKey:
+def _parse_private_key(pem: bytes) -> RSAPrivateKey | EllipticCurvePrivateKey:
     if (count := pem.count(b"PRIVATE KEY-----")) == 0:
         raise ValueError("has no private key in PEM format; join the key and the certificate chain in this file")
     if b"-----BEGIN PRIVATE KEY-----" not in pem:

@@ -22,7 +22,7 @@ from shared.transport.cluster import KafkaCluster, cluster_id, open_admin_client
 MAX_NAMES_IN_MESSAGE = 3
 ALTER_SCRAM_CREDENTIALS_API_KEY = 51
 """The id of the Kafka request that creates users."""
-_build_requirement = partial(ServerRequirement, "Kafka")
+_build_requirement_result = partial(ServerRequirement, "Kafka")
 
 
 async def check_kafka_requirements(
@@ -35,7 +35,7 @@ async def check_kafka_requirements(
     if not (connection_check := await check_connection(admin)).met:
         return [connection_check]
     client = create_admin_client(admin)
-    topics = await asyncio.to_thread(_check_topics, client, admin)
+    topics = await asyncio.to_thread(_check_topics_exist, client, admin)
     retention = await asyncio.to_thread(_check_retention, client, admin.prefix)
     missing_rights = [
         missing_right
@@ -43,7 +43,7 @@ async def check_kafka_requirements(
         for missing_right in await _find_missing_kafka_permissions(name, service)
     ]
     message = (
-        f"{_abbreviate_list(missing_rights, '; ')}; docs/operations/kafka.md lists the rights that each service needs"
+        f"{_join_first_few_names(missing_rights, '; ')}; docs/operations/kafka.md lists the rights that each service needs"
         if missing_rights
         else "every service has the rights that it needs"
     )
@@ -52,7 +52,7 @@ async def check_kafka_requirements(
         await _check_version(admin),
         topics,
         retention,
-        _build_requirement("rights", not missing_rights, message),
+        _build_requirement_result("rights", not missing_rights, message),
     ]
 
 
@@ -70,8 +70,8 @@ async def check_connection(admin: KafkaCluster, timeout_seconds: float = 0.0) ->
     except (KafkaError, OSError) as error:
         reason = f" ({error})" if isinstance(error, OSError) else ""
         message = f"cannot log in as {target}{reason}; check KAFKA_BOOTSTRAP, KAFKA_ADMIN and its secret, KAFKA_TLS and KAFKA_CA"
-        return _build_requirement("connection", False, message)
-    return _build_requirement("connection", True, f"logged in as {target}")
+        return _build_requirement_result("connection", False, message)
+    return _build_requirement_result("connection", True, f"logged in as {target}")
 
 
 async def check_agency_feed_topic(agency: str, reader: KafkaCluster, writer: KafkaCluster) -> ServerRequirement:
@@ -90,8 +90,12 @@ async def check_agency_feed_topic(agency: str, reader: KafkaCluster, writer: Kaf
             problem = f"the topic does not exist, or {user.user} may not {operation.name.lower()} it"
         else:
             continue
-        return _build_requirement(f"topic {topic}", False, f"{problem}; run `reglament process topics`", to_start=False)
-    return _build_requirement(f"topic {topic}", True, f"{writer.user} may write it and {reader.user} may read it")
+        return _build_requirement_result(
+            f"topic {topic}", False, f"{problem}; run `reglament process topics`", to_start=False
+        )
+    return _build_requirement_result(
+        f"topic {topic}", True, f"{writer.user} may write it and {reader.user} may read it"
+    )
 
 
 async def _is_any_broker_listening(cluster: KafkaCluster) -> bool:
@@ -108,19 +112,17 @@ async def _check_version(admin: KafkaCluster) -> ServerRequirement:
     async with open_admin_client(admin) as client:
         await client.list_topics()
         (api_versions, *_) = [connection._versions for connection in client._client._conns.values()]
-    return _build_requirement(
+    return _build_requirement_result(
         "version", ALTER_SCRAM_CREDENTIALS_API_KEY in api_versions, "2.7 or later is needed to create users"
     )
 
 
-def _check_topics(client: AdminClient, admin: KafkaCluster) -> ServerRequirement:
+def _check_topics_exist(client: AdminClient, admin: KafkaCluster) -> ServerRequirement:
     existing_topics = client.list_topics(timeout=30).topics
     if missing := [name for topic in (*BY_NAME, *WATERMARKS) if (name := admin.prefix + topic) not in existing_topics]:
-        message = (
-            f"{admin.user} cannot see or create {_abbreviate_list(missing)}; have the topics created, or grant Create"
-        )
-        return _build_requirement("topics", False, message)
-    return _build_requirement("topics", True, f"all {len(BY_NAME) + len(WATERMARKS)} are there")
+        message = f"{admin.user} cannot see or create {_join_first_few_names(missing)}; have the topics created, or grant Create"
+        return _build_requirement_result("topics", False, message)
+    return _build_requirement_result("topics", True, f"all {len(BY_NAME) + len(WATERMARKS)} are there")
 
 
 def _check_retention(client: AdminClient, prefix: str) -> ServerRequirement:
@@ -128,15 +130,15 @@ def _check_retention(client: AdminClient, prefix: str) -> ServerRequirement:
         wrong_settings = find_wrong_topic_settings(client, prefix)
     except KafkaException:
         message = "cannot read the topics' retention settings; grant the administrator DescribeConfigs"
-        return _build_requirement("retention of topics", False, message, to_start=False)
+        return _build_requirement_result("retention of topics", False, message, to_start=False)
     if wrong_settings:
         wanted = sorted({f"{name}={value}" for settings in wrong_settings.values() for name, value in settings.items()})
         message = (
-            f"events would be lost in {_abbreviate_list(wrong_settings)};"
+            f"events would be lost in {_join_first_few_names(wrong_settings)};"
             f" set {', '.join(wanted)}, or grant the administrator AlterConfigs"
         )
-        return _build_requirement("retention of topics", False, message)
-    return _build_requirement(
+        return _build_requirement_result("retention of topics", False, message)
+    return _build_requirement_result(
         "retention of topics", True, "topics keep events forever and accept the largest event size"
     )
 
@@ -157,7 +159,9 @@ async def _find_missing_kafka_permissions(name: str, service: KafkaCluster) -> l
         verb: [t for t in topics if operation not in allowed_operations[t]]
         for verb, (topics, operation) in wanted.items()
     }
-    return [f"{service.user} may not {verb} {_abbreviate_list(topics)}" for verb, topics in missing.items() if topics]
+    return [
+        f"{service.user} may not {verb} {_join_first_few_names(topics)}" for verb, topics in missing.items() if topics
+    ]
 
 
 def _fetch_allowed_operations(client: AdminClient, topics: list[str]) -> dict[str, list[AclOperation]]:
@@ -169,7 +173,7 @@ def _fetch_allowed_operations(client: AdminClient, topics: list[str]) -> dict[st
     }
 
 
-def _abbreviate_list(names: Iterable[str], separator: str = ", ") -> str:
+def _join_first_few_names(names: Iterable[str], separator: str = ", ") -> str:
     """Join the first few names, and add how many more there are."""
     all_names = list(names)
     more = f"{separator}{len(all_names) - MAX_NAMES_IN_MESSAGE} more" if len(all_names) > MAX_NAMES_IN_MESSAGE else ""

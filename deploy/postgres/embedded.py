@@ -16,7 +16,7 @@ from urllib.parse import quote
 from deploy.child import ServerStartFailed, defer_signals, exit_with_parent
 from deploy.postgres.binaries import CLEAN_ENVIRONMENT, find_postgres_binary
 from deploy.postgres.folders import SOCKET_FILE_NAME, choose_socket_folder, make_private_folder
-from deploy.postgres.home_lock import find_pid_holding_home_lock, lock_home
+from deploy.postgres.home_lock import find_pid_holding_data_folder_lock, lock_data_folder
 from deploy.postgres.server_user import choose_os_user_switch_function
 
 SERVER_SETTINGS = {
@@ -86,7 +86,7 @@ class EmbeddedPostgres:
     @property
     def owner_pid(self) -> int | None:
         """The id of the process that currently runs PostgreSQL in this installation's home directory, or None."""
-        return find_pid_holding_home_lock(self.home)
+        return find_pid_holding_data_folder_lock(self.home)
 
     def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         """Return the connection URL for asyncpg and libpq. It is the same in every process that uses this home."""
@@ -100,7 +100,9 @@ class EmbeddedPostgres:
         """
         if sys.platform != "linux":
             raise ServerStartFailed("Reglament runs on Linux; elsewhere start it in a container")
-        with lock_home(self.home) as lock:  # The server inherits the lock, and holds it until its last process exits.
+        with lock_data_folder(
+            self.home
+        ) as lock:  # The server inherits the lock, and holds it until its last process exits.
             make_private_folder(self.socket)
             self._remove_stale_files()
             if not self.data.exists():

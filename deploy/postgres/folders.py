@@ -6,7 +6,7 @@ import stat
 import tempfile
 from pathlib import Path
 
-from deploy.postgres.server_user import get_allowed_owner_ids
+from deploy.postgres.server_user import get_uids_allowed_to_own_server_folders
 
 SOCKET_FILE_NAME = ".s.PGSQL.5432"
 _MAX_SOCKET_PATH_BYTES = 95  # the kernel's limit is 107, and the server adds a lock file next to the socket
@@ -28,6 +28,6 @@ def make_private_folder(folder: Path) -> None:
     """Create a folder that only this user can access. Raises PermissionError if it belongs to another user."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     status = folder.lstat()
-    if not stat.S_ISDIR(status.st_mode) or status.st_uid not in get_allowed_owner_ids():
+    if not stat.S_ISDIR(status.st_mode) or status.st_uid not in get_uids_allowed_to_own_server_folders():
         raise PermissionError(f"{folder} isn't a folder of this user")
     folder.chmod(0o700)

@@ -22,7 +22,7 @@ class PostgresAlreadyRunning(RuntimeError):
 
 
 @contextmanager
-def lock_home(home: Path) -> Iterator[IO[str]]:
+def lock_data_folder(home: Path) -> Iterator[IO[str]]:
     """Lock the home directory, and yield the open lock file. Raises PostgresAlreadyRunning.
 
     A child process that inherits the file holds the lock until it exits, even after the `with` block.
@@ -44,7 +44,7 @@ def lock_home(home: Path) -> Iterator[IO[str]]:
         yield lock
 
 
-def find_pid_holding_home_lock(home: Path) -> int | None:
+def find_pid_holding_data_folder_lock(home: Path) -> int | None:
     """Return the id of the process that has locked this home directory, or None."""
     if not (home / LOCK_FILE).exists():
         return None

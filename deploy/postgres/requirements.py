@@ -83,7 +83,7 @@ async def require_connection(cluster: PostgresCluster) -> None:
         raise RequirementsNotMet(f"PostgreSQL, connection: {_describe_connection_failure(error).says}") from None
 
 
-def _build_requirement(name: str, met: bool, message: str, to_start: bool = True) -> ServerRequirement:
+def _build_requirement_result(name: str, met: bool, message: str, to_start: bool = True) -> ServerRequirement:
     return ServerRequirement("PostgreSQL", name, met, message, to_start)
 
 
@@ -100,7 +100,7 @@ def _describe_connection_failure(error: Exception) -> ServerRequirement:
         message = f"{error.message}; grant POSTGRES_ADMIN the right to connect to the database postgres"
     else:
         message = f"it can't be reached ({reason}); see POSTGRES_HOST, POSTGRES_PORT, PGSSLMODE and PGSSLROOTCERT"
-    return _build_requirement("connection", False, message)
+    return _build_requirement_result("connection", False, message)
 
 
 def _check_no_connection_pooler(is_direct: bool) -> ServerRequirement:
@@ -112,7 +112,7 @@ def _check_no_connection_pooler(is_direct: bool) -> ServerRequirement:
             " POSTGRES_HOST and POSTGRES_PORT"
         )
     )
-    return _build_requirement("pooler", is_direct, message)
+    return _build_requirement_result("pooler", is_direct, message)
 
 
 def _check_server_settings(server_info: Any) -> list[ServerRequirement]:
@@ -123,13 +123,13 @@ def _check_server_settings(server_info: Any) -> list[ServerRequirement]:
         else "needs CREATEDB and CREATEROLE to create databases and roles"
     )
     return [
-        _build_requirement(
+        _build_requirement_result(
             "version",
             server_info["version"] >= MIN_POSTGRES_VERSION,
             f"{server_info['called'].split(' on ')[0]}; {MIN_POSTGRES_VERSION} or later is needed",
         ),
-        _build_requirement("rights", can_create, f"{server_info['role']} {rights}"),
-        _build_requirement(
+        _build_requirement_result("rights", can_create, f"{server_info['role']} {rights}"),
+        _build_requirement_result(
             "connections",
             connections >= MIN_CONNECTIONS,
             f"max_connections is {connections}; with one process of each kind, peak load needs {MIN_CONNECTIONS}",
@@ -146,7 +146,7 @@ def _check_encoding(encodings: Mapping[str, str]) -> ServerRequirement:
         if wrong
         else "texts are stored in UTF8"
     )
-    return _build_requirement("encoding", not wrong, message)
+    return _build_requirement_result("encoding", not wrong, message)
 
 
 async def _check_collation(cluster: PostgresCluster, names: Iterable[str]) -> ServerRequirement:
@@ -162,7 +162,7 @@ async def _check_collation(cluster: PostgresCluster, names: Iterable[str]) -> Se
             f"{', '.join(wrongly_sorted)}: created with another collation; run `reglament process provision` to fix it"
         )
     )
-    return _build_requirement("collation", not wrongly_sorted, message, to_start=False)
+    return _build_requirement_result("collation", not wrongly_sorted, message, to_start=False)
 
 
 async def _has_wrong_collation(dsn: str) -> bool:
@@ -172,7 +172,7 @@ async def _has_wrong_collation(dsn: str) -> bool:
 
 def _check_clock_skew(clock_skew: timedelta) -> ServerRequirement:
     seconds = round(max(clock_skew, timedelta()).total_seconds(), 1)
-    return _build_requirement(
+    return _build_requirement_result(
         "clock",
         clock_skew <= MAX_CLOCK_SKEW,
         f"its clock and this machine's are {seconds:g} seconds apart; synchronise both with NTP",
@@ -191,4 +191,4 @@ def _check_for_long_transactions_of_other_programs(blocking_transaction: Any) ->
             " end it, and give Reglament a server of its own"
         )
     )
-    return _build_requirement("transactions of others", blocking_transaction is None, message, to_start=False)
+    return _build_requirement_result("transactions of others", blocking_transaction is None, message, to_start=False)

@@ -37,7 +37,7 @@ def choose_os_user_switch_function(*folders: Path) -> Callable[[], None] | None:
 
     Raises OsUserHasNoName if no option works.
     """
-    if os.geteuid() != 0 and _has_user_name():
+    if os.geteuid() != 0 and _does_current_os_user_have_name():
         return None
     try:
         with defer_signals():
@@ -45,20 +45,20 @@ def choose_os_user_switch_function(*folders: Path) -> Callable[[], None] | None:
     except (subprocess.SubprocessError, OSError):
         if os.geteuid() != 0:
             raise OsUserHasNoName from None
-        change_owner(folders, _NOBODY_OS_USER.pw_uid, _NOBODY_OS_USER.pw_gid)
+        change_folder_owner_recursively(folders, _NOBODY_OS_USER.pw_uid, _NOBODY_OS_USER.pw_gid)
         return switch_to_user_nobody
-    change_owner(folders, os.geteuid(), os.getegid())
+    change_folder_owner_recursively(folders, os.geteuid(), os.getegid())
     return enter_user_namespace_as_unprivileged_user
 
 
-def _has_user_name() -> bool:
+def _does_current_os_user_have_name() -> bool:
     try:
         return bool(pwd.getpwuid(os.geteuid()))
     except KeyError:
         return False
 
 
-def get_allowed_owner_ids() -> set[int]:
+def get_uids_allowed_to_own_server_folders() -> set[int]:
     """Return the user ids that may own the server's folders."""
     return {os.geteuid()} if os.geteuid() != 0 else {0, _NOBODY_OS_USER.pw_uid}
 
@@ -79,7 +79,7 @@ def switch_to_user_nobody() -> None:
     os.setuid(_NOBODY_OS_USER.pw_uid)
 
 
-def change_owner(folders: Iterable[Path], user: int, group: int) -> None:
+def change_folder_owner_recursively(folders: Iterable[Path], user: int, group: int) -> None:
     """Change the owner of these folders and their contents. Skip a folder that already has this owner.
 
     The folder itself is changed after its contents. After an interruption, the next call therefore does not skip it.

@@ -13,7 +13,7 @@ from pydantic import BaseModel, Field
 from reglament.demo import legal_clock
 from reglament.demo.demonstration import DemoSession
 from reglament.demo.example_case_loading import UnknownExampleCase, load_example_case
-from reglament.demo.filling.example_office import choose_example_office_cases_and_calls, load_example_office
+from reglament.demo.filling.example_office import choose_sample_cases_and_competitions, load_example_office
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schemas import DemoOfficeResponse, FillingResponse, FillOffice
 from reglament.demo.filling.staff import find_office_by_username
@@ -92,7 +92,7 @@ def _add_demo_user_routes(router: APIRouter, demonstration: DemoSession) -> None
                 if response.status_code == 401:  # An earlier visitor changed this user's password.
                     await create_accounts(operator, [user], ())
                     response = await request_demo_session(operator.http, user.number, headers)
-        elif number := demonstration.plays.find_applicant(handle):
+        elif number := demonstration.plays.find_applicant_iin(handle):
             async with demonstration.operator_client(address, language) as operator:
                 response = await request_certificate_session(operator.http, number, headers)
         else:
@@ -112,7 +112,7 @@ def _add_clock_routes(router: APIRouter, demonstration: DemoSession) -> None:
     async def advance_clock(
         by: legal_clock.AdvanceDemoClock, address: ServerUrl, language: RequestLanguage
     ) -> legal_clock.DemoClockTime:
-        demonstration.filler.require_not_filling()
+        demonstration.filler.require_no_sample_case_job_running()
         async with demonstration.operator_client(address, language) as operator:
             return await legal_clock.move_demo_clock(operator, by, language)
 
@@ -130,7 +130,7 @@ def _add_case_playback_routes(router: APIRouter, demonstration: DemoSession) -> 
     async def start_case_playback(
         what: StartExampleCasePlayback, address: ServerUrl, language: RequestLanguage
     ) -> ExampleCasePlaybackResponse:
-        demonstration.filler.require_not_filling()
+        demonstration.filler.require_no_sample_case_job_running()
         try:
             play = ExampleCasePlayback(
                 *load_example_case(what.procedure, what.case), autoplay=what.by_itself, language=language
@@ -179,7 +179,7 @@ def _add_sample_case_creation_routes(router: APIRouter, demonstration: DemoSessi
         demonstration.plays.require_no_example_case_playing()
         offices = [
             load_demo_office(),
-            *([load_example_office().office] if choose_example_office_cases_and_calls(command.cases) else ()),
+            *([load_example_office().office] if choose_sample_cases_and_competitions(command.cases) else ()),
         ]
         operator = demonstration.operator_client_with_office_accounts(address, language, offices)
         filling = await demonstration.filler.start_filling(command.cases, operator, command.example_office)

@@ -8,14 +8,14 @@ from datetime import datetime
 
 from reglament.demo.example_case import (
     BACKDATABLE_ACTIONS,
+    CASE_OUTCOME_BY_ENDING_ACTION,
     COMPLAINT_OUTCOMES,
-    OUTCOME_BY_OPTIONAL_ACTION,
     RUNNING_CASE_OUTCOME,
     SCORE_ACTION,
     ExampleCase,
     ScriptedCaseAction,
 )
-from reglament.demo.form_answers import find_valid_answer
+from reglament.demo.form_answers import find_valid_sample_value_for_field
 from shared.case.refusal_grounds import list_refusal_grounds
 from shared.procedure.act import LegalActValidityPeriod
 from shared.procedure.checks import RegulationFault
@@ -120,7 +120,10 @@ def _check_scripted_action(act: ScriptedCaseAction, procedure: Procedure) -> Ite
 def _check_form_can_be_filled(_: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     form = procedure.form.project
     for name in form.get("required", ()):
-        if name in form.get("properties", {}) and find_valid_answer(name, form["properties"][name]) is None:
+        if (
+            name in form.get("properties", {})
+            and find_valid_sample_value_for_field(name, form["properties"][name]) is None
+        ):
             message = f"the demo applicant has no answer to {name}; give that question `examples` in the form"
             yield RegulationFault(("acts", 0, "do"), message)
 
@@ -260,7 +263,7 @@ def _check_call_for_applications_is_open(example_case: ExampleCase, procedure: P
 
 def _check_expected_outcome(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     acts = _list_accepted_actions(example_case.acts)
-    chosen = [OUTCOME_BY_OPTIONAL_ACTION[act.do] for act in acts if act.do in OUTCOME_BY_OPTIONAL_ACTION]
+    chosen = [CASE_OUTCOME_BY_ENDING_ACTION[act.do] for act in acts if act.do in CASE_OUTCOME_BY_ENDING_ACTION]
     possible_outcomes = chosen[-1:] or ["refused", procedure.result]
     if example_case.expect.outcome not in (*possible_outcomes, RUNNING_CASE_OUTCOME):
         message = (
@@ -289,7 +292,7 @@ def _check_expected_actions(example_case: ExampleCase, procedure: Procedure) -> 
             yield RegulationFault(
                 ("expect", "actions", i, "code"), f"{code} can't be complete: no scripted action does {kinds}"
             )
-    for action in () if example_case.has_cancellation else procedure.actions:
+    for action in () if example_case.has_action_that_cancels_decision else procedure.actions:
         if action.code not in expected and _is_action_completed(action, example_case, procedure):
             yield RegulationFault(("expect", "actions"), f"{action.code} is missing, although the script completes it")
 

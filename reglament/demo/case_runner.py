@@ -18,7 +18,7 @@ from reglament.demo.example_case import (
 )
 from shared.procedure.editions import PublishedEdition
 
-ACTION_FIELDS_IN_CASE_REPORT = (
+ACTION_FIELDS_IN_JSON_OUTPUT = (
     "code",
     "actor",
     "started_at",
@@ -47,10 +47,12 @@ async def run_example_case(
         stage = await DemoEnvironment(http, Client(http, token), published).prepare_for_case(example_case)
         driver = ExampleCaseDriver(stage, example_case, on_state, by_certificate=by_certificate)
         state = await driver.play_all_actions()
-    return build_case_report(state, published, time.monotonic() - started_at)
+    return build_example_case_json_output(state, published, time.monotonic() - started_at)
 
 
-def build_case_report(state: dict[str, Any], published: PublishedEdition, seconds: float) -> dict[str, Any]:
+def build_example_case_json_output(
+    state: dict[str, Any], published: PublishedEdition, seconds: float
+) -> dict[str, Any]:
     """Build the JSON object that `reglament demo --json` prints."""
     result, script = state["result"] or {}, state.get("script", {})
     chain = [*script.get("predecessors", ()), state]
@@ -74,7 +76,7 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
         "hearing": next((case["hearing"] for case in reversed(chain) if case["hearing"]), None),
         "complaint": script.get("complaint"),
         "ranking": script.get("ranking"),
-        "payments": _list_payments(chain),
+        "payments": _list_paid_amounts(chain),
         "pay_by": state["given"] and state["given"]["pay_by"] and state["given"]["pay_by"]["due"],
         "reserved": script.get("reserved"),
         "refusals": script.get("refusals", []),
@@ -85,14 +87,14 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
 
 def _describe_actions_and_escalations(state: dict[str, Any]) -> dict[str, Any]:
     return {
-        "actions": [{key: action[key] for key in ACTION_FIELDS_IN_CASE_REPORT} for action in state["actions"]],
+        "actions": [{key: action[key] for key in ACTION_FIELDS_IN_JSON_OUTPUT} for action in state["actions"]],
         "escalations": [
             {key: escalation[key] for key in ("event", "action", "step", "due")} for escalation in state["escalations"]
         ],
     }
 
 
-def _list_payments(chain: list[dict[str, Any]]) -> list[str]:
+def _list_paid_amounts(chain: list[dict[str, Any]]) -> list[str]:
     """Return the amounts paid in a case and in the cases that it replaced, oldest first.
 
     A payment is listed once, even if both a cancelled case and its replacement show it.
@@ -117,10 +119,14 @@ def compare_case_with_expected_result(
     actual = [escalation for case in chain for escalation in _list_escalations_to_compare(case, published, escalations)]
     if escalations and escalations != actual:
         differences.append(f"escalations {actual}, expected {escalations}")
-    return [*differences, *_compare_actions(chain, expect, zone), *_compare_optional_expectations(result, expect, zone)]
+    return [
+        *differences,
+        *_compare_actions_with_expected(chain, expect, zone),
+        *_compare_optional_expectations(result, expect, zone),
+    ]
 
 
-def _compare_actions(chain: list[dict[str, Any]], expect: ExpectedCaseResult, zone: str) -> Iterator[str]:
+def _compare_actions_with_expected(chain: list[dict[str, Any]], expect: ExpectedCaseResult, zone: str) -> Iterator[str]:
     """Yield the differences between the actions that an example case has completed and those that it expects.
 
     `chain` holds the case and the cancelled cases that it replaced. An expected action may belong to any of them.

@@ -15,19 +15,19 @@ import httpx
 
 from reglament.client.client import Client
 from reglament.demo.example_case import ExampleCase, parse_local_time
-from reglament.demo.form_answers import cap_requested_amount, fill_project_form
+from reglament.demo.form_answers import build_demo_application_form_answers, cap_requested_amount
 from reglament.demo.login import log_in_demo_user
 from reglament.demo.people import COMMISSION_MEMBER_USERNAMES, DEMO_OFFICIALS, make_valid_iin_or_bin
 from reglament.demo.seed_data import (
     create_accounts,
+    ensure_call_for_applications_is_empty,
     ensure_commission_or_council_exists,
     ensure_demo_budgets_exist,
     ensure_subsistence_minimum_is_set,
     list_provider_codes,
-    replace_used_call_for_applications,
 )
 from shared.case.payment_details import pays_money_to_applicant
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.format import Procedure
 
@@ -81,12 +81,12 @@ class DemoEnvironment:
         await self.prepare_demo_data(day)
         if self.published.edition.procedure.scores:
             clerk = await self.get_client("clerk")
-            await replace_used_call_for_applications(
+            await ensure_call_for_applications_is_empty(
                 self.operator, clerk, self.published.edition.code, day, self.move_demo_clock
             )
         return self
 
-    async def find_deciding_body(self, members: Sequence[str], day: datetime) -> str:
+    async def find_or_create_deciding_body(self, members: Sequence[str], day: datetime) -> str:
         """Return the id of the demo commission or council that has these members.
 
         The full-size commission already exists. A commission with fewer members is created on first use.
@@ -129,7 +129,7 @@ class FictionalApplicant:
         number, relative = _generate_iin(rng), _generate_iin(rng)
         people = tuple((_generate_iin(rng), name) for name in BENEFICIARY_NAMES)
         codes = [d.code for d in published.edition.procedure.documents if d.required]
-        documents = tuple((code, make_scan_pdf(f"{seed} {code}")) for code in codes)
+        documents = tuple((code, make_sample_scan_pdf(f"{seed} {code}")) for code in codes)
         kinds = published.edition.procedure.applicants
         kind = "entrepreneur" if "entrepreneur" in kinds else kinds[0]
         return cls(
@@ -137,7 +137,8 @@ class FictionalApplicant:
             "Алия Серікқызы",
             documents,
             cap_requested_amount(
-                fill_project_form(published.edition.procedure.form.project), published.edition.procedure
+                build_demo_application_form_answers(published.edition.procedure.form.project),
+                published.edition.procedure,
             ),
             kind,
             relative,

@@ -13,7 +13,7 @@ from shared.procedure.basics import Code, RegulationModel
 from shared.procedure.format import TrilingualName
 from shared.procedure.kinds import STEP_KINDS
 
-OUTCOME_BY_OPTIONAL_ACTION = {"withdraw": "withdrawn", "decline": "declined", "close": "closed"}
+CASE_OUTCOME_BY_ENDING_ACTION = {"withdraw": "withdrawn", "decline": "declined", "close": "closed"}
 """Maps each optional action to the outcome with which it ends the case, such as `withdraw` to `withdrawn`.
 
 The applicant or the service provider may take these actions, although they are not steps of the procedure.
@@ -36,7 +36,7 @@ BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
 def _validate_action_kind(do: str) -> str:
     known = (
         *STEP_KINDS,
-        *OUTCOME_BY_OPTIONAL_ACTION,
+        *CASE_OUTCOME_BY_ENDING_ACTION,
         *CORRECTION_ACTIONS,
         *ACTIONS_OUTSIDE_PROCEDURE_STEPS,
         WAIT_FOR_ESCALATION_ACTION,
@@ -63,7 +63,7 @@ ScriptedOutcome = Literal[
     "cancelled", "dismissed", "unconsidered",
 ]  # fmt: skip
 Tenge = Annotated[Decimal, Field(ge=0, max_digits=15, decimal_places=2)]
-MemberPoints = tuple[Annotated[int, Field(ge=0)], ...]
+CommissionMemberScores = tuple[Annotated[int, Field(ge=0)], ...]
 """Each commission member's total score for one application. Members who have no entry in the list recuse themselves."""
 
 
@@ -97,7 +97,7 @@ class ScriptedCaseAction(RegulationModel):
     what: Code | None = None
     count: str | None = None
     amount: Tenge | None = None
-    points: MemberPoints | None = Field(None, min_length=1)
+    points: CommissionMemberScores | None = Field(None, min_length=1)
     refused_with: Code | None = None
 
     @property
@@ -110,7 +110,7 @@ class Rival(RegulationModel):
 
     name: str = Field(min_length=1, max_length=100)
     amount: Tenge | None = None
-    points: MemberPoints = Field(min_length=1)
+    points: CommissionMemberScores = Field(min_length=1)
     at: LocalTime | None = None
 
 
@@ -194,7 +194,7 @@ class ExampleCase(RegulationModel):
     expect: ExpectedCaseResult
 
     @property
-    def has_cancellation(self) -> bool:
+    def has_action_that_cancels_decision(self) -> bool:
         return any(act.cancels_decision for act in self.acts)
 
     @property

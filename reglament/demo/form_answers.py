@@ -39,11 +39,13 @@ They cover text, amounts, dates, times, numbers, contacts, a bank account, a lan
 """
 
 
-def fill_project_form(form: dict[str, Any]) -> dict[str, str]:
+def build_demo_application_form_answers(form: dict[str, Any]) -> dict[str, str]:
     """Return answers to the form's required questions, leaving out questions for which no valid answer is known."""
     questions = form.get("properties", {})
     answers = {
-        name: find_valid_answer(name, questions[name]) for name in form.get("required", questions) if name in questions
+        name: find_valid_sample_value_for_field(name, questions[name])
+        for name in form.get("required", questions)
+        if name in questions
     }
     return {name: text for name, text in answers.items() if text is not None}
 
@@ -57,7 +59,7 @@ def cap_requested_amount(answers: dict[str, str], procedure: Procedure) -> dict[
     return answers
 
 
-def find_valid_answer(name: str, schema: dict[str, Any]) -> str | None:
+def find_valid_sample_value_for_field(name: str, schema: dict[str, Any]) -> str | None:
     """Return the first sample value that is valid for a form field's JSON Schema, or None.
 
     Values listed in the schema itself are tried first.

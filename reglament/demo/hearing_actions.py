@@ -63,12 +63,12 @@ class HearingActions:
 
     async def object(self, act: ScriptedCaseAction) -> str:
         """Send the applicant's objection to the announced refusal."""
-        return await self._send_applicant_reply("objections", OBJECTION_TEXT)
+        return await self._send_objection_or_hearing_waiver("objections", OBJECTION_TEXT)
 
     async def waive_hearing(self, act: ScriptedCaseAction) -> str:
-        return await self._send_applicant_reply("waiver", None)
+        return await self._send_objection_or_hearing_waiver("waiver", None)
 
-    async def _send_applicant_reply(self, route: str, text: str | None) -> str:
+    async def _send_objection_or_hearing_waiver(self, route: str, text: str | None) -> str:
         """Send the applicant's objection or waiver to intake, and wait until the commission service has received it.
 
         First wait until intake has received the announcement of the refusal.
@@ -94,7 +94,7 @@ class HearingActions:
         objections = hearing["objections"] if hearing and hearing["state"] == "open" else ()
         return {objection["id"]: ANSWER_TO_OBJECTION for objection in objections}
 
-    async def answer_objections_to_vote(self) -> None:
+    async def answer_objections_to_commission_refusal(self) -> None:
         """Record the commission's answers to the applicant's objections. The protocol cannot become final without them."""
         case = self.case
         if (answers := self.build_objection_answers()) and case.is_commission_decision_final:

@@ -12,7 +12,7 @@ from reglament.demo.people import (
     DEMO_USERNAME_BY_ROLE,
 )
 from reglament.demo.scripted_case import ScriptedCase
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.checklist import list_checklist_questions
 
 
@@ -35,7 +35,10 @@ class IntakeActions:
         cabinet = await self.case.get_applicant_client()
         draft = await fill_draft_application(cabinet, self.case.applicant, self.case.stage.published.edition)
         read = {"digest": (await cabinet.get(f"{DRAFTS_PATH}/{draft}"))["digest"], "consent": True}
-        after, self.case.application = await self.case.sign_as_applicant(f"{DRAFTS_PATH}/{draft}/filing", read), draft
+        after, self.case.application = (
+            await self.case.send_command_signed_by_applicant(f"{DRAFTS_PATH}/{draft}/filing", read),
+            draft,
+        )
         return after
 
     async def _file_application_at_counter(self, act: ScriptedCaseAction) -> str:
@@ -127,7 +130,7 @@ class IntakeActions:
     async def _submit_documents(self, route: str, *codes: str) -> str:
         cabinet, documents = await self.case.get_applicant_client(), []
         for code in codes:
-            file = {"file": ("scan.pdf", make_scan_pdf(f"{code} {route}"), "application/pdf")}
+            file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{code} {route}"), "application/pdf")}
             upload = await cabinet.command(
                 "/api/intake/v1/documents", data={"number": self.case.applicant.number}, files=file
             )

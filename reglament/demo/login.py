@@ -7,13 +7,13 @@ from reglament.demo.people import DEMO_PASSWORD
 from reglament.demo.signing import request_signature
 
 SESSIONS_PATH = "/api/intake/v1/sessions"
-PASSWORD_NOT_ENOUGH_CODES = ("second-factor-needed", "second-factor-not-set-up")
+SECOND_FACTOR_REQUIRED_ERROR_CODES = ("second-factor-needed", "second-factor-not-set-up")
 
 
 async def request_demo_session(http: httpx.AsyncClient, number: str, headers: dict[str, str]) -> httpx.Response:
     """Log in with the demo password or, if that is not enough, with a certificate of the demo's own authority."""
     response = await http.post(SESSIONS_PATH, json={"number": number, "password": DEMO_PASSWORD}, headers=headers)
-    if response.status_code != 401 or response.json()["code"] not in PASSWORD_NOT_ENOUGH_CODES:
+    if response.status_code != 401 or response.json()["code"] not in SECOND_FACTOR_REQUIRED_ERROR_CODES:
         return response
     return await request_certificate_session(http, number, headers)
 

@@ -81,7 +81,7 @@ class ExampleCasePlayback:
     _task: asyncio.Task[None] | None = None
 
     @property
-    def applicant_handle(self) -> str:
+    def applicant_username(self) -> str:
         """The username with which a demo visitor logs in as the applicant of this example case."""
         return DEMO_APPLICANT.handle if self.applicant == DEMO_APPLICANT.number else f"applicant-{self.id}"
 
@@ -179,9 +179,9 @@ class ExampleCasePlaybackRegistry:
         play.start(operator)
         return play
 
-    def find_applicant(self, handle: str) -> str | None:
+    def find_applicant_iin(self, handle: str) -> str | None:
         """Return the IIN of the applicant in a recent demo run whose login name is `handle`, or None."""
-        return next((play.applicant for play in self.recent if play.applicant_handle == handle), None)
+        return next((play.applicant for play in self.recent if play.applicant_username == handle), None)
 
     def require_no_example_case_playing(self) -> None:
         if any(p.state == "playing" for p in self.recent):

@@ -7,7 +7,7 @@ from services.intake.agency.commands import MAX_PROCEDURES_PER_AGENCY
 from services.intake.agency.domain import Agency, AgencySettings
 from services.intake.agency.queries import find_agency, list_agencies
 from services.intake.question.commands import AnswerQuestion
-from services.intake.question.handlers import record_answer
+from services.intake.question.handlers import record_agency_answer
 from services.intake.question.rules import select_agencies_that_answer_question
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.questions import accepts_agency_answers
@@ -18,8 +18,8 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.store.restore_guard import RestoredBehind
 
-REGISTER_NAME = "register"
-REGISTER_TITLE = "Demo register"
+DEMO_STATE_REGISTER_AGENCY_NAME = "register"
+DEMO_STATE_REGISTER_TITLE = "Demo register"
 DEMO_REGISTER_LEGAL_GROUND = "Demonstration: its answers are made up"
 ANSWER_BY_QUESTION: dict[str, AnswerCode] = {
     "alive": "yes",
@@ -33,25 +33,25 @@ Every applicant qualifies but owes taxes. This shows that an unfavourable answer
 """
 
 
-async def add_demo_register(node: ServiceNode) -> None:
+async def add_simulated_state_register(node: ServiceNode) -> None:
     """Add the simulated register to intake's agencies, unless an agency with the same name exists or once existed."""
     with suppress(RestoredBehind):
         await node.execute_command(_add_demo_register_agency, SYSTEM_ACTOR)
 
 
 async def _add_demo_register_agency(work: UnitOfWork) -> str:
-    if await find_agency(work, REGISTER_NAME) is None:
+    if await find_agency(work, DEMO_STATE_REGISTER_AGENCY_NAME) is None:
         editions = await load_regulation_edition_contents(work.store)
         procedures = sorted({edition.code for edition in editions if not edition.procedure.people})
         settings = AgencySettings(
-            title=REGISTER_TITLE,
+            title=DEMO_STATE_REGISTER_TITLE,
             ground=DEMO_REGISTER_LEGAL_GROUND,
             procedures=procedures[:MAX_PROCEDURES_PER_AGENCY],
             rights=[AgencyRight.ANSWERS],
             questions=list(ANSWER_BY_QUESTION),
         )
-        work.save_aggregate(Agency(REGISTER_NAME, settings, datetime.now(UTC)))
-    return REGISTER_NAME
+        work.save_aggregate(Agency(DEMO_STATE_REGISTER_AGENCY_NAME, settings, datetime.now(UTC)))
+    return DEMO_STATE_REGISTER_AGENCY_NAME
 
 
 async def when_question_is_asked_then_answer_as_demo_register(work: UnitOfWork, row: EventRow) -> None:
@@ -73,11 +73,12 @@ async def when_question_is_asked_then_answer_as_demo_register(work: UnitOfWork, 
         today, reference = case.calendar.to_local_date(work.now), f"DEMO-{row.id.hex[:8].upper()}"
         command = AnswerQuestion(answer=ANSWER_BY_QUESTION[question], as_of=today, reference=reference)
         actor = work.actor
-        record_answer(work, agencies[0], case, row.id, command)
+        record_agency_answer(work, agencies[0], case, row.id, command)
         work.actor = actor  # the other reactions of this batch share the unit of work
 
 
 def _is_unmodified_demo_register(agency: Agency) -> bool:
-    return (agency.name, agency.settings.ground) == (REGISTER_NAME, DEMO_REGISTER_LEGAL_GROUND) and not (
-        agency.renewed_at or agency.is_ended
-    )
+    return (agency.name, agency.settings.ground) == (
+        DEMO_STATE_REGISTER_AGENCY_NAME,
+        DEMO_REGISTER_LEGAL_GROUND,
+    ) and not (agency.renewed_at or agency.is_ended)

@@ -10,7 +10,7 @@ from reglament.demo.people import (
     DEMO_USERNAME_BY_ROLE,
 )
 from reglament.demo.scripted_case import ScriptedCase
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 
 
@@ -57,8 +57,8 @@ class ResultActions:
             handle = DEMO_USERNAME_BY_ROLE[SIGNER_ROLE_BY_CONTRACT_PARTY[act.party or ""]]
             return await self.case.send_signed_command(handle, f"{self.contract_path}/signatures", payload)
         if self.case.is_filed_online:
-            return await self.case.sign_as_applicant(f"{self.contract_path}/signatures", payload)
-        file = {"scan": ("contract.pdf", make_scan_pdf(contract["digest"]), "application/pdf")}
+            return await self.case.send_command_signed_by_applicant(f"{self.contract_path}/signatures", payload)
+        file = {"scan": ("contract.pdf", make_sample_scan_pdf(contract["digest"]), "application/pdf")}
         signed = {"digest": contract["digest"]}
         return await self.case.send_command("clerk", f"{self.contract_path}/paper-signature", data=signed, files=file)
 

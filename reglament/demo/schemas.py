@@ -140,14 +140,16 @@ class ExampleCasePlaybackResponse(BaseModel):
             application=play.application,
             number=play.number,
             problem=play.problem,
-            people=[_build_actor_response(play, person, language) for person in _list_users_who_can_take_over(play)],
+            people=[
+                _build_actor_response(play, person, language) for person in _list_users_to_continue_case_manually(play)
+            ],
             acts=[
                 _build_action_response(play, index, act, language) for index, act in enumerate(play.example_case.acts)
             ],
         )
 
 
-def _list_users_who_can_take_over(play: ExampleCasePlayback) -> list[DemoUser]:
+def _list_users_to_continue_case_manually(play: ExampleCasePlayback) -> list[DemoUser]:
     """Return the demo users whose accounts a visitor can use to continue an example case manually.
 
     These are the applicant, a commission member if the procedure has a commission, the head, and the next user in the
@@ -162,7 +164,7 @@ def _list_users_who_can_take_over(play: ExampleCasePlayback) -> list[DemoUser]:
 
 def _build_actor_response(play: ExampleCasePlayback, person: DemoUser, language: Language) -> DemoActionActorResponse:
     return DemoActionActorResponse(
-        handle=play.applicant_handle if person == DEMO_APPLICANT else person.handle,
+        handle=play.applicant_username if person == DEMO_APPLICANT else person.handle,
         name=person.name,
         role=get_display_name_for_code("roles", person.roles[-1], language),
     )

@@ -22,7 +22,7 @@ from reglament.demo.people import (
     DEMO_USERNAME_BY_ROLE,
     DEMO_USERS,
 )
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.format import Procedure, ProcedureStep
 
 
@@ -154,7 +154,7 @@ class ScriptedCase:
             )
         return await self.send_command(handle, path, body)
 
-    async def sign_as_applicant(self, path: str, body: dict[str, Any]) -> str:
+    async def send_command_signed_by_applicant(self, path: str, body: dict[str, Any]) -> str:
         cabinet = await self.get_applicant_client()
         done = await cabinet.command(path, await signing.add_signature(cabinet, self.applicant.number, path, body))
         return str(done["after"])
@@ -171,7 +171,7 @@ class ScriptedCase:
 
     async def upload_scan(self, handle: str, subject: str) -> str:
         """Upload an invented scan for the application, and return its digest."""
-        file = {"file": ("scan.pdf", make_scan_pdf(f"{subject} {uuid4().hex}"), "application/pdf")}
+        file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{subject} {uuid4().hex}"), "application/pdf")}
         path = f"/api/intake/v1/applications/{self.application}/documents"
         return str((await (await self.stage.get_client(handle)).command(path, files=file))["id"])
 

@@ -89,7 +89,7 @@ async def ensure_subsistence_minimum_is_set(operator: Client, edition: Regulatio
             await operator.command(f"{LEGAL_ACTS_API_PATH}/{edition.act.code}/figures", figure_entry)
 
 
-async def replace_used_call_for_applications(
+async def ensure_call_for_applications_is_empty(
     operator: Client, clerk: Client, procedure: str, day: datetime, move_clock: Callable[[datetime], Awaitable[None]]
 ) -> None:
     """If the call for applications that is open on this day has applications, replace it with an empty copy.

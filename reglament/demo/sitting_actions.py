@@ -12,7 +12,7 @@ from reglament.demo.people import (
     VOTING_ORDER,
 )
 from reglament.demo.scripted_case import ScriptedCase
-from shared.procedure.general_law import find_complaint_rule
+from shared.procedure.general_law import find_complaint_time_limits
 
 
 @dataclass
@@ -26,14 +26,14 @@ class SittingActions:
         return f"/api/commission/v1/sittings/{self.case.sitting}"
 
     @property
-    def item_path(self) -> str:
+    def agenda_item_api_path(self) -> str:
         return f"{self.path}/items/{self.case.application}"
 
     async def convene(self, act: ScriptedCaseAction) -> str:
         """Schedule a commission sitting with the application on its agenda."""
         starts_at = self.case.parse_local_time(act.sitting or act.at).isoformat()
         items = [self.case.application, *self.case.active_competing_applications.values()]
-        body = await self.case.stage.find_deciding_body(
+        body = await self.case.stage.find_or_create_deciding_body(
             self.case.example_case.member_usernames, self.case.parse_local_time(act.at)
         )
         agenda = {"body": body, "starts_at": starts_at, "place": "3-кабинет", "agenda": items}
@@ -48,9 +48,11 @@ class SittingActions:
         present_accounts = [self.case.stage.accounts[m] for m in self.case.present]
         await self.case.send_command("secretary", f"{self.path}/roll-call", {"present": present_accounts})
         noted = {"note": "Жоба таныстырылды, сұрақтарға жауап берілді."}
-        result = await self.case.send_command("secretary", f"{self.item_path}/note", noted)
+        result = await self.case.send_command("secretary", f"{self.agenda_item_api_path}/note", noted)
         if self.case.procedure.gives:
-            await self.case.send_command("secretary", f"{self.item_path}/proposal", self.case.build_benefit_fields(act))
+            await self.case.send_command(
+                "secretary", f"{self.agenda_item_api_path}/proposal", self.case.build_benefit_fields(act)
+            )
         return result
 
     async def decide(self, act: ScriptedCaseAction) -> str:
@@ -63,14 +65,14 @@ class SittingActions:
         voters = [member for member in VOTING_ORDER if member in self.case.present]
         for index, member in enumerate(voters):
             choice = "for" if index < act.in_favour else "against" if index < act.in_favour + act.against else "abstain"
-            await self.case.send_command(member, f"{self.item_path}/votes", {"choice": choice})
+            await self.case.send_command(member, f"{self.agenda_item_api_path}/votes", {"choice": choice})
         payload = {"reasons": "Шарттарға сәйкестігі талқыланды."}
         if self.case.is_commission_decision_final and (
-            act.ground or find_complaint_rule(self.case.parse_local_time(act.at).date())
+            act.ground or find_complaint_time_limits(self.case.parse_local_time(act.at).date())
         ):
             ground = act.ground or self.case.announced_ground or self.hearing.choose_default_refusal_ground("decide")
             payload["ground"] = self.case.announced_ground = ground
-        return await self.case.send_command("secretary", f"{self.item_path}/decision", payload)
+        return await self.case.send_command("secretary", f"{self.agenda_item_api_path}/decision", payload)
 
     async def draw_protocol(self, act: ScriptedCaseAction) -> str:
         """Draw up the sitting's protocol (minutes), as the secretary."""
@@ -80,7 +82,7 @@ class SittingActions:
 
     async def sign_protocol(self, act: ScriptedCaseAction) -> str:
         """Sign the sitting's protocol as each signer, or record that the signer was absent."""
-        await self.hearing.answer_objections_to_vote()
+        await self.hearing.answer_objections_to_commission_refusal()
         protocol, after = await self.fetch_protocol(), ""
         for signer in protocol["signers"]:
             after = await self.sign_or_record_absence(signer["member"], protocol["digest"])
@@ -99,7 +101,7 @@ class SittingActions:
 
     async def approve_protocol(self, act: ScriptedCaseAction) -> str:
         """Approve the sitting's protocol, as the chair."""
-        await self.hearing.answer_objections_to_vote()
+        await self.hearing.answer_objections_to_commission_refusal()
         payload = {"digest": (await self.fetch_protocol())["digest"]}
         return await self.case.send_signed_command(
             "chair",

@@ -18,7 +18,7 @@ from deploy.kafka.retention import enforce_retention
 from deploy.postgres.requirements import CONNECTION_ERRORS, check_postgres_requirements
 from deploy.requirements import RequirementsNotMet, enforce_requirements
 from reglament.demo.certificate_authority import build_signature_verifier
-from reglament.demo.register import add_demo_register
+from reglament.demo.register import add_simulated_state_register
 from reglament.foreground import stop_on_sigterm
 from reglament.gateway.cors import add_cors
 from reglament.gateway.proxies import ServiceProxies, read_upstream_urls
@@ -148,7 +148,7 @@ async def run_worker(service: str, settings: Settings) -> None:
             notary = build_signature_verifier(node, settings.secret)
             await begin(node, settings.secret, notary, KafkaTransport(cluster))
             if node.is_demonstration:
-                await add_demo_register(node)
+                await add_simulated_state_register(node)
         await _serve_http(
             settings, build_health_and_demo_app(SystemClock(), settings, partial(find_readiness_problems, node))
         )

@@ -15,9 +15,9 @@ import uvloop
 from deploy.child import ServerStartFailed
 from deploy.kafka.broker import LocalKafkaBroker
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.home_lock import PostgresAlreadyRunning, find_pid_holding_home_lock, lock_home
+from deploy.postgres.home_lock import PostgresAlreadyRunning, find_pid_holding_data_folder_lock, lock_data_folder
 from deploy.postgres.provision import PostgresCluster
-from reglament.demo.register import add_demo_register
+from reglament.demo.register import add_simulated_state_register
 from reglament.embedded.system import EmbeddedSystem
 from reglament.foreground import bind_port, ignore_stop_signals, stop_on_sigterm
 from reglament.http_server import serve_app
@@ -51,7 +51,7 @@ def serve_installation(
     HOME_DISK_MONITOR.watch(home.path)
     stop_on_sigterm()
     raise_open_file_limit()
-    if owner := find_pid_holding_home_lock(home.path):
+    if owner := find_pid_holding_data_folder_lock(home.path):
         raise PostgresAlreadyRunning(home.path, owner)
     with ExitStack() as progress, bind_port(port) as listener, ExitStack() as servers:
         progress.enter_context(track_progress("Starting the services", is_logged=not is_temporary))
@@ -74,7 +74,7 @@ def serve_installation(
 def _start_postgres(home: Path, is_temporary: bool, servers: ExitStack) -> PostgresCluster:
     """Start the bundled server, or prepare the operator's own. A temporary installation always gets the bundled one."""
     if not is_temporary and (external := asyncio.run(find_external_postgres(home))):
-        servers.enter_context(lock_home(home))
+        servers.enter_context(lock_data_folder(home))
         asyncio.run(prepare_external_postgres(home, external))
         return external
     bundled = servers.enter_context(EmbeddedPostgres(home))
@@ -96,7 +96,7 @@ async def _serve_embedded_system(
     try:
         app = await system.start()
         if system.home.demonstration:
-            await add_demo_register(system.nodes["intake"])
+            await add_simulated_state_register(system.nodes["intake"])
         tune_interpreter_after_startup()
         async with serve_app(app, listener) as server:
             system.home.save_running_server_info(url)

@@ -17,7 +17,7 @@ from shared.identity.source_address import SOURCE_ADDRESS_HEADER, build_source_a
 from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.refusal import DatabaseUnavailable
-from shared.web.connection_capacity import build_retry_later_response, has_connection_capacity
+from shared.web.connection_capacity import build_sse_reconnect_later_response, has_connection_capacity
 from shared.web.problem import build_problem_response
 from shared.web.service_app import ReadinessResponse
 
@@ -75,13 +75,13 @@ class ServiceProxy:
             await proxy_websocket(self.upstreams, _get_raw_path_and_query(scope), headers, scope, receive, send)
         elif (response := await self._send_upstream(scope, headers, receive)) is None:
             await self.build_unavailable_response(scope)(scope, receive, send)
-        elif not _is_event_stream(response):
+        elif not _is_server_sent_event_stream(response):
             await _stream_response(response, send)
         elif has_connection_capacity():
             await _stream_until_disconnect(receive, _stream_response(response, send))
         else:
             await response.aclose()
-            await build_retry_later_response()(scope, receive, send)
+            await build_sse_reconnect_later_response()(scope, receive, send)
 
     def build_unavailable_response(self, scope: Scope) -> Response:
         """Return the response to send when no upstream is reachable."""
@@ -106,7 +106,7 @@ class ServiceProxy:
 
     async def _send_upstream(self, scope: Scope, headers: RawHttpHeaders, receive: Receive) -> httpcore.Response | None:
         """Send the request and return the response with its body unread. Return None if it could not be completed."""
-        body = _stream_request_body(receive) if _has_body(scope) else None
+        body = _stream_request_body(receive) if _has_request_body(scope) else None
         pool = self._event_streams if (b"accept", EVENT_STREAM_CONTENT_TYPE) in headers else self._pool
         for url in self.upstreams.iter_urls_round_robin():
             request = httpcore.Request(
@@ -173,7 +173,7 @@ def _build_upstream_url(base: str, scope: Scope) -> httpcore.URL:
     return httpcore.URL(scheme=url.scheme, host=url.host, port=url.port, target=_get_raw_path_and_query(scope))
 
 
-def _has_body(scope: Scope) -> bool:
+def _has_request_body(scope: Scope) -> bool:
     return any(name.lower() in (b"content-length", b"transfer-encoding") for name, _ in scope["headers"])
 
 
@@ -209,7 +209,7 @@ async def _stream_response(response: httpcore.Response, send: Send) -> None:
         await response.aclose()
 
 
-def _is_event_stream(response: httpcore.Response) -> bool:
+def _is_server_sent_event_stream(response: httpcore.Response) -> bool:
     """Return True if the response is a stream of server-sent events, which lasts as long as the client listens."""
     return any(
         name.lower() == b"content-type" and EVENT_STREAM_CONTENT_TYPE in value for name, value in response.headers

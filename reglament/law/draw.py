@@ -42,7 +42,7 @@ def write_diagram(
         if output is None:
             _print_bytes(content)
         else:
-            _replace_file(output, content)
+            _write_file_atomically(output, content)
     except BrokenPipeError:
         raise  # The reader, such as `head`, has closed the pipe. Typer then exits quietly.
     except OSError as error:
@@ -66,7 +66,7 @@ def _print_bytes(content: bytes) -> None:
         raise
 
 
-def _replace_file(path: Path, content: bytes) -> None:
+def _write_file_atomically(path: Path, content: bytes) -> None:
     """Write a file atomically, so that a failed write, as on a full disk, keeps the previous content."""
     if path.exists() and not (path.is_file() and os.access(path, os.W_OK)):
         path.write_bytes(content)  # A device or a pipe takes the bytes. A folder or a read-only file raises its error.

@@ -15,7 +15,7 @@ from reglament.output import JsonOutputOption, print_result
 
 AGENCIES_PATH = "/api/intake/v1/agencies"
 OUTPUT_WIDTH_COLUMNS = 120
-MAX_KEYS_FILE_BYTES = 200_000
+MAX_JWKS_FILE_BYTES = 200_000
 REMEDY_BY_KAFKA_FAILURE = {
     "no-kafka": "this installation runs without Kafka; start it with `reglament stack` or in Docker, or use --no-kafka",
     "topic-missing": "give the agency an entry with `feed: true` in the agencies file, and run `reglament process topics`",
@@ -80,7 +80,7 @@ QuestionsOption = Annotated[
         help="With the right answers: alive, resident, small-business, tax-arrears or fee-paid. Repeatable.",
     ),
 ]
-HookOption = Annotated[str | None, typer.Option(metavar="URL", help="Post its events to this https address.")]
+WebhookUrlOption = Annotated[str | None, typer.Option(metavar="URL", help="Post its events to this https address.")]
 KafkaOption = Annotated[
     bool | None, typer.Option("--kafka/--no-kafka", help="Write its events to the topic agency.NAME.")
 ]
@@ -88,7 +88,7 @@ IssuerOption = Annotated[
     str | None, typer.Option(metavar="URL", help="With the right portal: the issuer of its users' ID tokens.")
 ]
 AudienceOption = Annotated[str | None, typer.Option(help="With the right portal: the audience of those tokens.")]
-KeysOption = Annotated[
+JwksFileOption = Annotated[
     Path | None,
     typer.Option(metavar="JWKS_FILE", help="With the right portal: the public keys that verify those tokens."),
 ]
@@ -102,11 +102,11 @@ def add_agency(
     title: TitleOption = None,
     procedure: ProceduresOption = None,
     question: QuestionsOption = None,
-    hook: HookOption = None,
+    hook: WebhookUrlOption = None,
     kafka: KafkaOption = None,
     issuer: IssuerOption = None,
     audience: AudienceOption = None,
-    keys: KeysOption = None,
+    keys: JwksFileOption = None,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Add an agency and print its secrets, which are shown only this once. Without --title, its name is its title."""
@@ -143,12 +143,12 @@ def change_agency(
     right: Annotated[list[str] | None, AGENCY_PERMISSION_OPTION] = None,
     procedure: ProceduresOption = None,
     question: QuestionsOption = None,
-    hook: HookOption = None,
+    hook: WebhookUrlOption = None,
     no_hook: Annotated[bool, typer.Option("--no-hook", help="Remove its webhook.")] = False,
     kafka: KafkaOption = None,
     issuer: IssuerOption = None,
     audience: AudienceOption = None,
-    keys: KeysOption = None,
+    keys: JwksFileOption = None,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Change what the options name, and keep the rest. --right, --procedure and --question replace the whole list."""
@@ -210,7 +210,7 @@ def _read_json_web_key_set(path: Path | None) -> dict[str, Any] | None:
         raise typer.BadParameter("save the key set at this address in a file, and give that", param_hint="--keys")
     try:
         with path.open("rb") as file:
-            key_set = json.loads(file.read(MAX_KEYS_FILE_BYTES))
+            key_set = json.loads(file.read(MAX_JWKS_FILE_BYTES))
         json.dumps(key_set, allow_nan=False, ensure_ascii=False).encode()  # Python reads more than a request can carry.
     except OSError as error:
         raise typer.BadParameter(f"{path}: {error.strerror}", param_hint="--keys") from None
@@ -290,9 +290,9 @@ def _list_agency_details(agency: dict[str, Any]) -> Iterator[tuple[str, str | No
     if paused_at := _format_time(agency["hook_paused_at"]):
         yield "", f"paused since {paused_at}: the receiver answered 410; run `reglament agency resume {agency['name']}`"
     else:
-        yield from _list_delivery_details(agency, "hook")
+        yield from _iter_event_delivery_status_lines(agency, "hook")
     yield "kafka", f"agency.{agency['name']}" if agency["kafka"] else None
-    yield from _list_delivery_details(agency, "kafka")
+    yield from _iter_event_delivery_status_lines(agency, "kafka")
     yield "issuer", agency["issuer"]
     yield "audience", agency["audience"]
     yield "keys", agency["keys"] and ", ".join(key.get("kid", key["kty"]) for key in agency["keys"]["keys"])
@@ -300,7 +300,7 @@ def _list_agency_details(agency: dict[str, Any]) -> Iterator[tuple[str, str | No
         yield "secrets", f"the former ones work until {expires_at}"
 
 
-def _list_delivery_details(agency: dict[str, Any], transport: str) -> Iterator[tuple[str, str]]:
+def _iter_event_delivery_status_lines(agency: dict[str, Any], transport: str) -> Iterator[tuple[str, str]]:
     delivery = next((delivery for delivery in agency["deliveries"] if delivery["transport"] == transport), None)
     if delivery is None:
         return

@@ -141,8 +141,8 @@ async def _run_signature_setup_checks(
 
 
 async def _check_ocsp(trust: "SignatureTrustConfig") -> tuple[bool, str]:
+    from shared.eds.ocsp import build_ocsp_request, read_ocsp_response_status
     from shared.eds.refusals import CertificateRevocationStatusUnknown
-    from shared.eds.verification import build_ocsp_request, read_ocsp_response_status
 
     for issuer in trust.issuers:
         try:

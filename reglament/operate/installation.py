@@ -124,12 +124,12 @@ def backup(
 ) -> None:
     """Back up every service's database and the key vault to a folder. The installation may be running."""
     from reglament.storage.backup import create_backup
-    from reglament.storage.backup_rotation import create_rotated_backup
+    from reglament.storage.backup_rotation import create_backup_and_delete_oldest
 
     if keep and service:
         raise typer.BadParameter("only full backups are rotated; leave out --service", param_hint="--keep")
     files = run_async_or_exit_on_error(
-        create_rotated_backup(find_data_folder(), to, keep, encrypt_to or ())
+        create_backup_and_delete_oldest(find_data_folder(), to, keep, encrypt_to or ())
         if keep
         else create_backup(find_data_folder(), to, tuple(service or SERVICES), encrypt_to or ()),
         "Backing up",

@@ -11,7 +11,7 @@ from reglament.output import JsonOutputOption, print_result
 app = typer.Typer(no_args_is_help=True, help="Switch a provider's stricter rules of work on or off.")
 
 
-def _require_provider_code(code: str) -> str:
+def _require_well_formed_provider_code(code: str) -> str:
     if not re.fullmatch(r"[\w-]+", code):
         raise typer.BadParameter(f"{code!r} is not a provider's code; `reglament policy list` shows the codes")
     return code
@@ -20,7 +20,8 @@ def _require_provider_code(code: str) -> str:
 @app.command("set")
 def switch_policy(
     provider: Annotated[
-        str, typer.Argument(callback=_require_provider_code, help="Provider code, as shown by `policy list`.")
+        str,
+        typer.Argument(callback=_require_well_formed_provider_code, help="Provider code, as shown by `policy list`."),
     ],
     name: Annotated[
         Literal["four-eyes", "separate-duties", "strong-login", "complete-contracts", "hearing"],

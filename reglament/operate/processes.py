@@ -86,14 +86,14 @@ def down(as_json: JsonOutputOption = False) -> None:
 
     It does not stop `reglament run`. If that still uses the home folder, it says so.
     """
-    from deploy.postgres.home_lock import find_pid_holding_home_lock
+    from deploy.postgres.home_lock import find_pid_holding_data_folder_lock
     from reglament.stack.control import StackNotRunning, stop_stack
 
     home, outcome = find_data_folder(), "The stack is stopped."
     try:
         stop_stack(home)
     except StackNotRunning:
-        if owner := find_pid_holding_home_lock(home):
+        if owner := find_pid_holding_data_folder_lock(home):
             outcome = (
                 f"No stack is running, but process {owner} still uses {home}. "
                 "Stop `reglament run` with Ctrl-C or systemctl."

@@ -10,7 +10,7 @@ from deploy.child import ServerStartFailed
 from deploy.kafka.agency_listener import AgencyListener
 from deploy.kafka.cluster import BrokerCluster
 from deploy.postgres.embedded import EmbeddedPostgres
-from deploy.postgres.home_lock import PostgresAlreadyRunning, lock_home
+from deploy.postgres.home_lock import PostgresAlreadyRunning, lock_data_folder
 from reglament.settings import Settings
 from reglament.stack.control import ProcessStatus
 from reglament.stack.kafka_variables import build_kafka_variables
@@ -67,7 +67,7 @@ class LocalServers:
         number of brokers has changed.
         """
         if isinstance(self.postgres, Settings):
-            self._home_lock.enter_context(lock_home(self.home))
+            self._home_lock.enter_context(lock_data_folder(self.home))
             asyncio.run(prepare_external_postgres(self.home, self.postgres))
             write_secret(self.postgres.secrets / "postgres-admin", self.postgres.admin_password)  # for `provision`
         else:

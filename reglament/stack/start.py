@@ -16,7 +16,7 @@ from deploy.child import ServerStartFailed
 from deploy.kafka.agencies import list_agencies_without_password_file, read_agency_passwords
 from deploy.kafka.agency_listener import AgencyListener, load_agency_listener
 from deploy.kafka.jars import KafkaUnavailable
-from deploy.postgres.home_lock import PostgresAlreadyRunning, find_pid_holding_home_lock
+from deploy.postgres.home_lock import PostgresAlreadyRunning, find_pid_holding_data_folder_lock
 from deploy.requirements import RequirementsNotMet
 from reglament.client.first_operator import told_if_needed
 from reglament.foreground import (
@@ -111,7 +111,7 @@ def prepare_container_secrets() -> tuple[Path, InstallationHome]:
     """
     _load_agency_listener_and_warn(brokers=1)
     home = _open_data_folder()
-    if find_pid_holding_home_lock(home.path) is None:
+    if find_pid_holding_data_folder_lock(home.path) is None:
         home.save_running_server_info(f"http://{os.environ.get('HOST') or '127.0.0.1'}:{read_port()}")
     return write_secrets(home, list_agencies_without_password_file()), home
 

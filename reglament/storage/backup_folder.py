@@ -24,7 +24,7 @@ from reglament.storage.backup_encryption import (
 from reglament.storage.backup_rotation import find_newest_backup
 
 DUMP_HEADER_BYTES = 200
-VAULT_NAME_PATTERN = re.compile(rb"\0(?P<prefix>\w*)reglament_vault")
+VAULT_DATABASE_NAME_PATTERN = re.compile(rb"\0(?P<prefix>\w*)reglament_vault")
 
 
 class BackupDescription(NamedTuple):
@@ -90,17 +90,19 @@ class BackupFolder:
         try:
             is_demo = bool(json.loads(self.read_file("vault/installation.json"))["demonstration"])
             taken = json.loads(self.read_file(f"vault/{BACKUP_TIME_FILE}"))
-            prefix = taken["postgres_prefix"] if "postgres_prefix" in taken else self._read_prefix_from_dump()
+            prefix = (
+                taken["postgres_prefix"] if "postgres_prefix" in taken else self._read_database_name_prefix_from_dump()
+            )
             return BackupDescription(is_demo, datetime.fromisoformat(taken["at"]), prefix)
         except (ValueError, KeyError, TypeError):
             raise BackupOrRestoreError(
                 f"installation.json or {BACKUP_TIME_FILE} in {self.path / 'vault'} is damaged; use another copy of the backup"
             ) from None
 
-    def _read_prefix_from_dump(self) -> str:
+    def _read_database_name_prefix_from_dump(self) -> str:
         """Read the database name prefix from the header of the key vault's dump. Older backups record it nowhere else."""
         with suppress(FileNotFoundError), self.locate_file("vault/vault.dump").open("rb") as dump:
-            if name := VAULT_NAME_PATTERN.search(dump.read(DUMP_HEADER_BYTES)):
+            if name := VAULT_DATABASE_NAME_PATTERN.search(dump.read(DUMP_HEADER_BYTES)):
                 return name["prefix"].decode()
         return ""
 

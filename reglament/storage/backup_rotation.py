@@ -37,7 +37,9 @@ They are not rotated; delete them when nobody needs them. The newest is {newest}
 """
 
 
-async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to: Sequence[str] = ()) -> list[Path]:
+async def create_backup_and_delete_oldest(
+    home: Path, folder: Path, keep: int, encrypt_to: Sequence[str] = ()
+) -> list[Path]:
     """Take a full backup into a new subfolder, then delete all but the newest `keep`. Return the new dumps.
 
     Raises BackupOrRestoreError.
@@ -53,7 +55,7 @@ async def create_rotated_backup(home: Path, folder: Path, keep: int, encrypt_to:
             (new / BACKUP_OWNER_ID_FILE).write_text(owner)
             files = await create_backup(home, new, encrypt_to=encrypt_to)
         except BaseException:
-            if not _is_complete(new):
+            if not _has_all_backup_files(new):
                 _delete_backup(new)
             raise
         delete_old_backups(new, keep)
@@ -93,7 +95,7 @@ def delete_old_backups(new: Path, keep: int) -> None:
         for backup in _list_backups(new.parent)
         if backup != new and _read_owning_installation_id(backup) == owner
     ]
-    complete = [backup for backup in earlier if _is_complete(backup)]
+    complete = [backup for backup in earlier if _has_all_backup_files(backup)]
     finished = [backup for backup in earlier if _did_backup_run_to_end(backup)]
     kept = {*complete[: keep - 1], *finished[: keep - 1]}
     for backup in earlier:
@@ -106,7 +108,7 @@ def find_newest_backup(folder: Path) -> Path | None:
 
     Raises BackupOrRestoreError if several installations keep their series here.
     """
-    backups = [backup for backup in _list_backups(folder) if _is_complete(backup)] if folder.is_dir() else []
+    backups = [backup for backup in _list_backups(folder) if _has_all_backup_files(backup)] if folder.is_dir() else []
     if len({_read_owning_installation_id(backup) for backup in backups} - {None}) > 1:
         raise BackupOrRestoreError(f"{folder} holds backups of several installations; name one, such as {backups[0]}")
     return backups[0] if backups else None
@@ -134,7 +136,7 @@ def _read_owning_installation_id(backup: Path) -> bytes | None:
         return None
 
 
-def _is_complete(backup: Path) -> bool:
+def _has_all_backup_files(backup: Path) -> bool:
     """Return True if no file of a full backup is missing or empty. Only a demo has a dump of its clock."""
     required = [file for file in list_backup_files(backup) if file.stem != "demonstration"]
     return all(_is_non_empty_file(file) or _is_non_empty_file(add_encrypted_suffix(file)) for file in required)

@@ -88,16 +88,16 @@ def require_bundled_postgres_in_use(home: Path) -> None:
         raise InstallationHomeUnusable(f"{home} has its databases on your own PostgreSQL; set {recorded}")
 
 
-def save_server_address_in_home(home: Path, server: Settings) -> None:
-    write_owner_only_file(home / SAVED_SERVER_ADDRESS_FILE, _describe_server(server))
+def save_server_address_in_data_folder(home: Path, server: Settings) -> None:
+    write_owner_only_file(home / SAVED_SERVER_ADDRESS_FILE, _format_server_address_as_env_variables(server))
 
 
 async def claim_databases_for_installation(home: Path, server: Settings) -> None:
     """Link the databases on this server to this installation, with a file in its home folder and a database comment."""
-    save_server_address_in_home(home, server)
+    save_server_address_in_data_folder(home, server)
     async with open_session(server.build_database_dsn("postgres")) as admin:
         await admin.execute(
-            f"comment on database {_get_vault_database_name(server)} is '{_build_installation_comment(home)}'"
+            f"comment on database {_get_vault_database_name(server)} is '{_build_database_ownership_comment(home)}'"
         )
 
 
@@ -131,7 +131,7 @@ async def require_own_databases(home: Path, server: Settings) -> None:
     """Raise InstallationHomeUnusable if the server lacks this installation's databases, or has those of another installation."""
     recorded, current, name = (
         _read_saved_server_address(home),
-        _describe_server(server),
+        _format_server_address_as_env_variables(server),
         _get_vault_database_name(server),
     )
     async with open_session(server.build_database_dsn("postgres")) as admin:
@@ -166,7 +166,7 @@ async def _may_hold_this_installations_databases(home: Path, server: Settings) -
 async def _is_claimed_by_another_installation(home: Path, server: Settings) -> bool:
     async with open_session(server.build_database_dsn("postgres")) as admin:
         comment: str = await admin.fetchval(SELECT_DATABASE_COMMENT_SQL, _get_vault_database_name(server)) or ""
-    return comment.startswith(INSTALLATION_COMMENT_PREFIX) and comment != _build_installation_comment(home)
+    return comment.startswith(INSTALLATION_COMMENT_PREFIX) and comment != _build_database_ownership_comment(home)
 
 
 async def _require_databases_not_claimed_by_another_installation(home: Path, server: Settings) -> None:
@@ -221,11 +221,11 @@ def _get_vault_database_name(server: Settings) -> str:
     return server.database_name_prefix + get_database_name("vault")
 
 
-def _build_installation_comment(home: Path) -> str:
+def _build_database_ownership_comment(home: Path) -> str:
     return INSTALLATION_COMMENT_PREFIX + hmac.digest((home / "secret").read_bytes(), b"databases", "sha256").hex()
 
 
-def _describe_server(server: Settings) -> str:
+def _format_server_address_as_env_variables(server: Settings) -> str:
     prefix = f" POSTGRES_PREFIX={server.postgres_prefix}" if server.postgres_prefix else ""
     return f"POSTGRES_HOST={server.postgres_host} POSTGRES_PORT={server.postgres_port}{prefix}"
 

@@ -14,7 +14,7 @@ from shared.kernel.postgres.paging import fetch_pages
 LATEST_STREAM_VERSIONS_SQL = (
     "select stream, max(version) as head from events where stream >= $1 and stream < $2 group by stream"
 )
-FIND_LAGGING_STREAMS_SQL = """select stream from unnest($1::text[], $2::int[]) c(stream, head)
+FIND_STREAMS_WITH_LOST_EVENTS_SQL = """select stream from unnest($1::text[], $2::int[]) c(stream, head)
   where head > coalesce((select max(version) from events e where e.stream = c.stream), 0)"""
 STREAM_VERSIONS_SQL = "select stream, version from events where stream = any($1::text[])"
 RECORD_MISSING_EVENTS_SQL = """insert into missing select c.stream, c.version \
@@ -40,7 +40,7 @@ async def _record_missing_events_of_service(cluster: PostgresCluster, service: s
         await own_connection.execute("delete from missing")
         for reader in READERS[service]:
             async with _connect_as_admin(cluster, reader) as subscriber_connection:
-                await _compare_events_with_subscriber(subscriber_connection, own_connection, service)
+                await _record_events_that_only_subscriber_has(subscriber_connection, own_connection, service)
         return int(await own_connection.fetchval("select count(*) from missing"))
 
 
@@ -52,14 +52,14 @@ async def _connect_as_admin(cluster: PostgresCluster, service: str) -> AsyncIter
         yield connection
 
 
-async def _compare_events_with_subscriber(
+async def _record_events_that_only_subscriber_has(
     subscriber_connection: asyncpg.Connection, own_connection: asyncpg.Connection, service: str
 ) -> None:
     async with subscriber_connection.transaction():
         bounds = f"{service}:", f"{service};"
         async for heads in fetch_pages(subscriber_connection, "heads", PAGE_SIZE, LATEST_STREAM_VERSIONS_SQL, *bounds):
             behind = await own_connection.fetch(
-                FIND_LAGGING_STREAMS_SQL, [h["stream"] for h in heads], [h["head"] for h in heads]
+                FIND_STREAMS_WITH_LOST_EVENTS_SQL, [h["stream"] for h in heads], [h["head"] for h in heads]
             )
             if behind:
                 rows = await subscriber_connection.fetch(STREAM_VERSIONS_SQL, [b["stream"] for b in behind])

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from asyncpg import Connection
 
-from deploy.postgres.home_lock import find_pid_holding_home_lock
+from deploy.postgres.home_lock import find_pid_holding_data_folder_lock
 from deploy.postgres.provision import (
     CREATE_DATABASE_SQL,
     PostgresCluster,
@@ -82,7 +82,7 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation; restore all services into it")
     _require_backup_of_same_installation(backup, home)
-    if pid := find_pid_holding_home_lock(home):
+    if pid := find_pid_holding_data_folder_lock(home):
         raise BackupOrRestoreError(f"{home} is in use by a running installation (process {pid}); stop it first")
     external = await find_external_postgres(home, may_have_moved=True)
     with open_postgres(home, new=True, ignore_host=external is None) as postgres:

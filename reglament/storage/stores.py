@@ -24,8 +24,8 @@ from shared.kernel.store.event_store import POOL_SIZE, EventStore
 from shared.kernel.store.revocations import CREATE_REVOCATIONS_TABLE_SQL
 from shared.kernel.store.vault import (
     CREATE_KEYS_TABLE_SQL,
-    DISABLE_KEY_STATISTICS_SQL,
-    HAS_KEY_STATISTICS_SQL,
+    DISABLE_KEY_COLUMN_STATISTICS_SQL,
+    HAS_KEY_COLUMN_STATISTICS_SQL,
     DisabledKeyVault,
     KeyVault,
 )
@@ -112,8 +112,8 @@ async def _prepare_key_vault_database(cluster: PostgresCluster) -> None:
         cluster.build_database_dsn(get_database_name("vault"), get_owner_role("vault"))
     ) as connection:
         await connection.execute(CREATE_KEYS_TABLE_SQL)
-        if await connection.fetchval(HAS_KEY_STATISTICS_SQL):
-            await connection.execute(DISABLE_KEY_STATISTICS_SQL)
+        if await connection.fetchval(HAS_KEY_COLUMN_STATISTICS_SQL):
+            await connection.execute(DISABLE_KEY_COLUMN_STATISTICS_SQL)
         await connection.execute(CREATE_REVOCATIONS_TABLE_SQL)
         for service in SERVICES:
             role = cluster.database_name_prefix + service

@@ -18,7 +18,7 @@ from services.commission.entitlement.domain import Entitlement
 from services.commission.payment.confirmation_commands import add_confirmation_commands
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payment.list_available_commands import offer_recipient_list_commands
-from services.commission.projections import CommissionCaseEntry, get_scheduled_sitting, query_commission_case_entries
+from services.commission.projections import CommissionCaseEntry, get_scheduled_sitting_id, query_commission_case_entries
 from services.commission.result.available_commands import offer_result_document_commands
 from services.commission.sitting.agenda_available_commands import (
     format_case_label_for_agenda_choice,
@@ -37,7 +37,7 @@ from services.commission.sitting.grounds import add_refusal_ground_fields
 from services.commission.sitting.hearing_available_commands import offer_refusal_hearing_commands
 from services.commission.sitting.state import AgendaItem
 from services.commission.sitting.sum_available_commands import offer_commands_to_propose_grant_sum
-from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
+from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
 from shared.case.case import Case
 from shared.case.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
@@ -45,14 +45,14 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.amounts import format_money
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
-from shared.web.available_commands.time_limits import list_time_limit_commands
+from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
 
 
 async def offer_application_commands(
     work: UnitOfWork, case: Case, caller: Caller, language: Language, *, is_specimen: bool
 ) -> list[CandidateCommand]:
     offers = await offer_command_to_convene_sitting(work, case, caller, language)
-    if scheduled := get_scheduled_sitting(case):
+    if scheduled := get_scheduled_sitting_id(case):
         sitting = await work.load_aggregate(Sitting, Sitting.create_id(scheduled))
         offers += await offer_sitting_commands(work, sitting, caller, language, sitting.items[case.application])
     contract = await work.find_aggregate(GrantContract, contract_stream_id(case.application))
@@ -62,7 +62,7 @@ async def offer_application_commands(
     offers += [offer async for offer in offer_result_document_commands(work, case, language, is_specimen=is_specimen)]
     offers += await offer_recipient_list_commands(work, case)
     offers += await _offer_decision_and_benefit_commands(work, case, language)
-    offers += list_time_limit_commands(case, language)
+    offers += list_suspend_resume_extend_commands(case, language)
     if case.procedure.gives is None:
         return offers
     return await add_confirmation_commands(
@@ -141,7 +141,7 @@ async def _load_benefit_choices(
     The benefits are sorted as in the legal act. The read model stores them as JSON, which loses the order of keys.
     """
     acts = [entry.summary["act"] for entry in docket.values() if entry.summary["gives"]]
-    index_by_act = await load_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
+    index_by_act = await load_monthly_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
     return {
         application: {
             code: _format_benefit_choice_label(benefit, index_by_act.get(entry.summary["act"]), language)

@@ -11,7 +11,7 @@ from services.commission.available_commands import offer_application_commands, o
 from services.commission.body.access import load_all_deciding_bodies, load_deciding_body
 from services.commission.body.titles import collect_required_deciding_bodies
 from services.commission.body_available_commands import offer_create_deciding_body_commands, offer_membership_commands
-from services.commission.circumstance.other_names import describe_people_reported_under_other_names
+from services.commission.circumstance.other_names import build_iin_name_mismatch_warnings
 from services.commission.determination.available_commands import build_announce_refusal_commands
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.agenda_available_commands import list_applications_in_agenda_form_choices
@@ -58,7 +58,7 @@ async def list_application_commands(
     ]
     if not (warned and case.procedure.gives):
         return commands
-    if people := await describe_people_reported_under_other_names(work, request.app.state.secret, case, language):
+    if people := await build_iin_name_mismatch_warnings(work, request.app.state.secret, case, language):
         await log_data_access(request, caller, [application])
         for command in warned:
             command.says.extend(format_confirmation_values(command.name, {"other_name": people}, language))

@@ -35,7 +35,12 @@ from shared.procedure.kinds import APPLICANT_PARTY_CODE
 from shared.refusal import Refused
 from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading
-from shared.web.documents import DocumentListScope, PrintableDocumentListItem, build_document_link, is_demo_installation
+from shared.web.documents import (
+    DocumentListScope,
+    PrintableDocumentListItem,
+    build_document_list_item,
+    is_demo_installation,
+)
 from shared.web.documents_by_code import (
     ContractClosedWithoutSigning,
     DocumentFinder,
@@ -81,7 +86,7 @@ async def list_printable_documents(
         COMMISSION_API_PREFIX, case, caller, work.now, language, with_replaced=is_file
     )
     return preliminary + [
-        build_document_link(kind, url, language)
+        build_document_list_item(kind, url, language)
         for kind, url in kinds_and_urls
         if not (is_file if kind in DOCUMENT_KINDS_ABOUT_MANY_PEOPLE else case.is_erased)
     ]

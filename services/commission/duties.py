@@ -68,13 +68,13 @@ async def find_accounts_barred_from_deciding(
     return checkers if checkers and await is_separate_duties_policy_on(work, case.registered.provider) else set()
 
 
-async def require_may_decide(work: UnitOfWork, case: Case, account: UUID) -> None:
+async def require_not_barred_from_deciding_case(work: UnitOfWork, case: Case, account: UUID) -> None:
     """Raise CheckerMayNotDecide if this account registered or checked the case and the policy `separate-duties` is on."""
     if await find_accounts_barred_from_deciding(work, case, [account]):
         raise CheckerMayNotDecide
 
 
-async def require_may_pay(work: UnitOfWork, case: Case, account: UUID) -> None:
+async def require_not_barred_from_paying_case(work: UnitOfWork, case: Case, account: UUID) -> None:
     """Raise DeciderMayNotPay if this account helped to decide the case and the policy `separate-duties` is on.
 
     Call it before recording a payment, or changing the bank account to which the case's money goes.

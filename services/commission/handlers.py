@@ -6,13 +6,13 @@ from services.commission.body.access import load_deciding_body
 from services.commission.body.commands import AppointMemberWithoutAccount, AppointToDecidingBody
 from services.commission.body.domain import DecidingBody
 from services.commission.body.members_without_account import (
-    add_member_without_account_to_body,
-    require_not_member_without_account,
+    appoint_commission_member_without_account,
+    require_not_already_appointed_by_name,
 )
 from services.commission.body.refusals import UnknownPerson
 from services.commission.duties import is_separate_duties_policy_on
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.paper_protocol import require_paper_signatures_accepted
+from services.commission.sitting.paper_protocol import require_paper_signatures_allowed
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_iins_of_officials, load_official_name
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
@@ -40,7 +40,7 @@ async def appoint_to_deciding_body(
         if display_name and display_name != UNKNOWN_NAME_PLACEHOLDER
         else None
     )
-    await require_not_member_without_account(work, body, command.account, display_name or "", command.since)
+    await require_not_already_appointed_by_name(work, body, command.account, display_name or "", command.since)
     body.appoint_to_seat(command.account, command.seat, command.since, name)
     for sitting in body.list_sittings_on_or_after(command.since):
         await _invite_new_member_to_sitting(work, body, sitting, command.account)
@@ -57,8 +57,8 @@ async def appoint_member_without_account(
     """
     body = await load_deciding_body(work, body_id)
     acting.require_current_version(body)
-    require_paper_signatures_accepted(issuer)  # otherwise the member could never sign
-    member = await add_member_without_account_to_body(work, acting, body, command)
+    require_paper_signatures_allowed(issuer)  # otherwise the member could never sign
+    member = await appoint_commission_member_without_account(work, acting, body, command)
     for sitting in body.list_sittings_on_or_after(command.since):
         await _invite_new_member_to_sitting(work, body, sitting, member)
     work.save_aggregate(body)
@@ -78,6 +78,6 @@ async def _require_no_self_appointment(
 async def _invite_new_member_to_sitting(work: UnitOfWork, body: DecidingBody, sitting_id: UUID, account: UUID) -> None:
     sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting_id))
     if account in body.get_membership_on_day(sitting.terms.to_local_date(sitting.starts_at)).members:
-        await work.prepare_to_record_events(str(sitting_id))
+        await work.load_stream_version_before_append(str(sitting_id))
         sitting.invite_new_member(account)
         work.save_aggregate(sitting)

@@ -14,7 +14,9 @@ from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def load_mailed_documents(work: UnitOfWork, case: Case, _: bytes, specimen: bool) -> dict[str, PdfDocument]:
+async def load_result_email_attachments(
+    work: UnitOfWork, case: Case, _: bytes, specimen: bool
+) -> dict[str, PdfDocument]:
     """Load the PDF documents to e-mail to the applicant, keyed by document location.
 
     These are the decision, the issued result documents and the signed contract, if the case has them.

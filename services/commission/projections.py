@@ -15,7 +15,7 @@ from services.commission.body.rules import SittingRules, get_sitting_rules
 from services.commission.sitting.hearing_facts import build_case_details_for_commission
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_assigned_executor
-from shared.case.benefit_texts import describe_benefit_option, get_benefit_amount_unit
+from shared.case.benefit_texts import build_benefit_dropdown_label, get_benefit_amount_unit
 from shared.case.case import Case
 from shared.case.checklist import collect_checklist_answers
 from shared.case.loading import build_case
@@ -57,7 +57,7 @@ CASES_AWAITING_SITTING_SQL = (
 IS_ON_AGENDA_SQL = (
     "sitting is not null and open && array['sit', 'decide', 'draw-protocol', 'sign-protocol', 'approve-protocol']"
 )
-OPEN_SITTINGS_SQL = (
+SITTINGS_WITH_UNAPPROVED_PROTOCOL_SQL = (
     f"select sitting from views.docket where provider = any($1::text[]) and {IS_ON_AGENDA_SQL}"
     " group by sitting order by min(due) nulls last, sitting"
 )
@@ -100,7 +100,7 @@ def project_commission_case_row(subject: str, rows: list[EventRow], context: Pro
             "holder": get_assigned_executor(case)
             if case.get_current_step(CONVENE_SITTING_STEP_KIND).role == Role.EXECUTOR
             else None,
-            "sitting": get_scheduled_sitting(case),
+            "sitting": get_scheduled_sitting_id(case),
             "open": list(steps),
             "parties": [party for o in own_steps if o.step.kind == SIGN_CONTRACT_STEP for party in o.missing_parts],
             "due": min((deadline.at for o in own_steps if (deadline := case.calculate_deadline(o))), default=None),
@@ -125,7 +125,7 @@ def build_case_summary(case: Case) -> dict[str, Any]:
                 "unit": get_benefit_amount_unit(w),
                 "every": w.every,
                 "most": str(w.max_amount),
-                "choice": describe_benefit_option(w),
+                "choice": build_benefit_dropdown_label(w),
                 "place": place,
             }
             for place, w in enumerate(gives.what if gives and not case.is_erased else ())
@@ -150,7 +150,7 @@ def _describe_open_step(case: Case, open_step: OpenStep) -> dict[str, Any]:
     }
 
 
-def get_scheduled_sitting(case: Case) -> UUID | None:
+def get_scheduled_sitting_id(case: Case) -> UUID | None:
     """Return the id of the sitting that has the case on its agenda, or had it when the case was decided."""
     scheduled = case.get_latest_event(ApplicationScheduled)
     if scheduled is None:
@@ -203,7 +203,7 @@ async def query_cases_awaiting_sitting(store: EventStore, provider: str, terms: 
 
 async def query_sittings_with_unapproved_protocol(store: EventStore, providers: Iterable[str]) -> list[UUID]:
     """Return the ids of these providers' sittings whose protocol is not yet approved, most urgent first."""
-    return [row["sitting"] for row in await store.pool.fetch(OPEN_SITTINGS_SQL, list(providers))]
+    return [row["sitting"] for row in await store.pool.fetch(SITTINGS_WITH_UNAPPROVED_PROTOCOL_SQL, list(providers))]
 
 
 async def query_cases_on_agenda(store: EventStore, applications: Iterable[UUID]) -> list[CommissionCaseEntry]:

@@ -51,13 +51,13 @@ def _list_opinion_and_conclusion_commands(
         schema=findings,
         example=highest,
         step_kind=step,
-        present_values=_build_findings_form_values(own_opinion) if own_opinion else {},
+        present_values=_prefill_form_with_expert_findings(own_opinion) if own_opinion else {},
     )
     yield CandidateCommand(
         "conclude", api.file_expert_conclusion, path_params, schema=findings, example=highest, step_kind="examine"
     )
     if examination.conclusions:
-        concluded = _build_findings_form_values(examination.conclusions[-1].findings)
+        concluded = _prefill_form_with_expert_findings(examination.conclusions[-1].findings)
         yield CandidateCommand(
             "correct-conclusion",
             api.correct_expert_conclusion,
@@ -68,7 +68,7 @@ def _list_opinion_and_conclusion_commands(
         )
 
 
-def _build_findings_form_values(findings: ExpertFindings) -> dict[str, Any]:
+def _prefill_form_with_expert_findings(findings: ExpertFindings) -> dict[str, Any]:
     return {"points": findings.points, "recommended": findings.recommended, "words": findings.words.text}
 
 

@@ -10,7 +10,7 @@ from services.expertise.access import API_PREFIX
 from services.expertise.available_commands import list_examination_commands
 from services.expertise.handlers import load_examination
 from services.expertise.refusals import ApplicationNotUnderExamination
-from services.expertise.report.available_commands import list_report_commands
+from services.expertise.report.available_commands import list_commands_for_filing_reports
 from shared.case.loading import load_case
 from shared.case.refusals import NoSuchStep
 from shared.identity.roles import ACCOUNT_ROLES
@@ -18,7 +18,7 @@ from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
-from shared.web.available_commands.time_limits import list_time_limit_commands
+from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -39,9 +39,9 @@ async def list_application_commands(
 ) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
     case = await load_case(work, application)
-    offers = [*list_report_commands(case, caller, language)]
+    offers = [*list_commands_for_filing_reports(case, caller, language)]
     with suppress(NoSuchStep, ApplicationNotUnderExamination):
         offers += list_examination_commands(case, await load_examination(work, case), caller, language)
     if offers or case.is_this_service_responsible:
-        offers += list_time_limit_commands(case, language)
+        offers += list_suspend_resume_extend_commands(case, language)
     return await filter_available_commands(request, offers, case)

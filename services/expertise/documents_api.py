@@ -11,8 +11,8 @@ from services.expertise.report.domain import OfficialReport
 from services.expertise.report.handlers import COMPUTE_INCOME_STEP_KIND
 from services.expertise.report.inquiry_letters import (
     INQUIRY_DOCUMENT_KIND,
-    build_inquiry_letter,
     build_inquiry_letter_location,
+    build_inquiry_letter_pdf,
     load_inquiry_letters,
 )
 from shared.calendar.reason import format_day
@@ -33,9 +33,9 @@ from shared.web.command_request import begin_unit_of_work_for_reading, log_data_
 from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
     PrintableDocumentListItem,
-    build_document_link,
+    build_document_list_item,
     is_demo_installation,
-    issue_and_serve_pdf,
+    serve_pdf_with_verification_code,
 )
 from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
 from shared.web.language import RequestLanguage
@@ -57,7 +57,7 @@ async def list_printable_documents(
     base_url = f"{API_PREFIX}/applications/{application}/reports"
     latest_reports = {step: history.latest for step, history in collect_reports(case).items()}
     return [
-        build_document_link(
+        build_document_list_item(
             "income" if case.procedure.steps[step][1].kind == COMPUTE_INCOME_STEP_KIND else "report",
             f"{base_url}/{step}/paper",
             language,
@@ -65,7 +65,7 @@ async def list_printable_documents(
         )
         for step, version in latest_reports.items()
     ] + [
-        build_document_link(
+        build_document_list_item(
             INQUIRY_DOCUMENT_KIND,
             f"{API_PREFIX}/applications/{application}/inquiries/letters/{position}/paper",
             language,
@@ -83,7 +83,7 @@ async def download_inquiry_letter(
     if not can_act_for_applicant(case, caller, work.now):
         await log_data_access(request, caller, [application])
     document = await _build_printable_inquiry_letter(request, work, case, position)
-    return await issue_and_serve_pdf(request, document, build_inquiry_letter_location(case, position))
+    return await serve_pdf_with_verification_code(request, document, build_inquiry_letter_location(case, position))
 
 
 @router.get("/reports/{step}/paper", name="paper", summary="A report as a PDF", **PDF_ROUTE_OPTIONS)
@@ -92,9 +92,11 @@ async def download_report(request: Request, application: UUID, step: str, caller
     if not can_act_for_applicant(case, caller, work.now):
         await log_data_access(request, caller, [application])
     location = build_document_location(
-        "report", application, step, version=len(_get_report_history(case, step).versions)
+        "report", application, step, version=len(_get_versions_of_filed_report(case, step).versions)
     )
-    return await issue_and_serve_pdf(request, await _build_printable_report(request, work, case, step), location)
+    return await serve_pdf_with_verification_code(
+        request, await _build_printable_report(request, work, case, step), location
+    )
 
 
 async def _load_case_with_read_access(request: Request, application: UUID, caller: Caller) -> tuple[UnitOfWork, Case]:
@@ -105,7 +107,7 @@ async def _load_case_with_read_access(request: Request, application: UUID, calle
     return work, case
 
 
-def _get_report_history(case: Case, step: str) -> ReportHistory:
+def _get_versions_of_filed_report(case: Case, step: str) -> ReportHistory:
     """Return all versions of the report filed in this step. Raises NotFound."""
     if (history := collect_reports(case).get(step)) is None:
         raise NotFound
@@ -115,7 +117,7 @@ def _get_report_history(case: Case, step: str) -> ReportHistory:
 async def _build_printable_report(request: Request, work: UnitOfWork, case: Case, step: str) -> PdfDocument:
     """Build the printable report of a step, or raise NotFound. The caller must have checked read access."""
     case.require_not_erased()
-    version = _get_report_history(case, step).latest
+    version = _get_versions_of_filed_report(case, step).latest
     filed = await work.load_aggregate(OfficialReport, OfficialReport.create_id(case.application, step))
     official = await load_official_name(work, filed.by)
     _, step_definition = case.procedure.steps[step]
@@ -125,13 +127,16 @@ async def _build_printable_report(request: Request, work: UnitOfWork, case: Case
     )
 
 
-async def _find_report_by_verification_code(
+async def _load_report_pdf_for_public_verification(
     request: Request, work: UnitOfWork, version_number: int | None, application: str, step: str
 ) -> PdfDocument:
     case = await load_case_and_log_anonymous_access(request, work, application)
     require_latest_document_version(
         version_number,
-        [case.calendar.to_local_date(version.happened_at) for version in _get_report_history(case, step).versions],
+        [
+            case.calendar.to_local_date(version.happened_at)
+            for version in _get_versions_of_filed_report(case, step).versions
+        ],
     )
     return await _build_printable_report(request, work, case, step)
 
@@ -145,10 +150,10 @@ async def _build_printable_inquiry_letter(request: Request, work: UnitOfWork, ca
     letters = await load_inquiry_letters(work, case)
     if not 1 <= position <= len(letters):
         raise NotFound
-    return await build_inquiry_letter(work, case, letters[position - 1], position, is_demo_installation(request))
+    return await build_inquiry_letter_pdf(work, case, letters[position - 1], position, is_demo_installation(request))
 
 
-async def _find_letter_by_verification_code(
+async def _load_letter_pdf_for_public_verification(
     request: Request, work: UnitOfWork, _version: int | None, application: str, position: str
 ) -> PdfDocument:
     case = await load_case_and_log_anonymous_access(request, work, application)
@@ -156,6 +161,6 @@ async def _find_letter_by_verification_code(
 
 
 DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {
-    "report": _find_report_by_verification_code,
-    INQUIRY_DOCUMENT_KIND: _find_letter_by_verification_code,
+    "report": _load_report_pdf_for_public_verification,
+    INQUIRY_DOCUMENT_KIND: _load_letter_pdf_for_public_verification,
 }

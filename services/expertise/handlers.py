@@ -14,8 +14,8 @@ from services.expertise.commands import (
 )
 from services.expertise.conclusion import ExpertFindings
 from services.expertise.domain import EXAMINATION_STEP_KIND, ExpertExamination
-from services.expertise.opening import build_examination
-from services.expertise.projections import select_members_of_deciding_body
+from services.expertise.opening import build_new_expert_examination
+from services.expertise.projections import filter_accounts_on_deciding_commission
 from services.expertise.refusals import (
     ApplicationNotUnderExamination,
     ExpertIsApplicantOrRepresentative,
@@ -112,7 +112,7 @@ async def load_examination(work: UnitOfWork, case: Case) -> ExpertExamination:
     step = case.get_current_step(EXAMINATION_STEP_KIND).code
     examination = await work.find_aggregate(ExpertExamination, ExpertExamination.create_id(case.application, step))
     if examination is None and (open_step := case.progress.get_open_step(step)):
-        return build_examination(case, open_step, work.now)
+        return build_new_expert_examination(case, open_step, work.now)
     if examination is None:
         raise ApplicationNotUnderExamination
     return examination
@@ -168,7 +168,7 @@ async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequ
     """
     if await select_officials_who_are_parties(work, case, accounts):
         raise ExpertIsApplicantOrRepresentative
-    if deciding := await select_members_of_deciding_body(work.store.pool, case.registered, accounts):
+    if deciding := await filter_accounts_on_deciding_commission(work.store.pool, case.registered, accounts):
         raise ExpertIsMemberOfDecidingBody(experts=deciding)
     await work.load_person_keys(accounts)
     if not all(map(work.key_ring.has_key, accounts)):

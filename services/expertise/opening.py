@@ -10,7 +10,7 @@ from shared.case.progress import OpenStep
 from shared.contracts.intake import MaterialsSent
 
 
-def build_examination(case: Case, open_step: OpenStep, now: datetime) -> ExpertExamination:
+def build_new_expert_examination(case: Case, open_step: OpenStep, now: datetime) -> ExpertExamination:
     """Return a new, unsaved expert examination for this step of the case."""
     at = max((e.at for e in open_step.dependencies), default=now)
     return ExpertExamination(

@@ -22,7 +22,7 @@ from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.loading import build_case, find_case_edition
 from shared.case.progress import OpenStep, StepCompletion
-from shared.case.projections import is_case_event, load_context_without_decryption_keys
+from shared.case.projections import is_case_event, load_regulation_editions_for_projection
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.contracts.expertise import ExpertsNamed
 from shared.contracts.intake import AnyRegistered
@@ -141,7 +141,7 @@ def _get_examination_time_limit_start(case: Case, open_step: OpenStep | None, do
 # -- the members of the deciding body
 
 
-async def select_members_of_deciding_body(
+async def filter_accounts_on_deciding_commission(
     pool: DbPool, registered: AnyRegistered, accounts: Sequence[UUID]
 ) -> list[UUID]:
     """Return those of the accounts whose owners sit on the commission or council that will decide the application.
@@ -152,7 +152,7 @@ async def select_members_of_deciding_body(
     return [account for account in accounts if account in members]
 
 
-def is_agenda_scheduling_event(row: EventRow) -> bool:
+def is_case_registered_or_scheduled_event(row: EventRow) -> bool:
     return row.type in (AnyRegistered.name(), ApplicationScheduled.name())
 
 
@@ -191,7 +191,7 @@ EXAMINATIONS_PROJECTION = Projection(
     "expertises",
     CREATE_EXAMINATIONS_TABLE_SQL,
     is_case_event,
-    load_context_without_decryption_keys,
+    load_regulation_editions_for_projection,
     build_examination_read_model_row,
     fold_version=2,
     inputs_version=get_all_calendar_data_versions,
@@ -199,7 +199,7 @@ EXAMINATIONS_PROJECTION = Projection(
 DECIDING_BODIES_PROJECTION = Projection(
     "bodies",
     CREATE_DECIDING_BODIES_TABLE_SQL,
-    is_agenda_scheduling_event,
+    is_case_registered_or_scheduled_event,
     load_empty_projection_context,
     build_deciding_body_read_model_row,
 )

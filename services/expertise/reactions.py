@@ -1,7 +1,7 @@
 """The expertise service's event handlers (reactions) for incoming integration events."""
 
 from services.expertise.domain import EXAMINATION_STEP_KIND, ExpertExamination
-from services.expertise.opening import build_examination
+from services.expertise.opening import build_new_expert_examination
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests
@@ -33,7 +33,7 @@ async def _open_examinations(work: UnitOfWork, case: Case) -> None:
         open_step = case.progress.get_open_step(step.code)
         stream = ExpertExamination.create_id(case.application, step.code)
         if open_step and await work.find_aggregate(ExpertExamination, stream) is None:
-            work.save_aggregate(build_examination(case, open_step, work.now))
+            work.save_aggregate(build_new_expert_examination(case, open_step, work.now))
 
 
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {

@@ -12,7 +12,7 @@ from services.intake.complaint.available_commands import list_complaint_commands
 from services.intake.conversation.available_commands import list_conversation_commands
 from services.intake.hearing.available_commands import build_announce_refusal_commands, list_hearing_reply_commands
 from services.intake.mistake.available_commands import list_commands_that_undo_mistakes
-from services.intake.question.available_commands import list_question_commands
+from services.intake.question.available_commands import list_commands_to_ask_agencies
 from services.intake.successor.available_commands import list_commands_to_cancel_refusal
 from shared.case.loading import load_case
 from shared.web.available_commands import filter_available_commands
@@ -48,7 +48,7 @@ async def list_application_commands(
         *list_hearing_reply_commands(case, caller, work.now, language),
         *list_complaint_commands(case, caller, work.now, language),
         *list_conversation_commands(case, caller, work.now, language),
-        *await list_question_commands(work, case, caller, language),
+        *await list_commands_to_ask_agencies(work, case, caller, language),
         *await list_commands_that_undo_mistakes(work, case, caller, language),
         *list_commands_to_cancel_refusal(case, caller),
     ]

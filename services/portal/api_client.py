@@ -22,7 +22,7 @@ ALL_SERVICES = (*CASE_HANDLING_SERVICES, "scoring")
 
 JSON_MEDIA_TYPE = "application/json"
 
-_is_call_optional = ContextVar("is_call_optional", default=False)
+_is_api_request_optional = ContextVar("is_call_optional", default=False)
 
 
 class ApiError(Exception):
@@ -95,7 +95,7 @@ async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> Result
 
     The page makes the call on its own initiative, so the API is told not to record a refusal in the security log.
     """
-    token = _is_call_optional.set(True)
+    token = _is_api_request_optional.set(True)
     try:
         return await api_call
     except ApiError as problem:
@@ -103,7 +103,7 @@ async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> Result
             raise
         return None
     finally:
-        _is_call_optional.reset(token)
+        _is_api_request_optional.reset(token)
 
 
 @dataclass
@@ -160,7 +160,7 @@ class ApiClient:
         """Send a request. With `stream`, the caller must read and close the body of the response. Raises ApiError."""
         all_headers = {"Accept-Language": self.language, "User-Agent": self.browser, **(headers or {})}
         all_headers |= {name.decode(): value.decode() for name, value in build_source_address_headers()}
-        if method == "GET" and _is_call_optional.get() and (signed := get_signed_source_address()):
+        if method == "GET" and _is_api_request_optional.get() and (signed := get_signed_source_address()):
             all_headers[ACCESS_PROBE_HEADER] = signed
         if self.token:
             all_headers["Authorization"] = f"Bearer {self.token}"

@@ -35,7 +35,7 @@ async def upload_chosen_files(
             try:
                 digest = await _upload_file(visit, submitted, file, form_field.schema["upload"])
             except ApiError as problem:
-                _raise_unless_file_is_refused(problem)
+                _reraise_unless_only_this_file_rejected(problem)
                 label = f"{option['title']}, {file_name}" if len(chosen) > 1 else option["title"]
                 refusals.append(problem.with_errors_moved_to_form_field(f"/{form_field.name}", label))
                 continue
@@ -67,7 +67,7 @@ async def copy_files_from_other_case(
                     form_field.schema["upload"],
                 )
             except ApiError as problem:
-                _raise_unless_file_is_refused(problem)
+                _reraise_unless_only_this_file_rejected(problem)
                 raise problem.with_errors_moved_to_form_field(f"/{form_field.name}", option["title"]) from problem
 
 
@@ -91,7 +91,7 @@ async def _upload_file(visit: PortalRequestContext, submitted: Mapping[str, list
     return str((await visit.api.send_command("POST", url, uuid4().hex, data=data, files=files))["id"])
 
 
-def _raise_unless_file_is_refused(problem: ApiError) -> None:
+def _reraise_unless_only_this_file_rejected(problem: ApiError) -> None:
     """Re-raise an upload's error, unless the API rejected only this file. Any other error would make every upload fail.
 
     An error about the identification number is moved to the applicant's field of the form.

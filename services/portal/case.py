@@ -7,15 +7,15 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import CASE_HANDLING_SERVICES, INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
-from services.portal.case_headline import select_headline_message
+from services.portal.case_headline import select_message_for_case_page_headline
 from services.portal.complaint.sections import COMPLAINT_COMMANDS, fetch_complaints
 from services.portal.conversation.sections import (
-    COMMANDS_IN_OWN_SECTIONS,
+    COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS,
     fetch_conversation,
     group_mistake_correction_commands,
     prepare_inline_forms,
 )
-from services.portal.diagrams.progress import render_case_figure
+from services.portal.diagrams.progress import render_case_progress_diagram
 from services.portal.hearing.commands import HEARING_COMMANDS
 from services.portal.person.sections import fetch_applicant_and_office
 from services.portal.visit import PortalRequestContext
@@ -45,10 +45,10 @@ async def case_page(visit: PortalRequestContext) -> Response:
     return visit.render_page(
         "case.html",
         state=state,
-        headline=select_headline_message(state),
+        headline=select_message_for_case_page_headline(state),
         barred=barred,
         mine=step_commands,
-        others=[c for c in other_commands if c["name"] not in COMMANDS_IN_OWN_SECTIONS],
+        others=[c for c in other_commands if c["name"] not in COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS],
         conversation=conversation,
         hearing_commands=hearing_commands,
         complaints=complaints,
@@ -61,7 +61,7 @@ async def case_page(visit: PortalRequestContext) -> Response:
         papers=papers,
         channels=channels,
         person=person,
-        figure=await render_case_figure(visit, state),
+        figure=await render_case_progress_diagram(visit, state),
     )
 
 

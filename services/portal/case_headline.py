@@ -22,7 +22,7 @@ NON_HEADLINE_MESSAGE_TEMPLATES = frozenset(
 """The kinds of message that say nothing about a case's progress, and so are never shown as its headline."""
 
 
-def select_headline_message(state: Mapping[str, Any]) -> Mapping[str, Any] | None:
+def select_message_for_case_page_headline(state: Mapping[str, Any]) -> Mapping[str, Any] | None:
     """Return the latest message if it still describes the case. Otherwise return None, and the page shows the open step."""
     messages = [m for m in state.get("messages", ()) if m["template"] not in NON_HEADLINE_MESSAGE_TEMPLATES]
     return messages[-1] if messages and _does_message_still_describe_case(messages[-1]["template"], state) else None

@@ -14,7 +14,7 @@ from starlette.responses import JSONResponse, Response
 from services.portal import eds, session
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
 from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
-from services.portal.award.pages import BUDGETS_PATH
+from services.portal.award.pages import BUDGETS_API_PATH
 from services.portal.case import fetch_case_commands, fetch_case_state, fetch_expert_opinions
 from services.portal.forms import (
     FormField,
@@ -25,7 +25,7 @@ from services.portal.forms import (
     has_identification_number_field,
     restore_submitted_values,
 )
-from services.portal.incomplete.prefill import prefill_incomplete_application_form
+from services.portal.incomplete.prefill import prefill_missing_documents_form
 from services.portal.money.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
 from services.portal.questions.sections import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
 from services.portal.table_errors import group_spreadsheet_errors
@@ -43,7 +43,7 @@ API_PATH_BY_PORTAL_SECTION = {
     "people": f"{INTAKE_API_PATH}/accounts",
     "bodies": "/api/commission/v1/bodies",
     "payments": PAYMENTS_PATH,
-    "budgets": BUDGETS_PATH,
+    "budgets": BUDGETS_API_PATH,
     "entitlements": ENTITLEMENTS_PATH,
     "confirmations": CONFIRMATIONS_PATH,
     "sittings": "/api/commission/v1/sittings",
@@ -223,7 +223,7 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
     if visit.api.token is None:
         return await session.render_login(visit, 401, to=back, kept=submitted)
     offer, key = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0]), submitted.get("key", [""])[0]
-    fields = await build_form_fields(offer["form"], _fetch_empty_drop_down_choices)
+    fields = await build_form_fields(offer["form"], _fetch_drop_down_choices_stub)
     dry_run = next(
         (value for name, value in DRY_RUN_MODE_BY_QUERY_PARAMETER.items() if name in visit.request.query_params), None
     )
@@ -259,7 +259,7 @@ async def _render_turn_away_form(
     """Replace the registration form with the form on which a clerk turns away an application that lacks documents."""
     if (offer := await _find_available_command(visit, "turn-away")) is None:
         return visit.redirect(back)
-    return await render_command_form(visit, offer, prefill_incomplete_application_form(register, submitted), back)
+    return await render_command_form(visit, offer, prefill_missing_documents_form(register, submitted), back)
 
 
 def _respond_to_successful_command(
@@ -329,7 +329,7 @@ async def _handle_rejected_command(
     return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), status)
 
 
-async def _fetch_empty_drop_down_choices(_: str) -> list[Any]:
+async def _fetch_drop_down_choices_stub(_: str) -> list[Any]:
     """Return an empty list of drop-down choices.
 
     It replaces the real fetch when a submitted form is parsed, because parsing does not need the choices.

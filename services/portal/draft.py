@@ -6,7 +6,7 @@ from starlette.responses import Response
 
 from services.portal.account import MY_ACCOUNT_PATH
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.incomplete.pages import INCOMPLETE_PACKAGES_PATH
+from services.portal.incomplete.pages import INCOMPLETE_APPLICATIONS_API_PATH
 from services.portal.visit import PageRoute, PortalRequestContext
 
 
@@ -15,7 +15,7 @@ async def draft_page(visit: PortalRequestContext) -> Response:
     path = _draft_api_path(visit)
     try:
         draft_data, commands, me, packages = await asyncio.gather(
-            *map(visit.api.get, (path, f"{path}/commands", MY_ACCOUNT_PATH, f"{INCOMPLETE_PACKAGES_PATH}/mine"))
+            *map(visit.api.get, (path, f"{path}/commands", MY_ACCOUNT_PATH, f"{INCOMPLETE_APPLICATIONS_API_PATH}/mine"))
         )
     except ApiError as problem:
         if problem.status != 404:

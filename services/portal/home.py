@@ -15,14 +15,14 @@ from services.portal.deadlines.sittings import add_hearing_deadlines_to_tasks
 from services.portal.demonstration.pages import demonstration_page
 from services.portal.evaluation.evaluations import evaluations_page
 from services.portal.formatting import PageFormatter
-from services.portal.incomplete.pages import INCOMPLETE_PACKAGES_PATH
+from services.portal.incomplete.pages import INCOMPLETE_APPLICATIONS_API_PATH
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.audit import audit_page
 from services.portal.operator.policies import fetch_recently_switched_off_policies
 from services.portal.operator.system import system_status_page
 from services.portal.outages import none_if_service_down
 from services.portal.overview.pages import overview_page
-from services.portal.register.pages import REGISTER_PATH
+from services.portal.register.pages import CASE_REGISTER_API_PATH
 from services.portal.visit import PortalRequestContext
 
 ROWS_PER_PAGE = 30
@@ -60,7 +60,7 @@ async def home_page(visit: PortalRequestContext) -> Response:
         _fetch_own_applications(visit),
         visit.api.get("/api/cabinet/v1/received"),
         visit.api.get(f"{INTAKE_API_PATH}/drafts"),
-        visit.api.get(f"{INCOMPLETE_PACKAGES_PATH}/mine"),
+        visit.api.get(f"{INCOMPLETE_APPLICATIONS_API_PATH}/mine"),
         fetch_login_limits_and_account_notices(visit),
     )
     return visit.render_page(
@@ -162,7 +162,7 @@ async def _count_cases_with_unanswered_message(visit: PortalRequestContext) -> i
     """Count the cases in which the applicant's message awaits an answer. Answering is not a step, so the queue omits them."""
     if not visit.oversees_cases and "chancellery" not in visit.roles:
         return 0
-    request = visit.api.get(f"{REGISTER_PATH}/counts", unanswered="true")
+    request = visit.api.get(f"{CASE_REGISTER_API_PATH}/counts", unanswered="true")
     counts = await none_if_service_down(none_if_forbidden_or_not_found(request))
     return int(counts["all"]) if counts else 0
 

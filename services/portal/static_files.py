@@ -24,7 +24,7 @@ def read_minified(path: Path) -> str:
 
 
 @dataclass(frozen=True)
-class StaticFile:
+class StaticAssetBundle:
     """The portal's CSS or JavaScript bundle: all static files with one suffix, served as one file.
 
     Its URL contains a hash of its content, so that a browser can cache it until it changes.
@@ -59,6 +59,6 @@ class StaticFile:
         return Response(self.compressed_content, headers=headers, media_type=self.media_type)
 
 
-STYLE_SHEET = StaticFile(".css", "text/css")
-SCRIPT = StaticFile(".js", "text/javascript")
+STYLE_SHEET = StaticAssetBundle(".css", "text/css")
+SCRIPT = StaticAssetBundle(".js", "text/javascript")
 STATIC_ROUTES = tuple(Route(f"/static/{{fingerprint}}{file.suffix}", file.serve) for file in (STYLE_SHEET, SCRIPT))

@@ -92,11 +92,11 @@ def list_evaluation_commands(
     `own_bins` are the business ids (BINs) of the organisations that the caller reports for, or None for all.
     """
     path_params = {"evaluation": evaluation.evaluation}
-    stage_commands = [*_list_sheet_review_commands(evaluation, edition, language)]
+    stage_commands = [*_list_evaluation_review_commands(evaluation, edition, language)]
     # Skip these once the sheet is sent: none is possible, and a dry run of the computation counts everything.
     if evaluation.stage is not Stage.SENT:
         stage_commands = [
-            *_list_commands_before_sheet_is_sent(evaluation, edition, own_bins, now, language),
+            *_list_commands_before_scores_are_sent(evaluation, edition, own_bins, now, language),
             *stage_commands,
         ]
     for stage in build_stage_progress(evaluation, now, language):
@@ -107,7 +107,7 @@ def list_evaluation_commands(
     yield CandidateCommand("give-up-file", api.abandon_reported_data_import, path_params)
 
 
-def _list_commands_before_sheet_is_sent(
+def _list_commands_before_scores_are_sent(
     evaluation: Evaluation,
     edition: ScoringRulesEdition,
     own_bins: Sequence[str] | None,
@@ -151,7 +151,7 @@ def _list_answer_objection_commands(evaluation: Evaluation, language: Language) 
             )
 
 
-def _list_sheet_review_commands(
+def _list_evaluation_review_commands(
     evaluation: Evaluation, edition: ScoringRulesEdition, language: Language
 ) -> Iterator[CandidateCommand]:
     """Yield the commands on an evaluation sheet that was sent for review: object, agree, answer objections and approve."""

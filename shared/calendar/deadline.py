@@ -15,12 +15,12 @@ from pydantic import AwareDatetime, BaseModel, ConfigDict, model_validator
 from shared.calendar.calendar import Calendar, WorkingTimeInterval
 from shared.calendar.explanation import (
     build_working_hours_params,
-    days_between,
     explain_days_off,
-    explain_time_limit,
     explain_time_limit_end,
+    explain_time_limit_length,
     explain_time_limit_start,
     format_utc,
+    list_dates_in_inclusive_range,
 )
 from shared.calendar.reason import DeadlineReason
 from shared.calendar.term import Term
@@ -144,10 +144,13 @@ def _compute_deadline_with_explanation(
 ) -> _DeadlineWithExplanation:
     counted = _find_end_of_time_limit(start, term, calendar, pauses)
     start_day = calendar.to_local_date(start)
-    days = (*(days_between(first, start_day) if calendar.is_working_day(start_day) else ()), *counted.days)
+    days = (
+        *(list_dates_in_inclusive_range(first, start_day) if calendar.is_working_day(start_day) else ()),
+        *counted.days,
+    )
     provisional = not calendar.is_period_officially_confirmed(first, calendar.to_local_date(counted.at))
     because = (
-        explain_time_limit(term),
+        explain_time_limit_length(term),
         *counted.rule_reasons,
         *explain_days_off(days, calendar),
         *(_explain_time_limit_pause(pause) for pause in pauses if pause.overlaps_period(start, counted.at)),
@@ -165,7 +168,7 @@ def compute_deadline_for_fixed_day(day: date, calendar: Calendar) -> CalculatedD
     at, provisional = _get_end_of_working_day(last, calendar), not calendar.is_period_officially_confirmed(last, day)
     because = (
         DeadlineReason(code="until-day", params={"days": f"{day}"}),
-        *explain_days_off(days_between(last, day), calendar),
+        *explain_days_off(list_dates_in_inclusive_range(last, day), calendar),
         *explain_time_limit_end(last, at, calendar, provisional),
     )
     return CalculatedDeadline(at=at, because=because, provisional=provisional)
@@ -223,7 +226,9 @@ def _find_deadline_in_working_time(
         if not left:
             break
     rule = (DeadlineReason(code="working-time-only", params=build_working_hours_params(calendar)),)
-    return _DeadlineCalculationResult(at, days_between(calendar.to_local_date(start), calendar.to_local_date(at)), rule)
+    return _DeadlineCalculationResult(
+        at, list_dates_in_inclusive_range(calendar.to_local_date(start), calendar.to_local_date(at)), rule
+    )
 
 
 def _iter_unpaused_working_intervals(
@@ -256,7 +261,9 @@ def _find_deadline_in_working_days(
         if not count:
             break
     rule = (DeadlineReason(code="first-day-not-counted", params={"days": f"{first}"}),)
-    return _DeadlineCalculationResult(_get_end_of_working_day(day, calendar), days_between(first, day), rule)
+    return _DeadlineCalculationResult(
+        _get_end_of_working_day(day, calendar), list_dates_in_inclusive_range(first, day), rule
+    )
 
 
 def _find_deadline_in_calendar_days(
@@ -271,7 +278,9 @@ def _find_deadline_in_calendar_days(
     last = _extend_deadline_by_paused_days(first, first + days * ONE_DAY, calendar, pauses)
     day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
     rule = (DeadlineReason(code="first-day-not-counted", params={"days": f"{first}"}),)
-    return _DeadlineCalculationResult(_get_end_of_working_day(day, calendar), days_between(last, day), rule)
+    return _DeadlineCalculationResult(
+        _get_end_of_working_day(day, calendar), list_dates_in_inclusive_range(last, day), rule
+    )
 
 
 def _find_deadline_in_months(
@@ -287,7 +296,9 @@ def _find_deadline_in_months(
     last = _extend_deadline_by_paused_days(first, same, calendar, pauses)
     day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
     short = (DeadlineReason(code="month-too-short", params={"days": f"{same}"}),) if same.day != first.day else ()
-    return _DeadlineCalculationResult(_get_end_of_working_day(day, calendar), days_between(last, day), short)
+    return _DeadlineCalculationResult(
+        _get_end_of_working_day(day, calendar), list_dates_in_inclusive_range(last, day), short
+    )
 
 
 def add_months(day: date, months: int) -> date:

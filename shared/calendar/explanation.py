@@ -28,7 +28,7 @@ def format_utc(at: datetime) -> str:
     return at.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
-def days_between(first: date, last: date) -> Sequence[date]:
+def list_dates_in_inclusive_range(first: date, last: date) -> Sequence[date]:
     """Return all days from `first` to `last`, inclusive."""
     return [first + timedelta(days=n) for n in range((last - first).days + 1)]
 
@@ -42,7 +42,7 @@ def explain_time_limit_start(moment: datetime, start: datetime, calendar: Calend
     )
 
 
-def explain_time_limit(term: Term) -> DeadlineReason:
+def explain_time_limit_length(term: Term) -> DeadlineReason:
     return DeadlineReason(code=EXPLANATION_CODE_BY_TIME_UNIT[term.unit], params={"count": str(term.count)})
 
 
@@ -70,7 +70,7 @@ def explain_days_off(days: Iterable[date], calendar: Calendar) -> tuple[Deadline
     extra_working_days = [reason for day in unique_days if (reason := calendar.get_extra_working_day_reason(day))]
     weekends = [reason for reason in days_off if reason.code == "weekend"]
     return (
-        *_merge_consecutive_days(r for r in days_off if r.code != "weekend"),
+        *_merge_consecutive_holiday_reasons(r for r in days_off if r.code != "weekend"),
         *_merge_weekend_reasons(weekends),
         *extra_working_days,
     )
@@ -82,7 +82,7 @@ def _merge_weekend_reasons(weekends: Sequence[DeadlineReason]) -> Iterator[Deadl
         yield DeadlineReason(code="weekend", params={"days": days, "count": str(len(weekends))})
 
 
-def _merge_consecutive_days(days_off: Iterable[DeadlineReason]) -> Iterator[DeadlineReason]:
+def _merge_consecutive_holiday_reasons(days_off: Iterable[DeadlineReason]) -> Iterator[DeadlineReason]:
     """Merge consecutive days off for the same holiday into one line of a deadline's explanation."""
     run: DeadlineReason | None = None
     for reason in days_off:

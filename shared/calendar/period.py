@@ -4,7 +4,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 
-class DayPeriod:
+class DateRangeMixin:
     """A mixin for a model with the fields `since`, the period's first day, and `until`, the first day after it."""
 
     if TYPE_CHECKING:  # Each model declares the fields itself, because their order is part of its published schema.

@@ -21,7 +21,7 @@ from pydantic import (
     model_validator,
 )
 
-from shared.operator_files import InvalidRegulation, locate_fault_in_file, read_operator_file
+from shared.operator_files import InvalidRegulation, build_fault_with_line_from_file, load_operator_yaml_file
 from shared.texts.sentences import translate_message
 
 WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
@@ -175,7 +175,7 @@ def load_all_calendar_rules() -> dict[str, CalendarRules]:
 
     Raise InvalidCalendar if the overlay is invalid.
     """
-    built_in = read_operator_file(Path(__file__).with_name("kz.yaml"), dict[str, CalendarRules])
+    built_in = load_operator_yaml_file(Path(__file__).with_name("kz.yaml"), dict[str, CalendarRules])
     overlay_path = os.environ.get("REGLAMENT_CALENDAR")
     return apply_calendar_overlay_file(built_in, Path(overlay_path)) if overlay_path else built_in
 
@@ -183,7 +183,7 @@ def load_all_calendar_rules() -> dict[str, CalendarRules]:
 def apply_calendar_overlay_file(built_in: dict[str, CalendarRules], path: Path) -> dict[str, CalendarRules]:
     """Return the calendars with the overlay file applied. Raise InvalidCalendar if the file is invalid."""
     try:
-        overlays = read_operator_file(path, dict[str, CalendarOverlay])
+        overlays = load_operator_yaml_file(path, dict[str, CalendarOverlay])
     except InvalidRegulation as invalid:
         raise InvalidCalendar(invalid.errors) from None
     for name, overlay in overlays.items():
@@ -193,7 +193,7 @@ def apply_calendar_overlay_file(built_in: dict[str, CalendarRules], path: Path) 
             loc, message = [name, "revision"], f"must be above the built-in revision, {built_in[name].revision}"
         else:
             continue
-        raise InvalidCalendar([locate_fault_in_file(path, loc, message)])
+        raise InvalidCalendar([build_fault_with_line_from_file(path, loc, message)])
     return built_in | {name: overlay.apply_to_calendar_rules(built_in[name]) for name, overlay in overlays.items()}
 
 

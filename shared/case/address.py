@@ -11,7 +11,7 @@ def get_applicant_address(case: Case) -> str | None:
     return next((b.address.text for b in bodies if isinstance(b, ApplicantDetailsGiven) and b.address), None)
 
 
-def has_home_visit(edition: RegulationEdition) -> bool:
+def does_procedure_include_home_visit(edition: RegulationEdition) -> bool:
     """Return whether the procedure includes a home visit.
 
     Any step in which the office of the applicant's own town or village writes a report counts as a home visit.

@@ -18,7 +18,7 @@ class StartedApplicantStep(NamedTuple):
     due: datetime | None
 
 
-def iter_steps_started_for_applicant(case: Case) -> Iterator[StartedApplicantStep]:
+def iter_started_applicant_document_steps(case: Case) -> Iterator[StartedApplicantStep]:
     """Yield each started step in which the applicant must bring documents, including steps that are over."""
     for step in case.get_steps_of_kind(BRING_DOCUMENTS_STEP_KIND):
         prerequisites = [

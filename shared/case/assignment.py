@@ -21,7 +21,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 
 
-def get_involved_offices(case: Case) -> set[str]:
+def get_involved_offices_except_provider(case: Case) -> set[str]:
     """Return the offices, other than the provider, that have an open or completed step in this case."""
     steps = [s for _, s in case.procedure.steps.values() if s.office]
     involved = {
@@ -46,7 +46,7 @@ def get_responsible_executor(case: Case, rows: Iterable[EventRow]) -> UUID | Non
     if assigned := get_assigned_executor(case):
         return assigned
     steps = (row for row in rows if row.type not in (MessagePosted.name(), DocumentRemoved.name()))
-    other_offices, metas = get_involved_offices(case), ((row.at, from_json(row.meta)) for row in steps)
+    other_offices, metas = get_involved_offices_except_provider(case), ((row.at, from_json(row.meta)) for row in steps)
     executor_actions = [
         (at, m["account"])
         for at, m in metas

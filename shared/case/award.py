@@ -10,10 +10,10 @@ STEP_KINDS_THAT_ANNOUNCE_DECISION = ("notify", "issue", "sign-contract")
 
 
 def is_money_grant_in_force(case: Case) -> bool:
-    return case.procedure.awards_sum and is_grant_in_force(case)
+    return case.procedure.awards_sum and is_decision_to_grant_in_force(case)
 
 
-def is_grant_in_force(case: Case) -> bool:
+def is_decision_to_grant_in_force(case: Case) -> bool:
     """Return whether the decision to grant the application, on which a commission or council voted, still holds.
 
     If an official decides the case after the vote, the official's decision counts.

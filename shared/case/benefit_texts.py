@@ -120,7 +120,7 @@ def describe_proposed_sum(amount: str, language: Language) -> str:
     return _format_benefit_text("proposed-sum", language, sum=format_money(amount))
 
 
-def describe_benefit_option(definition: BenefitDefinition) -> TextByLanguage:
+def build_benefit_dropdown_label(definition: BenefitDefinition) -> TextByLanguage:
     """Return the label of a benefit in a list of choices: name, amount or limit (in MCI or tenge), and frequency."""
     unit = f"up-to-{get_benefit_amount_unit(definition)}" if definition.up_to else get_benefit_amount_unit(definition)
     labels = describe_benefit_proposal(definition.title.text_by_language, unit, str(definition.max_amount))

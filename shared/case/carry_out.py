@@ -24,7 +24,7 @@ from shared.contracts.money import GrantResumed
 from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import PaymentTimeLimit
-from shared.procedure.general_law import CarryOutRule, find_rule_for_carrying_out_decision
+from shared.procedure.general_law import CarryOutRule, find_time_limit_to_carry_out_decision
 
 EVENT_TYPES_AFFECTING_PAYMENT_HOLD = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
 """The event types that put a payment on hold or release it. The latest such event decides.
@@ -64,7 +64,7 @@ class PaymentDueResponse(BaseModel):
     held: bool = Field(description="The payment waits for the recipient's account, so it cannot be late")
 
 
-def describe_payment_deadline(
+def build_payment_deadline_response_fields(
     case: Case, format_reasons: Callable[[list[DeadlineReason]], list[Any]]
 ) -> dict[str, Any] | None:
     """Return the fields of a `PaymentDueResponse`, or None if no payment has a deadline."""
@@ -92,7 +92,7 @@ def _find_payment_time_limit_rule(case: Case, day: date) -> PaymentTimeLimit | C
     """Return the time limit for paying a benefit that was granted on this day, from the case's legal act or the general law."""
     gives = case.procedure.gives
     return (
-        (gives.carry_out or find_rule_for_carrying_out_decision(day)) if gives and not case.procedure.people else None
+        (gives.carry_out or find_time_limit_to_carry_out_decision(day)) if gives and not case.procedure.people else None
     )
 
 
@@ -109,7 +109,7 @@ def find_payment_deadline(case: Case) -> PaymentDeadline | None:
     rule = _find_payment_time_limit_rule(case, day)
     if rule is None or not _is_payment_outstanding(case, gives, day) or find_decision_cancelled_event(case):
         return None
-    release, is_held = _find_payment_hold_state(case, gives, day)
+    release, is_held = _find_payment_release_event_and_hold_flag(case, gives, day)
     since = max(decision.happened_at, release.at) if release else decision.happened_at
     cause = release if release and release.at > ended.at else ended.ending_event
     deadline = compute_deadline(since, rule.term, case.calendar)
@@ -120,7 +120,9 @@ def _is_payment_outstanding(case: Case, gives: Giving, decided_on: date) -> bool
     return any(month <= decided_on for month in calculate_payment_status(case, gives).due)
 
 
-def _find_payment_hold_state(case: Case, gives: Giving, decided_on: date) -> tuple[CaseEvent | None, bool]:
+def _find_payment_release_event_and_hold_flag(
+    case: Case, gives: Giving, decided_on: date
+) -> tuple[CaseEvent | None, bool]:
     """Return the last event that unblocked a benefit's payment, if any, and whether the payment is on hold now.
 
     A change of account restarts the time limit only if the money was held. Otherwise an office could move its own deadline.

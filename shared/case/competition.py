@@ -9,7 +9,7 @@ from shared.procedure.format import LegalGroundForRefusal, Procedure
 from shared.texts.texts import load_display_names
 
 
-class RankingGround(StrEnum):
+class CompetitionLossReason(StrEnum):
     """Why an application does not win a competition.
 
     If the act has a ground for refusal with the same code, the act's wording replaces the built-in one.
@@ -53,5 +53,5 @@ def list_competition_refusal_grounds(procedure: Procedure) -> list[LegalGroundFo
             paragraph=scores.paragraph,
             assumed=scores.assumed,
         )
-        for ground in RankingGround
+        for ground in CompetitionLossReason
     ]

@@ -11,7 +11,7 @@ from shared.contracts.commission import ApplicationDecided, ApplicationDetermine
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.result import ResultIssued, ResultPrepared
-from shared.procedure.general_law import find_complaint_rule
+from shared.procedure.general_law import find_complaint_time_limits
 from shared.procedure.kinds import DECISION_OUTCOMES
 
 DOCUMENT_KINDS_THAT_STATE_DECISION = frozenset({"refusal", "decision", "notice", "extract"})
@@ -84,7 +84,7 @@ def find_complaint_time_limit(case: Case, decision: ContestableDecision) -> Term
 
     Return None if no rule on complaints is known for the date of the decision.
     """
-    rule = find_complaint_rule(case.calendar.to_local_date(decision.at))
+    rule = find_complaint_time_limits(case.calendar.to_local_date(decision.at))
     if rule is None:
         return None
     return rule.within if decision.explains_complaint else rule.within_if_untold or rule.within

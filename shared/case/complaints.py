@@ -21,7 +21,7 @@ from shared.contracts.complaints import (
     ComplaintSubject,
 )
 from shared.contracts.money import GrantResumed
-from shared.procedure.general_law import ComplaintRule, find_complaint_rule
+from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
 
@@ -94,7 +94,7 @@ class CaseComplaint:
 
     @property
     def rule(self) -> ComplaintRule:
-        rule = find_complaint_rule(self.calendar.to_local_date(self.registered.received_at))
+        rule = find_complaint_time_limits(self.calendar.to_local_date(self.registered.received_at))
         assert rule, "a complaint is registered only under a known law"
         return rule
 

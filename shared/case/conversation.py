@@ -21,7 +21,7 @@ def is_applicant_message_unanswered(case: Case) -> bool:
     return last is not None and last.sender == "applicant" and not case.is_erased
 
 
-def list_requested_documents(case: Case) -> list[str]:
+def list_documents_awaited_from_applicant(case: Case) -> list[str]:
     """Return the codes of the documents that the office asked the applicant to send and still awaits, oldest request first.
 
     A document whose last file was removed counts as requested, so that the right one can be attached at once.

@@ -16,10 +16,10 @@ from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
 
 async def when_a_person_is_erased_then_remove_their_documents(work: UnitOfWork, row: EventRow) -> None:
-    await documents.delete_documents(work.store.pool, UUID(row.subject))
+    await documents.delete_all_documents_of_person(work.store.pool, UUID(row.subject))
 
 
-async def blank_stored_events_of_erased_persons(work: UnitOfWork, rows: Iterable[EventRow]) -> dict[UUID, str]:
+async def build_redacted_events_of_erased_persons(work: UnitOfWork, rows: Iterable[EventRow]) -> dict[UUID, str]:
     """Return redacted JSON, by event id, for the integration events about people whose data was erased.
 
     The sensitive fields are replaced with blank values. The stored events are not changed.

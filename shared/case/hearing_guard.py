@@ -12,9 +12,9 @@ from shared.case.policies import Policy, PolicySettings, load_policies
 from shared.contracts.hearing import AnnouncementDelivered, ObjectionAnswer, RefusalIntended
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.general_law import HearingRule, find_hearing_rule
+from shared.procedure.general_law import HearingRule, find_hearing_time_limits
 
-MAX_DAYS_TO_DELIVER_ANNOUNCEMENT = 60
+MAX_DAYS_TO_DELIVER_REFUSAL_ANNOUNCEMENT = 60
 """The maximum number of days between announcing an intended refusal and delivering the notice to the applicant.
 
 A later delivery date is rejected as a likely typo, because a recorded date cannot be moved back.
@@ -26,7 +26,7 @@ def is_hearing_required(case: Case, policies: PolicySettings, at: datetime) -> b
     return policies.is_on(Policy.HEARING, case.registered.provider) and _is_hearing_required_by_law(case, at)
 
 
-async def check_whether_hearing_required(work: UnitOfWork, case: Case, at: datetime) -> bool:
+async def load_policies_and_check_if_hearing_required(work: UnitOfWork, case: Case, at: datetime) -> bool:
     """Return whether the applicant must get a chance to object (a hearing) before a refusal that is dated `at`.
 
     Load the policies only if the law provides for one.
@@ -75,7 +75,7 @@ def build_intended_refusal_event(
     )
 
 
-def build_announcement_delivered_event(case: Case, told_at: datetime, now: datetime) -> AnnouncementDelivered:
+def build_refusal_announcement_delivered_event(case: Case, told_at: datetime, now: datetime) -> AnnouncementDelivered:
     """Build the event that records when the applicant received notice of an intended refusal.
 
     The period for objections is counted again from that time.
@@ -97,7 +97,7 @@ def build_announcement_delivered_event(case: Case, told_at: datetime, now: datet
 
 
 def _get_hearing_rule_at_announcement(case: Case, announced_at: datetime) -> HearingRule:
-    if (rule := find_hearing_rule(case.calendar.to_local_date(announced_at))) is None:
+    if (rule := find_hearing_time_limits(case.calendar.to_local_date(announced_at))) is None:
         raise refusals.HearingNotRequired
     return rule
 
@@ -109,8 +109,8 @@ def _resolve_announcement_delivery_time(case: Case, announced_at: datetime, told
     """
     if case.calendar.to_local_date(told_at) < case.calendar.to_local_date(announced_at):
         raise refusals.DeliveryTooEarly(earliest=case.format_local_time(announced_at))
-    if told_at > announced_at + timedelta(days=MAX_DAYS_TO_DELIVER_ANNOUNCEMENT):
-        raise refusals.DeliveryTooLate(days=MAX_DAYS_TO_DELIVER_ANNOUNCEMENT)
+    if told_at > announced_at + timedelta(days=MAX_DAYS_TO_DELIVER_REFUSAL_ANNOUNCEMENT):
+        raise refusals.DeliveryTooLate(days=MAX_DAYS_TO_DELIVER_REFUSAL_ANNOUNCEMENT)
     return max(told_at, announced_at)
 
 
@@ -137,7 +137,7 @@ async def require_no_open_hearing_on_decision(work: UnitOfWork, case: Case, step
         return
     decision = hearing.intent.refusing_step
     is_made_final = decision in case.procedure.preceding_steps[step] and case.progress.get_step_completion(decision)
-    if is_made_final and await check_whether_hearing_required(work, case, work.now):
+    if is_made_final and await load_policies_and_check_if_hearing_required(work, case, work.now):
         raise refusals.CorrectionBeingHeard
 
 
@@ -165,7 +165,7 @@ def require_applicant_heard(
     hearing = find_hearing_of_refusal(case, step)
     objections = hearing.objections if hearing else ()
     if is_required:
-        _require_applicant_heard_on_ground(case, hearing, ground, at)
+        _require_hearing_held_on_refusal_reason(case, hearing, ground, at)
         if unanswered := [objection for objection in objections if not answers.get(objection.id)]:
             raise refusals.ObjectionNotAnswered(received=case.format_local_time(unanswered[0].body.happened_at))
     if answers.keys() - {objection.id for objection in objections}:
@@ -178,7 +178,7 @@ def require_applicant_heard(
     )
 
 
-def _require_applicant_heard_on_ground(case: Case, hearing: Hearing | None, ground: str, at: datetime) -> None:
+def _require_hearing_held_on_refusal_reason(case: Case, hearing: Hearing | None, ground: str, at: datetime) -> None:
     if hearing is None:
         raise refusals.RefusalNotAnnounced
     if hearing.intent.ground != ground:

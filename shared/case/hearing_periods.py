@@ -12,7 +12,7 @@ from shared.calendar.calendar import Calendar
 from shared.calendar.deadline import compute_applicant_deadline
 from shared.calendar.term import Term
 from shared.procedure.format import Procedure
-from shared.procedure.general_law import HearingRule, find_hearing_rule
+from shared.procedure.general_law import HearingRule, find_hearing_time_limits
 
 APPROXIMATE_DAYS_BY_TIME_UNIT = {"minutes": 1 / 480, "hours": 1 / 8, "working_days": 1, "days": 1, "months": 30}
 """Rough lengths in days (assumed), for comparing two time limits that are stated in different units."""
@@ -29,7 +29,7 @@ def find_applicable_hearing_rule(procedure: Procedure, day: date) -> HearingRule
     Return None if the law was not yet in force, if the procedure handles a list of recipients, or if its total time
     limit is shorter than the rule's `not_under`.
     """
-    rule = find_hearing_rule(day)
+    rule = find_hearing_time_limits(day)
     if rule is None or procedure.people:
         return None
     is_short = procedure.total and _estimate_time_limit_in_days(procedure.total.term) < _estimate_time_limit_in_days(

@@ -76,7 +76,7 @@ def _do_applicants_compete_for_money(case: Case) -> bool:
     return bool(case.procedure.scores or ((call := find_call_for_applications(case)) and call.tenge))
 
 
-def require_no_earlier_grant(case: Case) -> None:
+def forbid_refusal_if_granted_before_complaint(case: Case) -> None:
     """Check that the application may be refused.
 
     Raise RefusalAfterOwnComplaint if it had been granted by an earlier decision that a complaint then cancelled.
@@ -114,4 +114,4 @@ def require_vote_grants_no_less_than_cancelled_decision(case: Case) -> None:
     if vote.step.outcome == "granted" and vote.sum:
         require_sum_not_below_cancelled_grant(case, vote.sum)
     elif vote.step.outcome == "refused" and (case.procedure.gives or not case.get_steps_of_kind("determine")):
-        require_no_earlier_grant(case)
+        forbid_refusal_if_granted_before_complaint(case)

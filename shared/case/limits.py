@@ -75,7 +75,7 @@ def find_decision_deadline(case: Case, limits: Iterable[TimeLimit]) -> datetime 
     return next((limit.due for limit in limits if limit.is_running and limit.action in deciding_actions), None)
 
 
-def find_outcome_deadline(case: Case, step: ProcedureStep, outcome: str) -> datetime | None:
+def find_deadline_for_step_outcome(case: Case, step: ProcedureStep, outcome: str) -> datetime | None:
     """Return the deadline for completing a step with this outcome, once its time limit has started.
 
     The step need not be open: a decision's time limit often runs from the registration.

@@ -43,7 +43,7 @@ class CallerIdentity:
         return compute_iin_or_bin_digest(self.secret, number) == self.caller.holder
 
 
-def get_accounts_of_case_parties(case: Case) -> set[UUID]:
+def get_applicant_and_representative_accounts(case: Case) -> set[UUID]:
     """Return the account ids of the case's applicant and representatives.
 
     A representative is included only if they already had an account when they were appointed.
@@ -65,7 +65,7 @@ async def is_caller_party_to_case(work: UnitOfWork, identity: CallerIdentity, ca
     """
     account = identity.caller.account
     return (
-        account in get_accounts_of_case_parties(case)
+        account in get_applicant_and_representative_accounts(case)
         or any(map(identity.has_iin, get_iins_of_parties_without_linked_account(case)))
         or bool(await _select_accounts_on_recipient_list(work, case, [account]))
     )
@@ -79,16 +79,16 @@ async def require_caller_not_party_to_case(work: UnitOfWork, identity: CallerIde
 
 async def select_officials_who_are_parties(work: UnitOfWork, case: Case, officials: Collection[UUID]) -> set[UUID]:
     """Return the officials who are personally involved in the case, such as the applicant or a household member."""
-    parties = get_accounts_of_case_parties(case).intersection(officials) | await _select_accounts_on_recipient_list(
-        work, case, officials
-    )
+    parties = get_applicant_and_representative_accounts(case).intersection(
+        officials
+    ) | await _select_accounts_on_recipient_list(work, case, officials)
     if party_numbers := get_iins_of_parties_without_linked_account(case):
         numbers = await load_iins_of_officials(work, officials)
         parties |= {account for account, number in numbers.items() if number in party_numbers}
     return parties
 
 
-async def find_recipient_lists_naming_person(store: EventStore, account: UUID) -> set[str]:
+async def find_cases_listing_person_as_recipient(store: EventStore, account: UUID) -> set[str]:
     """Return the ids of the applications whose list of benefit recipients names this person."""
     return {row["application"] for row in await store.pool.fetch(RECIPIENT_LISTS_NAMING_PERSON_SQL, str(account))}
 
@@ -98,7 +98,9 @@ async def _select_accounts_on_recipient_list(work: UnitOfWork, case: Case, accou
         return set()
     await _require_whole_recipient_list_received(work, case)
     return {
-        account for account in accounts if case.subject in await find_recipient_lists_naming_person(work.store, account)
+        account
+        for account in accounts
+        if case.subject in await find_cases_listing_person_as_recipient(work.store, account)
     }
 
 

@@ -17,7 +17,7 @@ def pays_money_to_applicant(procedure: Procedure) -> bool:
     return bool(gives and not procedure.people and any(what.mci or what.tenge for what in gives.what))
 
 
-def get_registered_payment_details(case: Case) -> PaymentDetails | None:
+def get_payment_details_filed_with_application(case: Case) -> PaymentDetails | None:
     """Return the payment details that came with the application, without later changes."""
     bodies = (event.body for event in case.events.values())
     return next((b.payment for b in bodies if isinstance(b, ApplicantDetailsGiven) and b.corrected_by is None), None)
@@ -29,7 +29,7 @@ def get_payment_details(case: Case) -> PaymentDetails | None:
     Earlier releases did not publish bank accounts, so for their cases only the commission service may know the account.
     """
     change = case.get_latest_event(PaymentDetailsChanged)
-    return change.payment if change else get_registered_payment_details(case)
+    return change.payment if change else get_payment_details_filed_with_application(case)
 
 
 def find_payment_hold_reason(case: Case) -> PaymentHoldReason | None:

@@ -48,7 +48,7 @@ def is_granted_in_kind(case: Case) -> bool:
 
 
 def calculate_payment_status(case: Case, gives: Giving) -> Standing:
-    unpaid, owed, ground, since = calculate_unpaid_sums(case, gives), ZERO_TENGE, None, None
+    unpaid, owed, ground, since = calculate_unpaid_sums_by_month(case, gives), ZERO_TENGE, None, None
     for event in sorted(case.events.values(), key=lambda e: e.version):
         match change := event.body:
             case GrantStopped():
@@ -61,14 +61,14 @@ def calculate_payment_status(case: Case, gives: Giving) -> Standing:
     return Standing(due=due, owed=owed, ground=ground, since=since)
 
 
-def calculate_unpaid_sums(case: Case, gives: Giving) -> dict[date, Decimal]:
+def calculate_unpaid_sums_by_month(case: Case, gives: Giving) -> dict[date, Decimal]:
     """Return the unpaid part of each month's payment, even if the benefit is stopped.
 
     The result is empty if the benefit of a later case has replaced this one.
     """
     if find_grant_replaced_event(case):
         return {}
-    paid, counted = calculate_paid_sums(case, gives), case.get_latest_event(EarlierPaymentsCounted)
+    paid, counted = calculate_paid_sums_by_month(case, gives), case.get_latest_event(EarlierPaymentsCounted)
     rests = {
         month: _calculate_payment_net_of_earlier_cases(gives, counted, month) - paid.get(month, 0)
         for month in list_payment_months(gives)
@@ -76,7 +76,7 @@ def calculate_unpaid_sums(case: Case, gives: Giving) -> dict[date, Decimal]:
     return {month: rest for month, rest in rests.items() if rest > 0}
 
 
-def calculate_paid_sums(case: Case, gives: Giving) -> dict[date, Decimal]:
+def calculate_paid_sums_by_month(case: Case, gives: Giving) -> dict[date, Decimal]:
     """Return how much was paid to the applicant in this case for each month, less what the bank returned.
 
     A payment always covers the whole remaining amount of the months that it names.
@@ -102,14 +102,16 @@ def _calculate_payment_net_of_earlier_cases(
     return Decimal(gives.sum) - Decimal(counted.sums.get(month, 0) if counted else 0)
 
 
-def calculate_overpayment_debt(status: Standing, paid_sums: Mapping[date, Decimal]) -> dict[str, str]:
+def calculate_overpayment_debt(status: Standing, paid_sum_by_month: Mapping[date, Decimal]) -> dict[str, str]:
     """Return a recipient's debt, in tenge, for payments received after the benefit was stopped.
 
     - `overpaid`: the total paid for the months in which the benefit was already stopped.
     - `returned`: how much of that total was repaid.
     - `owed`: how much is still to be repaid.
     """
-    overpaid = sum((paid for month, paid in paid_sums.items() if status.since and month >= status.since), Decimal(0))
+    overpaid = sum(
+        (paid for month, paid in paid_sum_by_month.items() if status.since and month >= status.since), Decimal(0)
+    )
     return {"overpaid": f"{overpaid:.2f}", "returned": f"{overpaid - Decimal(status.owed):.2f}", "owed": status.owed}
 
 

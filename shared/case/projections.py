@@ -45,7 +45,7 @@ async def load_projection_context(store: EventStore, vault: KeyVault, rows: Sequ
     )
 
 
-async def load_context_without_decryption_keys(
+async def load_regulation_editions_for_projection(
     store: EventStore, _: KeyVault, rows: Sequence[EventRow]
 ) -> Mapping[str, PublishedEdition]:
     """Load the editions of regulations but no decryption keys, for a projection whose rows hold no personal data."""

@@ -12,7 +12,7 @@ from datetime import datetime
 from enum import Enum, auto
 from uuid import UUID
 
-from shared.case.assignment import get_assigned_experts, get_involved_offices
+from shared.case.assignment import get_assigned_experts, get_involved_offices_except_provider
 from shared.case.case import Case
 from shared.case.refusals import BankAccountsWithheld, UnknownApplication
 from shared.case.representation import can_act_for_applicant
@@ -170,7 +170,7 @@ class CaseAccessScope:
         steps = case.procedure.steps.values()
         return cls(
             case.registered.provider,
-            offices=get_involved_offices(case),
+            offices=get_involved_offices_except_provider(case),
             payers=[(step.role, case.get_step_office(step)) for _, step in steps if step.kind == PAY_STEP_KIND],
             experts=get_assigned_experts(case),
             are_materials_sent=case.get_latest_event(MaterialsSent) is not None,
@@ -232,7 +232,7 @@ def can_read_every_case(caller: Caller, part: CasePart) -> bool:
     )
 
 
-def list_offices_with_readable_cases(caller: Caller, part: CasePart) -> list[str] | None:
+def list_offices_where_caller_reads_all_cases(caller: Caller, part: CasePart) -> list[str] | None:
     """Return the offices in which the caller may read this part of every case. None means all offices."""
     if can_read_every_case(caller, part):
         return None

@@ -45,7 +45,7 @@ def get_applicable_refusal_grounds(case: Case, at: datetime) -> list[LegalGround
     return [ground for ground in grounds if _is_refusal_ground_applicable(case, ground)]
 
 
-def get_refusal_ground_titles(case: Case, language: Language, at: datetime) -> dict[str, str]:
+def get_applicable_refusal_ground_titles(case: Case, language: Language, at: datetime) -> dict[str, str]:
     return {ground.code: getattr(ground.title, language) for ground in get_applicable_refusal_grounds(case, at)}
 
 
@@ -58,7 +58,7 @@ def require_applicable_refusal_ground(case: Case, code: str, at: datetime) -> No
     if ground is None:
         raise UnknownRefusalGround
     if ground.shown_by and not _is_refusal_ground_applicable(case, ground):
-        raise _explain_why_ground_does_not_apply(case, ground.shown_by, ground.paragraph)
+        raise _build_inapplicable_refusal_ground_error(case, ground.shown_by, ground.paragraph)
 
 
 def _is_refusal_ground_applicable(case: Case, ground: LegalGroundForRefusal) -> bool:
@@ -74,7 +74,7 @@ def _find_current_step_outcome(case: Case, step: str) -> str | None:
     return done.outcome if done else None
 
 
-def _explain_why_ground_does_not_apply(case: Case, shown_by: StepPrecondition, paragraph: str | None) -> Refused:
+def _build_inapplicable_refusal_ground_error(case: Case, shown_by: StepPrecondition, paragraph: str | None) -> Refused:
     title, outcome = case.get_step_action(shown_by.step).title, _find_current_step_outcome(case, shown_by.step)
     if outcome is None:
         return RefusalGroundNeedsStep(step=title, paragraph=paragraph)

@@ -20,7 +20,7 @@ from shared.case.complaint_period import (
 from shared.case.refusal_grounds import find_refusal_ground
 from shared.procedure.basics import TrilingualName
 from shared.procedure.display_names import format_time_limit
-from shared.procedure.general_law import GeneralGroundForRefusal, find_complaint_rule
+from shared.procedure.general_law import GeneralGroundForRefusal, find_complaint_time_limits
 from shared.texts.languages import LANGUAGES
 from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import load_display_names
@@ -53,7 +53,7 @@ def describe_remedies_against_refusal(case: Case, refusal: Refusal) -> dict[str,
     refusal's date.
     """
     texts = {"basis": _describe_legal_basis(case, refusal)}
-    if rule := find_complaint_rule(case.calendar.to_local_date(refusal.at)):
+    if rule := find_complaint_time_limits(case.calendar.to_local_date(refusal.at)):
         pass_on, within = (format_time_limit(term).text_by_language for term in (rule.pass_on, rule.within))
         texts["complaint"] = _format_remedy_text("complaint", pass_on=pass_on)
         texts["term"] = _format_remedy_text("term", within=within)
@@ -73,7 +73,7 @@ def describe_how_to_complain(case: Case, decision: ContestableDecision) -> dict[
     applicant has been told of the decision. The result is empty if no rule on complaints is known for the decision's date.
     """
     rule, term = (
-        find_complaint_rule(case.calendar.to_local_date(decision.at)),
+        find_complaint_time_limits(case.calendar.to_local_date(decision.at)),
         find_complaint_time_limit(case, decision),
     )
     if rule is None or term is None:
@@ -99,7 +99,7 @@ def describe_how_to_complain_in_document(
     return describe_how_to_complain(case, ContestableDecision(decided_at, dated, explains_complaint=True))
 
 
-def add_appeal_body_to_texts(
+def add_appeal_authority_to_remedy_texts(
     texts: Mapping[str, TextByLanguage], name: TrilingualName | None, address: str | None
 ) -> dict[str, TextByLanguage]:
     """Add the name and address of the body that hears complaints, if known, to the texts on how to complain.
@@ -134,18 +134,20 @@ def _describe_legal_basis(case: Case, refusal: Refusal) -> TextByLanguage:
     act = case.edition.act
     ground = find_refusal_ground(case.procedure, refusal.ground, case.calendar.to_local_date(refusal.at))
     if isinstance(ground, GeneralGroundForRefusal):
-        return _format_remedy_text("basis-in-general-law", source=_format_paragraph_in_all_languages(ground.paragraph))
+        return _format_remedy_text(
+            "basis-in-general-law", source=_cite_legal_paragraph_in_all_languages(ground.paragraph)
+        )
     paragraph = _get_paragraph_of_refusal_ground(case, refusal) or case.get_step_action(refusal.step).paragraph
     return _format_remedy_text(
         "basis" if paragraph else "basis-without-paragraph",
         title=act.title.text_by_language,
         adopted=f"{act.adopted:%d.%m.%Y}",
         number=act.number,
-        paragraph=_format_paragraph_in_all_languages(paragraph or ""),
+        paragraph=_cite_legal_paragraph_in_all_languages(paragraph or ""),
     )
 
 
-def _format_paragraph_in_all_languages(paragraph: str) -> TextByLanguage:
+def _cite_legal_paragraph_in_all_languages(paragraph: str) -> TextByLanguage:
     return {language: format_paragraph_reference(paragraph, language) for language in LANGUAGES}
 
 

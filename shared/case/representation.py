@@ -5,7 +5,7 @@ from datetime import datetime, time, timedelta
 from uuid import UUID
 
 from shared.case.annulment import is_annulment_pending_or_done
-from shared.case.assignment import get_involved_offices
+from shared.case.assignment import get_involved_offices_except_provider
 from shared.case.case import Case
 from shared.case.refusals import UnknownApplication
 from shared.case.successors import get_original_application_id
@@ -90,7 +90,7 @@ def require_case_within_login_scope(case: Case, caller: Caller) -> None:
 def iter_offices_that_may_read_case(case: Case) -> Iterator[str]:
     """Yield the offices whose officials may read the case: its provider and the offices that it has reached."""
     yield case.registered.provider
-    yield from get_involved_offices(case)
+    yield from get_involved_offices_except_provider(case)
 
 
 def can_act_for_applicant(case: Case, caller: Caller, now: datetime) -> bool:

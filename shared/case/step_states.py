@@ -38,7 +38,7 @@ class CasePath(BaseModel):
     ending: CaseEnding | None = Field(description="Null while the case runs, and if it ended early")
 
 
-def describe_case_path(case: Case) -> dict[str, Any]:
+def describe_case_step_states_and_ending(case: Case) -> dict[str, Any]:
     """Return the steps that a case has gone through, and how it ended, as JSON data in the form of `CasePath`.
 
     A branch that the case cannot take any more is reported only once the case has passed it. Otherwise the path would

@@ -160,7 +160,7 @@ def _get_procedure_action(edition: RegulationEdition, code: str) -> PrescribedAc
     return next(a for a in edition.procedure.actions if a.code == code)
 
 
-def localize_names_in_entry(entry: dict[str, Any], language: Language) -> dict[str, Any]:
+def localize_entry_texts(entry: dict[str, Any], language: Language) -> dict[str, Any]:
     """Return a copy of a timeline or document entry with its names in one language."""
     return {name: value[language] if isinstance(value, dict) else value for name, value in entry.items()}
 

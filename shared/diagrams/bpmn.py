@@ -13,7 +13,7 @@ from shared.diagrams.layout import Layout, PlacedEdge, PlacedNode, Rectangle, la
 from shared.diagrams.model import Diagram, NodeKind
 from shared.diagrams.outline import describe_node_in_sentences
 from shared.diagrams.shapes import add_element
-from shared.diagrams.text import clean_text
+from shared.diagrams.text import to_single_line_of_visible_text
 
 BPMN_XML_NAMESPACES = {
     "xmlns": "http://www.omg.org/spec/BPMN/20100524/MODEL",
@@ -45,7 +45,9 @@ BPMN_TAGS_BY_NODE_KIND: dict[NodeKind, tuple[str, ...]] = {
 def render_bpmn(diagram: Diagram) -> str:
     layout = lay_out_diagram(diagram)
     root = Element("definitions", BPMN_XML_NAMESPACES, id="definitions", targetNamespace="urn:reglament:diagrams")
-    collaboration = add_element(root, "collaboration", id="collaboration", name=clean_text(diagram.title))
+    collaboration = add_element(
+        root, "collaboration", id="collaboration", name=to_single_line_of_visible_text(diagram.title)
+    )
     notes = (f"{note.number}. {note.text}" for note in diagram.contradictions)
     _add_documentation(collaboration, [diagram.official_name, diagram.act, diagram.total, *notes])
     picture = Element("bpmndi:BPMNDiagram", id="diagram")
@@ -65,7 +67,13 @@ def render_bpmn(diagram: Diagram) -> str:
 
 def _add_pool(code: str, name: str, bounds: Rectangle, collaboration: Element, plane: Element) -> Element:
     """Add a pool (a participant) to a BPMN diagram, and return the pool's empty process element."""
-    add_element(collaboration, "participant", id=f"pool_{code}", name=clean_text(name), processRef=f"process_{code}")
+    add_element(
+        collaboration,
+        "participant",
+        id=f"pool_{code}",
+        name=to_single_line_of_visible_text(name),
+        processRef=f"process_{code}",
+    )
     _add_shape(plane, f"pool_{code}", bounds).set("isHorizontal", "false")
     return Element("process", id=f"process_{code}", isExecutable="false")
 
@@ -76,7 +84,9 @@ def _add_pool_with_lanes(diagram: Diagram, layout: Layout, collaboration: Elemen
     process = _add_pool("service", diagram.service, bounds, collaboration, plane)
     lane_set = add_element(process, "laneSet", id="lanes")
     for column, placed in enumerate(layout.lanes):
-        lane = add_element(lane_set, "lane", id=f"lane_{placed.lane.code}", name=clean_text(placed.lane.title))
+        lane = add_element(
+            lane_set, "lane", id=f"lane_{placed.lane.code}", name=to_single_line_of_visible_text(placed.lane.title)
+        )
         _add_shape(plane, f"lane_{placed.lane.code}", placed.bounds).set("isHorizontal", "false")
         for node in layout.nodes:
             if node.column == column:
@@ -89,14 +99,16 @@ def _add_pool_per_lane(_: Diagram, layout: Layout, collaboration: Element, plane
 
 
 def _add_documentation(parent: Element, lines: Sequence[str]) -> None:
-    if text := "\n".join(clean_text(line) for line in lines if line):
+    if text := "\n".join(to_single_line_of_visible_text(line) for line in lines if line):
         SubElement(parent, "documentation").text = text
 
 
 def _add_node(diagram: Diagram, placed: PlacedNode, process: Element, plane: Element) -> None:
     node = placed.node
     tag, *definitions = BPMN_TAGS_BY_NODE_KIND[node.kind]
-    name = "\n".join(clean_text(line) for line in (node.full_title, *node.time_limits, node.source) if line)
+    name = "\n".join(
+        to_single_line_of_visible_text(line) for line in (node.full_title, *node.time_limits, node.source) if line
+    )
     element = add_element(process, tag, id=f"node_{node.code}", name=name or None)
     _add_documentation(element, describe_node_in_sentences(diagram, node))
     element.extend([Element(definition, id=f"event_{node.code}") for definition in definitions])

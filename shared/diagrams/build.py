@@ -1,10 +1,10 @@
 """Builds a procedure's diagram from the same regulation data that the services run."""
 
-from shared.diagrams.contradictions import mark_contradictions
+from shared.diagrams.contradictions import annotate_nodes_with_legal_contradictions
 from shared.diagrams.directory import ActionDiagramBuilder
 from shared.diagrams.interaction import build_interaction_graph
 from shared.diagrams.model import DIAGRAM_KINDS, Diagram, DiagramKind, translate
-from shared.diagrams.order import sort_nodes_for_reading
+from shared.diagrams.order import sort_nodes_in_reading_order
 from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
@@ -23,7 +23,9 @@ def build_diagram(edition: RegulationEdition, kind: DiagramKind, language: Langu
         (lanes, nodes, edges), total = builder.build_graph(), builder.describe_overall_time_limit()
     else:
         (lanes, nodes, edges), total = build_interaction_graph(procedure, language), ""
-    nodes, contradictions = mark_contradictions(procedure, kind, sort_nodes_for_reading(nodes, edges), language)
+    nodes, contradictions = annotate_nodes_with_legal_contradictions(
+        procedure, kind, sort_nodes_in_reading_order(nodes, edges), language
+    )
     return Diagram(
         kind=kind,
         language=language,

@@ -11,8 +11,8 @@ from shared.diagrams.text import (
     PLAIN_TEXT_STYLE,
     TITLE_STYLE,
     TextStyle,
-    measure_longest_word,
-    measure_text,
+    measure_longest_word_width_px,
+    measure_text_width_px,
     wrap_text,
 )
 
@@ -74,7 +74,7 @@ def iter_node_paragraphs(diagram: Diagram, node: Node, mark: Mark, *, shows_lane
 
 def measure_min_text_width(paragraphs: Sequence[Paragraph]) -> float:
     """Return the width that the paragraphs need if no word is to be cut."""
-    return max((p.indent + measure_longest_word(p.text, p.style) for p in paragraphs), default=0)
+    return max((p.indent + measure_longest_word_width_px(p.text, p.style) for p in paragraphs), default=0)
 
 
 def wrap_paragraphs(paragraphs: Sequence[Paragraph], width: float, *, is_centred: bool = False) -> list[TextLine]:
@@ -83,12 +83,12 @@ def wrap_paragraphs(paragraphs: Sequence[Paragraph], width: float, *, is_centred
     y = 0
     for paragraph in paragraphs:
         if paragraph.is_badge and lines and not is_centred:
-            last, length = lines[-1], measure_text(paragraph.text, paragraph.style)
+            last, length = lines[-1], measure_text_width_px(paragraph.text, paragraph.style)
             if last.x + last.width + BADGE_GAP_PX + paragraph.indent + length <= width:
                 lines.append(TextLine(paragraph.text, paragraph.style, width - length, last.y, length, paragraph.icon))
                 continue
         for number, text in enumerate(wrap_text(paragraph.text, paragraph.style, width - paragraph.indent)):
-            length = measure_text(text, paragraph.style)
+            length = measure_text_width_px(text, paragraph.style)
             x = (width + paragraph.indent - length) / 2 if is_centred else paragraph.indent
             lines.append(TextLine(text, paragraph.style, x, y, length, None if number else paragraph.icon))
             y += paragraph.style.line_height

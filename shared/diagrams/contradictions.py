@@ -10,7 +10,7 @@ from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
 
 
-def mark_contradictions(
+def annotate_nodes_with_legal_contradictions(
     procedure: Procedure, kind: DiagramKind, nodes: Sequence[Node], language: Language
 ) -> tuple[list[Node], list[Contradiction]]:
     """Number the legal text's contradictions that concern this diagram, and put each number on the affected nodes.
@@ -21,7 +21,7 @@ def mark_contradictions(
     found = [
         (_find_nodes_affected_by_contradiction(procedure, contradiction, nodes), contradiction)
         for contradiction in procedure.contradictions
-        if _is_about_portal_workflow(procedure, contradiction) == (kind == "interaction")
+        if _is_contradiction_about_portal_steps(procedure, contradiction) == (kind == "interaction")
     ]
     found.sort(key=lambda entry: min(entry[0], default=len(nodes)))
     marked = [
@@ -31,7 +31,7 @@ def mark_contradictions(
     return marked, [Contradiction(n, c.code, _describe_contradiction(c, language)) for n, (_, c) in enumerate(found, 1)]
 
 
-def _is_about_portal_workflow(procedure: Procedure, contradiction: LegalTextContradiction) -> bool:
+def _is_contradiction_about_portal_steps(procedure: Procedure, contradiction: LegalTextContradiction) -> bool:
     cited = {reading.paragraph for reading in contradiction.readings}
     return any(cited & {step.paragraph, step.paragraph.partition(".")[0]} for step in procedure.portal) or any(
         finding.startswith("portal-") for finding in contradiction.shows
@@ -47,7 +47,11 @@ def _find_nodes_affected_by_contradiction(
     """
     subjects = [finding.partition(":")[2].partition("=")[0] for finding in contradiction.shows]
     paragraphs = [reading.paragraph for reading in contradiction.readings if reading.paragraph]
-    boxes = [(index, _collect_node_references(procedure, node)) for index, node in enumerate(nodes) if node.steps]
+    boxes = [
+        (index, _collect_node_codes_actors_and_paragraphs(procedure, node))
+        for index, node in enumerate(nodes)
+        if node.steps
+    ]
 
     def find_boxes(names: Sequence[str]) -> set[int]:
         return {min(hits) for name in names if (hits := [index for index, known in boxes if name in known])}
@@ -55,7 +59,7 @@ def _find_nodes_affected_by_contradiction(
     return find_boxes(subjects) or find_boxes(paragraphs)
 
 
-def _collect_node_references(procedure: Procedure, node: Node) -> set[str | None]:
+def _collect_node_codes_actors_and_paragraphs(procedure: Procedure, node: Node) -> set[str | None]:
     """Return the codes, actors and legal paragraphs that belong to a diagram's box.
 
     They are used to match the box with the contradictions in the legal text.

@@ -120,7 +120,7 @@ class ActionDiagramBuilder:
                 text = format_time_limit_in_language(term, self.language)
                 text = (
                     text
-                    if self._starts_after_previous_action(action, start)
+                    if self._does_time_limit_start_after_previous_action(action, start)
                     else self._add_start_point_to_time_limit_text(text, start)
                 )
                 yield f"{self._get_step_outcome_title(after.outcome)}: {text}" if after and after.outcome else text
@@ -133,7 +133,9 @@ class ActionDiagramBuilder:
             else format_value_in_language(outcome, self.language, "outcomes")
         )
 
-    def _starts_after_previous_action(self, action: PrescribedAction, start: TimeLimitStartPoint) -> bool:
+    def _does_time_limit_start_after_previous_action(
+        self, action: PrescribedAction, start: TimeLimitStartPoint
+    ) -> bool:
         """Return whether an action's time limit starts when the previous action ends.
 
         The diagram then omits the start.

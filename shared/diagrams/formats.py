@@ -6,7 +6,7 @@ from shared.diagrams.bpmn import render_bpmn
 from shared.diagrams.build import build_diagram
 from shared.diagrams.model import DiagramKind
 from shared.diagrams.pdf import render_diagram_as_pdf_annex
-from shared.diagrams.sheet import render_svg_sheet
+from shared.diagrams.sheet import render_svg_with_heading_and_legend
 from shared.procedure.act import RegulationEdition
 from shared.texts.languages import Language
 
@@ -24,4 +24,4 @@ def render_diagram_file(
     diagram = build_diagram(edition, kind, language)
     if file_format == "pdf":
         return render_diagram_as_pdf_annex(diagram, edition.act.adopted)
-    return (render_bpmn if file_format == "bpmn" else render_svg_sheet)(diagram).encode()
+    return (render_bpmn if file_format == "bpmn" else render_svg_with_heading_and_legend)(diagram).encode()

@@ -18,7 +18,7 @@ from shared.diagrams.content import (
     wrap_paragraphs,
 )
 from shared.diagrams.grid import Cell, place_nodes_in_lanes, place_nodes_in_one_column
-from shared.diagrams.marks import Mark, Marks, select_most_important_node_mark
+from shared.diagrams.marks import Mark, Marks, select_most_important_progress_mark
 from shared.diagrams.model import (
     BOX_NODE_KINDS,
     QUESTION_NODE_KINDS,
@@ -30,8 +30,8 @@ from shared.diagrams.model import (
     translate,
 )
 from shared.diagrams.routing import EdgeRouter, GridPoint, route_edges
-from shared.diagrams.stacking import OccupiedGridSpan, stack_blocks_vertically
-from shared.diagrams.text import BOLD_TEXT_STYLE, measure_text
+from shared.diagrams.stacking import OccupiedGridSpan, stack_nodes_and_edges_vertically
+from shared.diagrams.text import BOLD_TEXT_STYLE, measure_text_width_px
 
 Point = tuple[float, float]
 CornerPointsByEdge = dict[Edge, list[GridPoint]]
@@ -141,7 +141,7 @@ def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, width: int = W
     cells = place_nodes_in_one_column(diagram) if narrow else place_nodes_in_lanes(diagram)
     router = route_edges(tuple(cells.items()), diagram.edges)
     corners = {edge: _list_route_corners(route) for edge, route in router.routes.items()}
-    mark = {node.code: select_most_important_node_mark(node, marks) for node in diagram.nodes}
+    mark = {node.code: select_most_important_progress_mark(node, marks) for node in diagram.nodes}
     texts = {
         n.code: list(iter_node_paragraphs(diagram, n, mark[n.code], shows_lane_title=narrow)) for n in diagram.nodes
     }
@@ -152,9 +152,12 @@ def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, width: int = W
     )
     lanes = [] if narrow else _place_lanes(diagram, columns, corners)
     header = max((measure_text_block_height(lane.lines) + 2 * NODE_PADDING_PX for lane in lanes), default=0)
-    level = [_calculate_node_size(n, mark[n.code], texts[n.code], cells[n.code], columns) for n in diagram.nodes]
-    ys, height = stack_blocks_vertically(_list_blocks_to_stack(level, router, corners), header)
-    nodes = {placed.node.code: _move_node_down(placed, ys[router.locate_node(placed.node.code)]) for placed in level}
+    level = [_size_node_for_its_text(n, mark[n.code], texts[n.code], cells[n.code], columns) for n in diagram.nodes]
+    ys, height = stack_nodes_and_edges_vertically(_iter_grid_spans_of_nodes_and_edges(level, router, corners), header)
+    nodes = {
+        placed.node.code: _move_node_down(placed, ys[router.get_grid_point_of_node(placed.node.code)])
+        for placed in level
+    }
     edges = [
         _place_edge(diagram, edge, [(columns.get_x_of_grid_line(x), ys[x, y]) for x, y in corners[edge]], nodes, lanes)
         for edge in diagram.edges
@@ -226,7 +229,7 @@ def _calculate_lane_widths(
     for node in diagram.nodes:
         column = router.cells[node.code].column
         needs[column] = max(needs[column], measure_min_text_width(texts[node.code]) + 2 * _get_node_padding(node))
-        lengths[column] = max(lengths[column], sum(measure_text(p.text, p.style) for p in texts[node.code]))
+        lengths[column] = max(lengths[column], sum(measure_text_width_px(p.text, p.style) for p in texts[node.code]))
     squares = [sqrt(length * AVERAGE_TEXT_LINE_HEIGHT_PX) for length in lengths]
     sizes = [min(2 * ceil(max(pair) / 2), MAX_COLUMN_PX) for pair in zip(needs, squares, strict=True)]
     for _ in range(int(width - sum(sizes) - sum(gaps)) // 2):
@@ -235,14 +238,17 @@ def _calculate_lane_widths(
     return GridColumnWidths(gaps, sizes, used, router.tracks)
 
 
-def _list_blocks_to_stack(
+def _iter_grid_spans_of_nodes_and_edges(
     nodes: Sequence[PlacedNode], router: EdgeRouter, corners: CornerPointsByEdge
 ) -> Iterator[OccupiedGridSpan]:
     """Yield the space that each node and each horizontal edge segment needs, for stacking them vertically."""
     answers_below = {edge.source for edge, (start, bend, *_) in corners.items() if edge.answer and start[0] == bend[0]}
     for placed in nodes:
         code = placed.node.code
-        (left, y), right = router.locate_node(code), router.get_grid_line_through_cell(router.cells[code].last_column)
+        (left, y), right = (
+            router.get_grid_point_of_node(code),
+            router.get_grid_line_through_cell(router.cells[code].last_column),
+        )
         above = -min([placed.bounds.y, *(line.y for line in placed.lines)])
         below = max([placed.bounds.bottom, *(line.bottom for line in placed.lines)])
         room_for_answer = PARALLEL_EDGE_GAP_PX if code in answers_below else 0
@@ -286,7 +292,7 @@ def _get_node_padding(node: Node) -> int:
     )
 
 
-def _calculate_node_size(
+def _size_node_for_its_text(
     node: Node, mark: Mark, text: Sequence[Paragraph], cell: Cell, columns: GridColumnWidths
 ) -> PlacedNode:
     """Calculate a node's size and wrap its text, with the middle of its row at y = 0."""
@@ -328,7 +334,7 @@ def _place_edge(
     label = None
     if edge.answer:
         text = translate(edge.answer, diagram.language)
-        (x, y), width = start, measure_text(text, BOLD_TEXT_STYLE)
+        (x, y), width = start, measure_text_width_px(text, BOLD_TEXT_STYLE)
         if points[1][0] == x:
             label = TextLine(text, BOLD_TEXT_STYLE, x + 6, y + 2, width)
         elif points[1][0] < x:

@@ -7,7 +7,7 @@ from xml.etree.ElementTree import Element
 
 from shared.diagrams import shapes
 from shared.diagrams.layout import SYMBOL_SIZE_PX, Rectangle
-from shared.diagrams.marks import NODE_MARK_STATES, Marks, MarkState, select_most_important_node_mark
+from shared.diagrams.marks import NODE_MARK_STATES, Marks, MarkState, select_most_important_progress_mark
 from shared.diagrams.model import BOX_NODE_KINDS, Diagram, NodeKind, translate
 from shared.diagrams.svg import create_svg, serialise_svg
 
@@ -51,7 +51,7 @@ def build_symbol_legend(diagram: Diagram) -> list[LegendEntry]:
 
 
 def build_legend_of_step_states(diagram: Diagram, marks: Marks) -> list[LegendEntry]:
-    states = {select_most_important_node_mark(node, marks).state for node in diagram.nodes}
+    states = {select_most_important_progress_mark(node, marks).state for node in diagram.nodes}
     return [_build_legend_entry(s, translate(f"state-{s}", diagram.language)) for s in LEGEND_STATES if s in states]
 
 
@@ -67,12 +67,12 @@ def draw_legend_symbol(parent: Element, code: str) -> None:
     box = Rectangle(2, 4, LEGEND_SYMBOL_WIDTH_PX - 4, LEGEND_SYMBOL_HEIGHT_PX - 8)
     x, y = LEGEND_SYMBOL_WIDTH_PX / 2, LEGEND_SYMBOL_HEIGHT_PX / 2
     if code in NODE_MARK_STATES:
-        shapes.draw_shape(parent, "action", box, code)
+        shapes.draw_node_shape(parent, "action", box, code)
     if code in shapes.ICONS:
         shapes.draw_icon(parent, code, x - 6, y - 6)
     elif code in get_args(NodeKind):
         symbol = Rectangle(x - SYMBOL_SIZE_PX / 2, y - SYMBOL_SIZE_PX / 2, SYMBOL_SIZE_PX, SYMBOL_SIZE_PX)
-        shapes.draw_shape(parent, cast("NodeKind", code), box if code in BOX_NODE_KINDS else symbol)
+        shapes.draw_node_shape(parent, cast("NodeKind", code), box if code in BOX_NODE_KINDS else symbol)
     elif code == "system":
         for height, fill in ((LEGEND_SYMBOL_HEIGHT_PX - 2, shapes.BACKGROUND_COLOUR), (9, shapes.LANE_HEADER_COLOUR)):
             shapes.draw_rectangle(parent, Rectangle(8, 1, 28, height), fill=fill, stroke=shapes.LANE_BORDER_COLOUR)

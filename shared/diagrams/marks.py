@@ -23,7 +23,7 @@ Marks = Mapping[str, Mark]
 """The progress marks of a diagram, by step code or node code. End nodes have the codes `end_1`, `end_2` and so on."""
 
 
-def select_most_important_node_mark(node: Node, marks: Marks | None) -> Mark:
+def select_most_important_progress_mark(node: Node, marks: Marks | None) -> Mark:
     """Return the progress mark to show on a diagram's node: the most important one among the marks of the node's steps.
 
     If several are equally important, return the last step's.

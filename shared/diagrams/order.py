@@ -19,7 +19,7 @@ def find_main_path(nodes: Sequence[Node], edges: Sequence[Edge]) -> set[str]:
     return max(results or ways.values(), key=len)
 
 
-def sort_nodes_for_reading(nodes: Sequence[Node], edges: Sequence[Edge]) -> list[Node]:
+def sort_nodes_in_reading_order(nodes: Sequence[Node], edges: Sequence[Edge]) -> list[Node]:
     """Sort a flow chart's nodes into reading order.
 
     Each node follows the nodes that lead to it. A side branch is finished before the main path continues.

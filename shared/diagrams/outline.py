@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from shared.diagrams.marks import Marks, MarkState, select_most_important_node_mark
+from shared.diagrams.marks import Marks, MarkState, select_most_important_progress_mark
 from shared.diagrams.model import (
     END_NODE_KINDS,
     START_NODE_KINDS,
@@ -36,7 +36,7 @@ def build_text_outline_of_diagram(diagram: Diagram, marks: Marks | None = None) 
     """
     items = []
     for node in diagram.nodes:
-        mark = select_most_important_node_mark(node, marks)
+        mark = select_most_important_progress_mark(node, marks)
         state = [translate(f"state-{mark.state}", diagram.language)] if mark.state else []
         ways = [_describe_edge(diagram, edge) for edge in diagram.edges if edge.source == node.code]
         facts = (*state, *mark.notes, *describe_node_in_sentences(diagram, node), *ways)

@@ -54,7 +54,7 @@ class EdgeRouter:
     def get_grid_line_through_cell(self, index: int) -> int:
         return index * (self.tracks + 1) + self.tracks
 
-    def locate_node(self, code: str) -> GridPoint:
+    def get_grid_point_of_node(self, code: str) -> GridPoint:
         return self.get_grid_line_through_cell(self.cells[code].column), self.get_grid_line_through_cell(
             self.cells[code].row
         )

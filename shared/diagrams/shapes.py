@@ -94,7 +94,7 @@ def draw_rectangle(parent: Element, bounds: Rectangle, **attributes: str | float
     add_element(parent, "rect", x=bounds.x, y=bounds.y, width=bounds.width, height=bounds.height, **attributes)
 
 
-def draw_shape(parent: Element, kind: NodeKind, bounds: Rectangle, state: MarkState | None = None) -> None:
+def draw_node_shape(parent: Element, kind: NodeKind, bounds: Rectangle, state: MarkState | None = None) -> None:
     colour = RED if kind in ("refusal", "error") else BLUE
     look = (
         SHAPE_STYLE_BY_STATE[state]

@@ -22,7 +22,7 @@ MIN_TEXT_WIDTH_PX = 520
 LEGEND_COLUMN_WIDTH_PX = 260
 
 
-def render_svg_sheet(diagram: Diagram) -> str:
+def render_svg_with_heading_and_legend(diagram: Diagram) -> str:
     layout = lay_out_diagram(diagram)
     width = max(layout.width, MIN_TEXT_WIDTH_PX)
     page = Element("g", transform=shapes.format_svg_translate(MARGIN_PX, MARGIN_PX))

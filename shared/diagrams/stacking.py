@@ -20,7 +20,9 @@ class OccupiedGridSpan:
     below: float
 
 
-def stack_blocks_vertically(blocks: Iterable[OccupiedGridSpan], top: float) -> tuple[dict[GridPoint, float], float]:
+def stack_nodes_and_edges_vertically(
+    blocks: Iterable[OccupiedGridSpan], top: float
+) -> tuple[dict[GridPoint, float], float]:
     """Stack a diagram's nodes and horizontal edge pieces from top to bottom without overlaps.
 
     Return the y in pixels of each grid point that a block covers, and the y of the bottom of the lowest block.

@@ -7,7 +7,7 @@ from shared.diagrams.layout import NARROW_LAYOUT_WIDTH_PX, WIDE_LAYOUT_WIDTH_PX,
 from shared.diagrams.marks import Marks
 from shared.diagrams.model import Diagram, translate
 from shared.diagrams.shapes import add_element, format_number
-from shared.diagrams.text import FONT_FAMILY, clean_text
+from shared.diagrams.text import FONT_FAMILY, to_single_line_of_visible_text
 
 FONT_FAMILIES = f"'{FONT_FAMILY}', 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif"
 
@@ -38,7 +38,7 @@ def create_svg(width: float, height: float) -> Element:
 def create_titled_svg(diagram: Diagram, width: float, height: float) -> Element:
     svg = create_svg(width, height)
     svg.attrib |= {"role": "img", "lang": diagram.language}
-    add_element(svg, "title").text = clean_text(f"{diagram.title}: {diagram.service}")
+    add_element(svg, "title").text = to_single_line_of_visible_text(f"{diagram.title}: {diagram.service}")
     add_element(svg, "desc").text = build_diagram_alt_text(diagram)
     return svg
 
@@ -47,7 +47,7 @@ def build_diagram_alt_text(diagram: Diagram) -> str:
     """Return the text that screen readers read in place of the diagram: the titles of its lanes and of its steps."""
     lanes = "; ".join(lane.title for lane in diagram.lanes)
     steps = "; ".join(node.full_title for node in diagram.nodes if node.steps)
-    return clean_text(translate("description", diagram.language, lanes=lanes, steps=steps))
+    return to_single_line_of_visible_text(translate("description", diagram.language, lanes=lanes, steps=steps))
 
 
 def serialise_svg(svg: Element) -> str:
@@ -73,5 +73,5 @@ def draw_nodes_and_edges(parent: Element, layout: Layout) -> None:
     for placed in layout.nodes:
         node, state = placed.node, placed.mark.state
         group = add_element(parent, "g", data_node=node.code, data_steps=" ".join(node.steps) or None, data_state=state)
-        shapes.draw_shape(group, node.kind, placed.bounds, state)
+        shapes.draw_node_shape(group, node.kind, placed.bounds, state)
         shapes.draw_text(group, placed.lines)

@@ -13,7 +13,7 @@ from fontTools.varLib.varStore import VarStoreInstancer
 
 FONT_FAMILY = "Noto Sans"
 BOLD_WEIGHT = 700
-LINE_BREAK_PATTERN = re.compile(
+ALLOWED_LINE_WRAP_POSITION_PATTERN = re.compile(
     r"(?<= )(?<!\d )(?<!\d\. )(?<! [^\W\d] )(?![§—]|\d+(?:,|$)|\w\w\?)|(?<=[^\W\d]{3}-)(?=\w{3})"
 )
 """Lines break after a space or a hyphen. Numbers, paragraph signs, one-letter words and Kazakh question particles stay
@@ -42,21 +42,21 @@ MUTED_TEXT_STYLE = TextStyle(12, is_muted=True)
 
 
 @lru_cache(maxsize=4096)
-def clean_text(text: str) -> str:
+def to_single_line_of_visible_text(text: str) -> str:
     """Return the text on one line and without invisible characters."""
     spaced = unicodedata.normalize("NFC", " ".join(text.split()))
     return "".join(sign for sign in spaced if unicodedata.category(sign) not in HIDDEN_UNICODE_CATEGORIES)
 
 
 @lru_cache(maxsize=8192)
-def measure_text(text: str, style: TextStyle) -> float:
+def measure_text_width_px(text: str, style: TextStyle) -> float:
     """Return the width of the text in pixels."""
     return style.size * sum(_measure_character_width(sign, style.is_bold) for sign in text)
 
 
 @lru_cache(maxsize=4096)
-def measure_longest_word(text: str, style: TextStyle) -> float:
-    return max(measure_text(word.rstrip(), style) for word in _split_words(text))
+def measure_longest_word_width_px(text: str, style: TextStyle) -> float:
+    return max(measure_text_width_px(word.rstrip(), style) for word in _split_words(text))
 
 
 def wrap_text(text: str, style: TextStyle, width: float) -> list[str]:
@@ -64,7 +64,7 @@ def wrap_text(text: str, style: TextStyle, width: float) -> list[str]:
     lines = [""]
     for word in _split_words(text):
         for piece in _split_word_if_too_wide(word, style, width):
-            if lines[-1] and measure_text((lines[-1] + piece).rstrip(), style) > width:
+            if lines[-1] and measure_text_width_px((lines[-1] + piece).rstrip(), style) > width:
                 lines.append("")
             lines[-1] += piece
     return [line.strip() for line in lines if line.strip()]
@@ -72,11 +72,11 @@ def wrap_text(text: str, style: TextStyle, width: float) -> list[str]:
 
 @lru_cache(maxsize=4096)
 def _split_words(text: str) -> tuple[str, ...]:
-    return tuple(LINE_BREAK_PATTERN.split(clean_text(text)))
+    return tuple(ALLOWED_LINE_WRAP_POSITION_PATTERN.split(to_single_line_of_visible_text(text)))
 
 
 def _split_word_if_too_wide(word: str, style: TextStyle, width: float) -> Iterator[str]:
-    if measure_text(word.rstrip(), style) <= width:
+    if measure_text_width_px(word.rstrip(), style) <= width:
         yield word
     elif " " in word.rstrip():
         for part in re.split(r"(?<= )", word):

@@ -26,7 +26,7 @@ MAX_IDLE_PROCESSES = min(max(os.cpu_count() or 1, 2), 8)
 """How many compiler subprocesses are kept for reuse: one per core, so that many documents can be rendered in parallel."""
 SURPLUS_PROCESS_IDLE_TIMEOUT_SECONDS = 30.0
 """How long the idle subprocesses are kept after the last document. Then all but one are stopped to free their memory."""
-MAX_INPUT_CHARACTERS_FOR_REUSE = 100_000
+MAX_INPUT_CHARACTERS_TO_REUSE_PROCESS = 100_000
 """A subprocess that has compiled a document with more input than this is stopped, to free its memory."""
 LIMIT_EXCEEDED_EXIT_CODES = -signal.SIGPROF, -signal.SIGABRT
 """Exit codes of a subprocess that ran out of CPU time or memory."""
@@ -37,7 +37,7 @@ COMPILER_COMMAND = (
 )
 
 _idle_processes: deque[Popen[bytes]] = deque()
-_process_returned = Event()
+_process_became_idle_event = Event()
 
 
 class DocumentExceededLimits(Refused, code="paper-takes-too-much"):
@@ -60,9 +60,9 @@ def compile_in_subprocess(job: CompileJob) -> bytes | CompileError:
         raise (
             DocumentExceededLimits if _stop_process(process) in LIMIT_EXCEEDED_EXIT_CODES else SubprocessFailed
         ) from None
-    if len(_idle_processes) < MAX_IDLE_PROCESSES and len(job.inputs_json) <= MAX_INPUT_CHARACTERS_FOR_REUSE:
+    if len(_idle_processes) < MAX_IDLE_PROCESSES and len(job.inputs_json) <= MAX_INPUT_CHARACTERS_TO_REUSE_PROCESS:
         _idle_processes.append(process)
-        _process_returned.set()
+        _process_became_idle_event.set()
         _start_thread_that_stops_idle_processes()
     else:
         _stop_process(process)
@@ -91,8 +91,8 @@ def _stop_process(process: Popen[bytes]) -> int:
 def _start_thread_that_stops_idle_processes() -> None:
     def stop_surplus_processes_forever() -> None:
         while True:
-            if _process_returned.wait(SURPLUS_PROCESS_IDLE_TIMEOUT_SECONDS):
-                _process_returned.clear()
+            if _process_became_idle_event.wait(SURPLUS_PROCESS_IDLE_TIMEOUT_SECONDS):
+                _process_became_idle_event.clear()
             else:
                 _stop_idle_processes(keep=1)
 

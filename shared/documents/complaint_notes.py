@@ -8,11 +8,11 @@ from io import BytesIO
 from pypdf import PdfReader
 
 from shared.case.benefit_texts import TextByLanguage
-from shared.case.remedies import add_appeal_body_to_texts
+from shared.case.remedies import add_appeal_authority_to_remedy_texts
 from shared.documents.compiler_processes import DocumentExceededLimits
 from shared.documents.published import LegalActDocumentSettings, load_act_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf
-from shared.documents.requisites import APPEAL_BODY_PARTY_CODE, find_party_official_details
+from shared.documents.requisites import APPEAL_AUTHORITY_PARTY_CODE, find_party_official_details
 from shared.documents.templates import BUILT_IN_TEMPLATES_DIR, find_document_template
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
@@ -22,15 +22,15 @@ SENTENCE_PREFIX_LENGTH_TO_MATCH = 40
 """Only this many first characters of a sentence are searched for in a PDF, because a page footer may interrupt the rest."""
 
 
-def add_appeal_body_from_act_settings(
+def add_appeal_authority_from_document_settings(
     remedies: Mapping[str, TextByLanguage], edition: RegulationEdition, settings: LegalActDocumentSettings
 ) -> dict[str, TextByLanguage]:
     """Extend the texts on how to complain with the body that hears complaints, if the act's settings name one."""
-    details = find_party_official_details(edition, APPEAL_BODY_PARTY_CODE, settings.requisites)
-    return add_appeal_body_to_texts(remedies, details.to, details.address)
+    details = find_party_official_details(edition, APPEAL_AUTHORITY_PARTY_CODE, settings.requisites)
+    return add_appeal_authority_to_remedy_texts(remedies, details.to, details.address)
 
 
-async def load_and_add_appeal_body(
+async def load_and_add_appeal_authority_to_texts(
     work: UnitOfWork, edition: RegulationEdition, remedies: Mapping[str, TextByLanguage]
 ) -> dict[str, TextByLanguage]:
     """Load the act's current document settings, and add the body that hears complaints to the texts on how to complain.
@@ -39,7 +39,7 @@ async def load_and_add_appeal_body(
     """
     if "how" not in remedies:
         return dict(remedies)
-    return add_appeal_body_from_act_settings(
+    return add_appeal_authority_from_document_settings(
         remedies, edition, await load_act_document_settings(work, edition.act.code)
     )
 

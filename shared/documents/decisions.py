@@ -74,13 +74,13 @@ def build_grant_decision_document(
         "gives": describe_benefit(case.procedure, gives) if gives else None,
         "in_kind": in_kind,
         "remedies": describe_how_to_complain_in_document(case, at, at) or None,
-        "list": _build_template_values_for_recipients(case, gives) if gives and gives.people else None,
+        "list": _build_beneficiary_list_template_values(case, gives) if gives and gives.people else None,
     }
     office = case.get_step_office(case.get_current_step("determine"))
     return PdfDocument("decision", case.edition, _get_date_in_case_time_zone(case, at), values, specimen, office=office)
 
 
-def _build_template_values_for_recipients(case: Case, gives: Giving) -> dict[str, Any]:
+def _build_beneficiary_list_template_values(case: Case, gives: Giving) -> dict[str, Any]:
     """Return the template values for an approved beneficiary list: the day, the number of people and the total."""
     return {
         "for_day": format_date_in_case_time_zone(case, case.registered.moments["day"]),

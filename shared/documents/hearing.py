@@ -14,7 +14,7 @@ from shared.documents.issuing import DocumentIssuer, StoredDocument, build_docum
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import format_datetime_in_case_time_zone, to_bilingual_text
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.general_law import find_hearing_rule
+from shared.procedure.general_law import find_hearing_time_limits
 from shared.texts.paragraphs import format_paragraph_reference
 
 PRELIMINARY_DECISION_KIND = "preliminary-decision"
@@ -27,7 +27,7 @@ def build_preliminary_decision(
     at, step = intent.happened_at, case.procedure.steps[intent.refusing_step][1]
     day = case.calendar.to_local_date(at)
     ground = find_refusal_ground(case.procedure, intent.ground, day)
-    rule = find_hearing_rule(day)
+    rule = find_hearing_time_limits(day)
     assert rule, "an announcement needs the law of its day"
     values = {
         **build_decision_template_values(case, step.kind, intent.reasons.text, official, at),
@@ -46,7 +46,7 @@ def list_refusal_announcements_of_step(case: Case, step: str) -> list[RefusalInt
     return [intent for _, intent in list_refusal_announcements(case) if intent.refusing_step == step]
 
 
-def build_location_of_preliminary_decision(case: Case, step: str, number: int | None = None) -> str:
+def build_preliminary_decision_storage_path(case: Case, step: str, number: int | None = None) -> str:
     """Return the storage location of the document that announces a refusal in this step.
 
     `number` counts the step's announcements from 1. By default it is that of the next announcement.
@@ -67,7 +67,7 @@ async def issue_preliminary_decision(
     """Sign and store the document that announces an intended refusal, and record the announcement as an event."""
     official = await load_official_name(work, work.actor.account)
     document = build_preliminary_decision(case, intent, official, issuer.specimens)
-    location = build_location_of_preliminary_decision(case, intent.refusing_step)
+    location = build_preliminary_decision_storage_path(case, intent.refusing_step)
     record_refusal_announcement(
         work, case, intent, await issuer.store_and_sign_document(work, case, document, location, signature)
     )
@@ -90,7 +90,7 @@ def add_objection_answers_to_refusal(
     return replace(document, values={**document.values, "objections": objections}) if objections else document
 
 
-def add_stored_objection_answers(document: PdfDocument, case: Case) -> PdfDocument:
+def attach_objection_answers(document: PdfDocument, case: Case) -> PdfDocument:
     """Add the applicant's objections and their recorded answers to a notice or a result document.
 
     They are repeated there because it may be the only document that the refused applicant gets.

@@ -14,7 +14,10 @@ from shared.contracts.canonical import canonical
 from shared.contracts.canonical import digest_of as digest_of_text
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.complaint_notes import add_appeal_body_from_act_settings, does_document_say_how_to_complain
+from shared.documents.complaint_notes import (
+    add_appeal_authority_from_document_settings,
+    does_document_say_how_to_complain,
+)
 from shared.documents.pdf_merge import append_pdf_pages
 from shared.documents.published import build_subject_id_for_legal_act, load_act_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf, render_pdfs
@@ -181,7 +184,7 @@ async def add_act_templates_and_office_details(work: UnitOfWork, document: PdfDo
     await work.prefetch_events([build_subject_id_for_legal_act(act), build_subject_id_for_office(office)])
     settings = await load_act_document_settings(work, act)
     if "how" in (remedies := document.values.get("remedies") or {}):
-        remedies = add_appeal_body_from_act_settings(remedies, document.edition, settings)
+        remedies = add_appeal_authority_from_document_settings(remedies, document.edition, settings)
         document = replace(document, values={**document.values, "remedies": remedies})
     return replace(document, templates=settings.templates, office_details=await load_office_details(work, office))
 
@@ -244,7 +247,7 @@ def append_signature_page_to_pdf(file: bytes, document: PdfDocument) -> bytes:
     return append_pdf_pages(file, render_pdf(replace(document, kind="signatures", values=values)))
 
 
-async def build_sealed_pdf(
+async def build_signed_pdf_for_download(
     work: UnitOfWork, secret: bytes, document: PdfDocument, issued: IssuedDocument | None
 ) -> bytes:
     """Return the final PDF for download: the document, a page that lists its signers, and the system's digital signature.

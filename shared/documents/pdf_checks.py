@@ -26,18 +26,18 @@ def is_pdf_cut_off(content: bytes) -> bool:
     return content.rfind(b"%%EOF") <= max(content.rfind(b" 0 obj"), content.rfind(b"startxref"))
 
 
-def check_pdf_and_send_verdicts(content: bytes, send: Callable[[PdfVerdict], None]) -> None:
+def check_pdf_opens_and_report_to_parent(content: bytes, send: Callable[[PdfVerdict], None]) -> None:
     """Check whether a PDF can be opened, and report the result through `send`.
 
     A preliminary "opens" is sent once the page list is read. The final verdict is sent when the check ends.
 
     Run it in a subprocess with resource limits, because parsing a hostile PDF may never end.
     """
-    verdict = _check_pdf(content, send)
-    send(_check_pdf(content + TRAILER_THAT_FORCES_PDF_REPAIR, send) if verdict == "damaged" else verdict)
+    verdict = _check_whether_pdf_opens(content, send)
+    send(_check_whether_pdf_opens(content + TRAILER_THAT_FORCES_PDF_REPAIR, send) if verdict == "damaged" else verdict)
 
 
-def _check_pdf(content: bytes, send: Callable[[PdfVerdict], None]) -> PdfVerdict:
+def _check_whether_pdf_opens(content: bytes, send: Callable[[PdfVerdict], None]) -> PdfVerdict:
     try:
         try:
             reader = PdfReader(BytesIO(content))

@@ -18,8 +18,8 @@ from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.procedure.editions import read_regulation_file
 
-ACT_PARTY_DETAILS_FILE = "papers/requisites.yaml"
-APPEAL_BODY_PARTY_CODE = "complaints"
+LEGAL_ACT_PARTY_DETAILS_FILE = "papers/requisites.yaml"
+APPEAL_AUTHORITY_PARTY_CODE = "complaints"
 """The key under which a provider's official details name the higher body that hears complaints against it."""
 TextLine = Annotated[str, StringConstraints(min_length=1, max_length=200)]
 
@@ -83,7 +83,7 @@ def read_party_details_from_act_folder(folder: Path) -> PartyDetailsFile:
 
     Raise InvalidRegulation if the file is invalid.
     """
-    path = folder / ACT_PARTY_DETAILS_FILE
+    path = folder / LEGAL_ACT_PARTY_DETAILS_FILE
     return read_regulation_file(path, PartyDetailsFile) if path.is_file() else PartyDetailsFile()
 
 

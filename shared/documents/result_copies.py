@@ -12,7 +12,7 @@ from shared.case.loading import load_case
 from shared.contracts.personal import Personal
 from shared.contracts.result_mail import ResultCopyOrdered, ResultFileCopied
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.issuing import build_sealed_pdf
+from shared.documents.issuing import build_signed_pdf_for_download
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
@@ -67,7 +67,7 @@ class _ResultDocumentPublisher:
         code = derive_document_lookup_code(secret, location)
         digest = hash_document_lookup_code(secret, code)
         issued = await work.find_aggregate(IssuedDocument, IssuedDocument.create_id(digest))
-        content = await build_sealed_pdf(work, secret, replace(document, code=code), issued)
+        content = await build_signed_pdf_for_download(work, secret, replace(document, code=code), issued)
         if issued is None:
             work.save_aggregate(IssuedDocument(digest, location))
         return content

@@ -7,13 +7,13 @@ EMBEDDED_DIGEST_PATTERN = re.compile(rb"\(([0-9a-f]{64})\) Tj")
 MAX_SAMPLE_SCAN_BYTES = 1000
 
 
-def make_scan_pdf(text: str) -> bytes:
+def make_sample_scan_pdf(text: str) -> bytes:
     """Return a small PDF, in ASCII, whose content is unique to the given text."""
     return _build_pdf(hashlib.sha256(text.encode()).hexdigest().encode())
 
 
 def is_sample_scan(content: bytes) -> bool:
-    """Return whether the file is a sample PDF made by `make_scan_pdf`. Such a file is known to be valid."""
+    """Return whether the file is a sample PDF made by `make_sample_scan_pdf`. Such a file is known to be valid."""
     mark = EMBEDDED_DIGEST_PATTERN.search(content, 0, MAX_SAMPLE_SCAN_BYTES)
     return mark is not None and content == _build_pdf(mark[1])
 

@@ -10,7 +10,7 @@ from shared.case.benefit_texts import describe_benefit
 from shared.contracts.commission import Giving
 from shared.documents.rendering import PdfDocument, render_sample_pdf
 from shared.documents.requisites import (
-    ACT_PARTY_DETAILS_FILE,
+    LEGAL_ACT_PARTY_DETAILS_FILE,
     read_party_details_from_act_folder,
     read_party_details_from_operator_file,
 )
@@ -40,7 +40,7 @@ STEP_KIND_BY_REPORT_DOCUMENT = {"report": "report", "income": "compute-income"}
 
 def build_sample_document(edition: RegulationEdition, kind: str) -> PdfDocument:
     """Build a sample document of this kind, adapted to the procedure in this edition of the regulation."""
-    values, overrides = _load_sample_values()[kind], _build_procedure_template_values(edition, kind)
+    values, overrides = _load_sample_values()[kind], _build_sample_values_from_procedure(edition, kind)
     prefix = edition.procedure.provider.number_prefix
     numbers = {
         name: values[name].replace(SAMPLE_NUMBER_PREFIX, prefix)
@@ -56,7 +56,7 @@ def build_sample_document(edition: RegulationEdition, kind: str) -> PdfDocument:
     )
 
 
-def _build_procedure_template_values(edition: RegulationEdition, kind: str) -> dict[str, Any]:
+def _build_sample_values_from_procedure(edition: RegulationEdition, kind: str) -> dict[str, Any]:
     """Return the procedure's own values that replace sample values, so that a template is tested with realistic
     data.
     """
@@ -156,7 +156,9 @@ def _check_party_details_file(act: Path, providers: set[str]) -> Iterator[Regula
         message = translate_message(
             "no procedure of the act has this provider; there are: {known}", known=sorted(providers)
         )
-        yield add_line_number_to_fault(act / ACT_PARTY_DETAILS_FILE, RegulationFault(("providers", code), message))
+        yield add_line_number_to_fault(
+            act / LEGAL_ACT_PARTY_DETAILS_FILE, RegulationFault(("providers", code), message)
+        )
 
 
 @cache

@@ -8,7 +8,7 @@ from typing import Any
 from weakref import WeakKeyDictionary
 
 from shared.documents.image_checks import is_complete_jpeg, is_complete_png
-from shared.documents.pdf_checks import PdfVerdict, check_pdf_and_send_verdicts, is_pdf_cut_off
+from shared.documents.pdf_checks import PdfVerdict, check_pdf_opens_and_report_to_parent, is_pdf_cut_off
 from shared.documents.sample_scan import is_sample_scan
 from shared.kernel.runtime.limited_subprocess import (
     ResourceLimitExceeded,
@@ -72,7 +72,9 @@ async def require_readable_scan(content: bytes, field: str = "/file") -> None:
         raise refused.attach_to_field(field) from None
     loop = asyncio.get_running_loop()
     async with _check_slots_by_loop.setdefault(loop, asyncio.Semaphore(MAX_CONCURRENT_SCAN_CHECKS)):
-        verdict = await asyncio.to_thread(_check_file_structure, content, media_type) or await _parse_pdf(content)
+        verdict = await asyncio.to_thread(
+            _check_file_structure, content, media_type
+        ) or await _check_pdf_opens_in_subprocess(content)
     if verdict != "opens":
         raise ERROR_BY_SCAN_VERDICT[verdict]().attach_to_field(field)
 
@@ -90,7 +92,7 @@ def _check_file_structure(content: bytes, media_type: str) -> PdfVerdict | None:
     return "opens" if is_sample_scan(content) else None
 
 
-async def _parse_pdf(content: bytes) -> PdfVerdict:
+async def _check_pdf_opens_in_subprocess(content: bytes) -> PdfVerdict:
     """Parse an uploaded PDF in a subprocess, and return a verdict on whether it can be opened.
 
     A PDF that opens but has too many pages to check within the resource limits is accepted.
@@ -102,7 +104,7 @@ async def _parse_pdf(content: bytes) -> PdfVerdict:
 
     with suppress(ResourceLimitExceeded):
         await run_in_subprocess(
-            partial(check_pdf_and_send_verdicts, content), collect_verdict, PDF_CHECK_RESOURCE_LIMITS
+            partial(check_pdf_opens_and_report_to_parent, content), collect_verdict, PDF_CHECK_RESOURCE_LIMITS
         )
     return verdicts[-1]
 

@@ -16,17 +16,17 @@ RUSSIAN_NUMBER_AND_DATE_WORDS = NUMBER_AND_DATE_WORDS_BY_LANGUAGE["ru"]
 MAX_SPELLED_NUMBER = 10**12 - 1
 
 
-def spell_date(at: date, language: DocumentLanguage) -> str:
+def format_date_with_month_name(at: date, language: DocumentLanguage) -> str:
     """Format a date in the official style, such as «2019 жылғы 25 желтоқсан» or «25 декабря 2019 года»."""
     month = NUMBER_AND_DATE_WORDS_BY_LANGUAGE[language]["months"][at.month - 1]
     return f"{at.year} жылғы {at.day} {month}" if language == "kk" else f"{at.day} {month} {at.year} года"
 
 
-def spell_document_date(at: date, language: DocumentLanguage) -> str:
+def format_date_following_document_number(at: date, language: DocumentLanguage) -> str:
     """Format a date as it follows a document's number ("dated ..."), such as «от 25 декабря 2019 года»."""
     if language == "kk":
         return f"{at.year} жылғы {at.day} {KAZAKH_NUMBER_AND_DATE_WORDS['of_months'][at.month - 1]}"
-    return f"от {spell_date(at, language)}"
+    return f"от {format_date_with_month_name(at, language)}"
 
 
 def write_amount_in_words(amount: str, language: DocumentLanguage) -> str:

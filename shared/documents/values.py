@@ -8,7 +8,11 @@ from uuid import UUID
 from shared.case.address import get_applicant_address
 from shared.case.case import Case
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
-from shared.documents.spelling import spell_date, spell_document_date, write_amount_in_words
+from shared.documents.spelling import (
+    format_date_following_document_number,
+    format_date_with_month_name,
+    write_amount_in_words,
+)
 from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.proofs import SignatureProof
 from shared.procedure.act import RegulationEdition
@@ -24,8 +28,11 @@ SigningMethod = Literal["account", "dissent", "scan", "refused"]
 - `scan`: on paper.
 - `refused`: the person refused to sign and gave a reason.
 """
-ID_NUMBER_LABELS = {"legal-entity": {"kk": "БСН", "ru": "БИН"}, "entrepreneur": {"kk": "ЖСН", "ru": "ИИН"}}
-ID_NUMBER_LABELS["citizen"] = ID_NUMBER_LABELS["entrepreneur"]
+IIN_OR_BIN_LABEL_BY_APPLICANT_KIND = {
+    "legal-entity": {"kk": "БСН", "ru": "БИН"},
+    "entrepreneur": {"kk": "ЖСН", "ru": "ИИН"},
+}
+IIN_OR_BIN_LABEL_BY_APPLICANT_KIND["citizen"] = IIN_OR_BIN_LABEL_BY_APPLICANT_KIND["entrepreneur"]
 
 
 def to_bilingual_text(names: TrilingualName) -> BilingualText:
@@ -33,25 +40,30 @@ def to_bilingual_text(names: TrilingualName) -> BilingualText:
 
 
 def format_date_in_case_time_zone(case: Case, at: datetime) -> BilingualText:
-    return format_local_date(at.astimezone(case.calendar.zone).date())
+    return format_date_in_kazakh_and_russian(at.astimezone(case.calendar.zone).date())
 
 
-def format_local_date(local: date) -> BilingualText:
-    return {"kk": spell_date(local, "kk"), "ru": spell_date(local, "ru")}
+def format_date_in_kazakh_and_russian(local: date) -> BilingualText:
+    return {"kk": format_date_with_month_name(local, "kk"), "ru": format_date_with_month_name(local, "ru")}
 
 
 def format_datetime_in_case_time_zone(case: Case, at: datetime) -> BilingualText:
-    return format_local_datetime(at.astimezone(case.calendar.zone))
+    return format_datetime_in_kazakh_and_russian(at.astimezone(case.calendar.zone))
 
 
-def format_local_datetime(local: datetime) -> BilingualText:
-    return {language: f"{text}, {local:%H:%M}" for language, text in format_local_date(local.date()).items()}
+def format_datetime_in_kazakh_and_russian(local: datetime) -> BilingualText:
+    return {
+        language: f"{text}, {local:%H:%M}" for language, text in format_date_in_kazakh_and_russian(local.date()).items()
+    }
 
 
 def format_document_date(case: Case, at: datetime) -> BilingualText:
     """Format a date in the form that stands next to a document's number ("dated ...")."""
     local = at.astimezone(case.calendar.zone).date()
-    return {"kk": spell_document_date(local, "kk"), "ru": spell_document_date(local, "ru")}
+    return {
+        "kk": format_date_following_document_number(local, "kk"),
+        "ru": format_date_following_document_number(local, "ru"),
+    }
 
 
 def format_amount_in_words(amount: str) -> BilingualText:
@@ -103,7 +115,7 @@ def add_certificates_to_signature_lines(
         if line is None:
             role, at = (
                 to_bilingual_text(get_participant_title(edition, proof.role)),
-                format_local_datetime(proof.at.astimezone(edition.provider_calendar.zone)),
+                format_datetime_in_kazakh_and_russian(proof.at.astimezone(edition.provider_calendar.zone)),
             )
             line = {
                 "name": proof_values["holder"].title() if proof_values else UNKNOWN_NAME_PLACEHOLDER,
@@ -133,7 +145,7 @@ def _build_certificate_template_values(evidence: DigitalSignatureEvidence) -> di
 def build_applicant_template_values(case: Case) -> dict[str, Any]:
     """Return the template values for the applicant, including corrections made after registration."""
     applicant, corrected = case.registered.applicant, case.corrected_fields
-    kind, number = ID_NUMBER_LABELS[applicant.kind], applicant.number.text or UNKNOWN_NAME_PLACEHOLDER
+    kind, number = IIN_OR_BIN_LABEL_BY_APPLICANT_KIND[applicant.kind], applicant.number.text or UNKNOWN_NAME_PLACEHOLDER
     return {
         "name": corrected.get("applicant.name", applicant.name.text) or UNKNOWN_NAME_PLACEHOLDER,
         "number": {language: f"{kind[language]} {number}" for language in kind},

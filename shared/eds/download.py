@@ -14,7 +14,7 @@ from shared.tls import allow_self_made_certificate_authority
 
 OCSP_TIMEOUT_SECONDS = 10.0
 MAX_OCSP_RESPONSE_BYTES = 100_000
-REVOCATION_LIST_TIMEOUT_SECONDS = 600.0
+REVOCATION_LIST_DOWNLOAD_TIMEOUT_SECONDS = 600.0
 MAX_REVOCATION_LIST_BYTES = 200_000_000
 CONDITIONAL_HEADER_BY_RESPONSE_HEADER = {"etag": "If-None-Match", "last-modified": "If-Modified-Since"}
 
@@ -51,7 +51,9 @@ async def download_revocation_list(address: str, conditions: dict[str, str]) -> 
 
     Raise DownloadFailed.
     """
-    return await _send_request(address, conditions, None, REVOCATION_LIST_TIMEOUT_SECONDS, MAX_REVOCATION_LIST_BYTES)
+    return await _send_request(
+        address, conditions, None, REVOCATION_LIST_DOWNLOAD_TIMEOUT_SECONDS, MAX_REVOCATION_LIST_BYTES
+    )
 
 
 async def _send_request(

@@ -18,15 +18,15 @@ from shared.eds.revocation_list_sources import verify_revocation_list_without_bl
 from shared.eds.revocation_lists import InvalidRevocationList, RevocationList, require_not_on_revocation_lists
 from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS, ConsistencyProblem
 from shared.kernel.postgres.pool import DbPool
-from shared.kernel.store.documents import INSERT_DOCUMENT_SQL, SELECT_DOCUMENT_SQL, find_stored_documents
+from shared.kernel.store.documents import INSERT_DOCUMENT_SQL, SELECT_DOCUMENT_SQL, find_document_metadata_by_digest
 from shared.kernel.store.vault import KeyVault
 from shared.refusal import Refused
 
 REVOCATION_LIST_ARCHIVE_OWNER_ID = UUID(int=0)
 REVOCATION_LIST_MEDIA_TYPE = "application/pkix-crl"
 SIGNED_TEXT_STREAM_PREFIX = "signed-text:"
-SIGNED_TEXTS_PER_PAGE = 200
-MAX_REVOCATION_LISTS_VERIFIED_PER_PAGE = 4
+SIGNED_TEXTS_CHECKED_PER_BATCH = 200
+MAX_REVOCATION_LISTS_VERIFIED_PER_BATCH = 4
 SELECT_SIGNATURE_EVENTS_SQL = """select stream, data from events where stream in (
     select stream from events where stream > $1 and stream like 'signed-text:%' and version = 1 order by stream limit $2
   ) order by stream, version"""
@@ -35,7 +35,7 @@ SELECT_SIGNATURE_EVENTS_SQL = """select stream, data from events where stream in
 async def archive_revocation_list(pool: DbPool, revocation_list: RevocationList) -> None:
     """Store a certificate revocation list in the archive, unless it is stored already."""
     digest, der = revocation_list.digest, revocation_list.der
-    if not await find_stored_documents(pool, REVOCATION_LIST_ARCHIVE_OWNER_ID, [digest]):
+    if not await find_document_metadata_by_digest(pool, REVOCATION_LIST_ARCHIVE_OWNER_ID, [digest]):
         async with pool.acquire() as connection:
             row = REVOCATION_LIST_ARCHIVE_OWNER_ID, digest, REVOCATION_LIST_MEDIA_TYPE, len(der), der
             await connection.execute(INSERT_DOCUMENT_SQL, *row, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS)
@@ -60,13 +60,16 @@ async def find_signatures_with_lost_revocation_list(
     """
     async with pool.acquire() as connection:
         rows = await connection.fetch(
-            SELECT_SIGNATURE_EVENTS_SQL, after, SIGNED_TEXTS_PER_PAGE, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS
+            SELECT_SIGNATURE_EVENTS_SQL,
+            after,
+            SIGNED_TEXTS_CHECKED_PER_BATCH,
+            timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS,
         )
     keys = await vault.load_keys_to_decrypt_texts(row["data"] for row in rows)
     problems: list[ConsistencyProblem] = []
     verified_lists: dict[str, RevocationList] = {}
     for row in rows:
-        if row["stream"] != after and len(verified_lists) >= MAX_REVOCATION_LISTS_VERIFIED_PER_PAGE:
+        if row["stream"] != after and len(verified_lists) >= MAX_REVOCATION_LISTS_VERIFIED_PER_BATCH:
             return problems, after
         after, kept = row["stream"], json.loads(row["data"])["proof"]["kept"]
         text = keys.open(UUID(kept["person"]), kept["sealed"])
@@ -77,7 +80,7 @@ async def find_signatures_with_lost_revocation_list(
             and not await _is_signer_confirmed_as_not_revoked(pool, evidence, evidence.crl, verified_lists)
         ):
             problems.append(ConsistencyProblem("paper", after, "a signature's revocation list is missing or changed"))
-    return problems, after if len({row["stream"] for row in rows}) == SIGNED_TEXTS_PER_PAGE else None
+    return problems, after if len({row["stream"] for row in rows}) == SIGNED_TEXTS_CHECKED_PER_BATCH else None
 
 
 async def _is_signer_confirmed_as_not_revoked(

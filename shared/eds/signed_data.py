@@ -28,7 +28,7 @@ class SignedData:
         if len(body["signer_infos"]) > 1:
             raise SignatureHasSeveralSigners
         [signer_info] = body["signer_infos"]
-        return cls(body, signer_info, _find_certificate(body["certificates"], signer_info["sid"]))
+        return cls(body, signer_info, _find_signer_certificate(body["certificates"], signer_info["sid"]))
 
     @property
     def content_type(self) -> str:
@@ -66,7 +66,7 @@ def find_cms_attribute_values(attributes: Any, name: str) -> list[Any]:
     return [value for entry in attributes if entry["type"].native == name for value in entry["values"]]
 
 
-def _find_certificate(embedded: Any, signer_id: Any) -> Certificate:
+def _find_signer_certificate(embedded: Any, signer_id: Any) -> Certificate:
     for entry in embedded:
         candidate = Certificate(get_original_der_bytes(entry))
         if signer_id.name == "issuer_and_serial_number":

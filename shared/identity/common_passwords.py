@@ -14,7 +14,7 @@ import re
 from functools import cache
 from pathlib import Path
 
-DIGITS_OR_SIGNS_AT_ENDS_PATTERN = re.compile(r"^[\W\d_]{1,6}(?=[^\W\d_])|(?<=[^\W\d_])[\W\d_]{1,6}$")
+LEADING_OR_TRAILING_NON_LETTERS_PATTERN = re.compile(r"^[\W\d_]{1,6}(?=[^\W\d_])|(?<=[^\W\d_])[\W\d_]{1,6}$")
 """Matches the few digits and signs that people put before or after a word, as in `dragon2024!`."""
 
 
@@ -23,7 +23,7 @@ def is_password_common(password: str) -> bool:
     folded = password.strip().casefold()
     return any(
         f"\n{variant}\n" in _load_common_passwords()
-        for variant in {folded, DIGITS_OR_SIGNS_AT_ENDS_PATTERN.sub("", folded)}
+        for variant in {folded, LEADING_OR_TRAILING_NON_LETTERS_PATTERN.sub("", folded)}
     )
 
 

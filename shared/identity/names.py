@@ -23,7 +23,7 @@ _CYRILLIC_BY_LATIN_LETTER = str.maketrans("abcdefghiıjklmnopqrstuvwyz", "абк
 _LETTER_BY_SIMILAR_SOUND = str.maketrans("ыэюяхщ", "иеуакш")
 _PHONETICALLY_OPTIONAL_LETTER_PATTERN = re.compile(r"д(?=ж)|и(?=[аеу])|(.)(?=\1)|(?<=...)(?<![ое]в)(?<!ин)а$")
 """Matches letters that only some spellings have: Джумабаев, Алия and Aliya, Мухаммед, Гульнара."""
-_NAME_PARTICLES = (
+_NAME_PARTICLES_IGNORED_IN_COMPARISON = (
     "ұлы",
     "қызы",
     "тегі",
@@ -86,4 +86,4 @@ def _to_phonetic_key(word: str) -> str:
     )
 
 
-_PHONETIC_KEYS_OF_NAME_PARTICLES = frozenset(map(_to_phonetic_key, _NAME_PARTICLES))
+_PHONETIC_KEYS_OF_NAME_PARTICLES = frozenset(map(_to_phonetic_key, _NAME_PARTICLES_IGNORED_IN_COMPARISON))

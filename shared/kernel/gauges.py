@@ -61,7 +61,7 @@ async def refresh_gauges_forever(store: EventStore, extra_updaters: Iterable[Gau
     updaters = [
         lambda: _update_gauges_of_held_back_events(store),
         lambda: _update_lag_gauge_per_source_service(store),
-        lambda: _update_subscription_lag(store),
+        lambda: _update_subscription_lag_gauges(store),
         OldestTransactionTracker(store).update_gauge,
         *extra_updaters,
     ]
@@ -90,7 +90,7 @@ async def _update_lag_gauge_per_source_service(store: EventStore) -> None:
         metrics.SOURCE_SERVICE_LAG_SECONDS_GAUGE.labels(store.service, row["source"]).set(row["seconds"])
 
 
-async def _update_subscription_lag(source: EventStore) -> None:
+async def _update_subscription_lag_gauges(source: EventStore) -> None:
     """Update the lag metrics of this process's event store subscriptions, including those that are restarting."""
     for (service, kind), (target, name, event_filter) in list(source.subscriptions.items()):
         [lag] = await source.pool.fetch(

@@ -34,7 +34,7 @@ from shared.telemetry.spans import (
 )
 from shared.telemetry.tracing import ensure_trace
 
-SELECT_REGISTRATIONS_SQL = "select subject, data from events where subject = any($1::text[]) and type = $2"
+SELECT_REGISTRATION_EVENTS_SQL = "select subject, data from events where subject = any($1::text[]) and type = $2"
 CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS = 1.0
 COMMAND_OUTCOME_ATTRIBUTE = "reglament.command.outcome"
 REACTION_OUTCOME_ATTRIBUTE = "reglament.reaction.outcome"
@@ -84,14 +84,18 @@ async def trace_command(
             else:
                 span.set_attribute(COMMAND_OUTCOME_ATTRIBUTE, "dry-run" if is_dry_run else "refused")
                 if span.is_recording():  # it may have been refused before it read the case
-                    await look_up_application_numbers(store, _list_command_target_application_ids(label, progress.work))
+                    await cache_application_numbers_for_tracing(
+                        store, _list_command_target_application_ids(label, progress.work)
+                    )
             raise
         else:
             replayed = progress.result is not None and progress.result.is_replayed
             outcome = "dry-run" if is_dry_run else "replayed" if replayed else "accepted"
             span.set_attribute(COMMAND_OUTCOME_ATTRIBUTE, outcome)
             if replayed and span.is_recording():  # a replayed command has read no events
-                await look_up_application_numbers(store, _list_applications_touched_by_command(label, progress))
+                await cache_application_numbers_for_tracing(
+                    store, _list_applications_touched_by_command(label, progress)
+                )
         finally:
             if span.is_recording():
                 add_application_numbers_to_span(span, _list_applications_touched_by_command(label, progress))
@@ -104,11 +108,11 @@ def _list_applications_touched_by_command(label: CommandSpanLabel, progress: Tra
     """
     addressed = [label.application] if label.application else []
     if progress.result and progress.result.is_replayed:
-        return addressed or [_get_subject_id_of_command_result(progress.result)]
+        return addressed or [_get_id_of_resource_changed_by_command(progress.result)]
     if (work := progress.work) is None:
         return addressed
     written = [row.subject for row in work.pending_rows if row.subject and get_application_number(row.subject)]
-    return addressed + written or [*work.loaded_subject_ids, *work.list_applications_of_aggregates()]
+    return addressed + written or [*work.loaded_subject_ids, *work.list_application_ids_of_loaded_aggregates()]
 
 
 def _list_command_target_application_ids(label: CommandSpanLabel, work: UnitOfWork | None) -> list[str]:
@@ -118,10 +122,10 @@ def _list_command_target_application_ids(label: CommandSpanLabel, work: UnitOfWo
     """
     if label.application:
         return [label.application]
-    return work.list_applications_of_aggregates() if work else []
+    return work.list_application_ids_of_loaded_aggregates() if work else []
 
 
-def _get_subject_id_of_command_result(result: CommandResult) -> str:
+def _get_id_of_resource_changed_by_command(result: CommandResult) -> str:
     """Return the id of the resource, such as an application, that a finished command changed.
 
     This is the subject of the command's last published event. If it published none, use the id in its result.
@@ -129,7 +133,7 @@ def _get_subject_id_of_command_result(result: CommandResult) -> str:
     return result.token.partition(":")[2].rpartition("@")[0] or result.result
 
 
-async def look_up_application_numbers(store: EventStore, applications: Iterable[str]) -> None:
+async def cache_application_numbers_for_tracing(store: EventStore, applications: Iterable[str]) -> None:
     """Load and cache the numbers of these applications for tracing, unless this process knows them already.
 
     Requests that end without reading an application's events need this. A database error leaves the numbers unknown.
@@ -137,13 +141,13 @@ async def look_up_application_numbers(store: EventStore, applications: Iterable[
     if unknown := [application for application in applications if get_application_number(application) is None]:
         with suppress(TimeoutError, *TRANSIENT_ERRORS):
             async with asyncio.timeout(CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS):
-                rows = await store.pool.fetch(SELECT_REGISTRATIONS_SQL, unknown, REGISTRATION_EVENT_TYPE)
+                rows = await store.pool.fetch(SELECT_REGISTRATION_EVENTS_SQL, unknown, REGISTRATION_EVENT_TYPE)
             for row in rows:
                 remember_application_number(row["subject"], row["data"])
 
 
 @contextmanager
-def trace_reaction(work: UnitOfWork, row: EventRow) -> Iterator[None]:
+def trace_event_handler(work: UnitOfWork, row: EventRow) -> Iterator[None]:
     """Run the `with` block in a tracing span for an event handler (reaction). The span joins the event's trace."""
     with continue_event_trace(row), _record_event_handler_span(work, row) if is_recording_spans() else ensure_trace():
         yield

@@ -7,7 +7,7 @@ from typing import Annotated, Self
 from pydantic import AfterValidator, Field, model_validator
 
 from shared.calendar.calendar import Calendar, get_calendar, get_time_zone
-from shared.calendar.period import DayPeriod
+from shared.calendar.period import DateRangeMixin
 from shared.calendar.rules import WorkingTime, get_calendar_rules
 from shared.contracts.schema_names import published_as
 from shared.procedure.basics import Code, Paragraph, RegulationModel, RuleWithLegalSource, TrilingualName
@@ -26,7 +26,7 @@ class LegalActRegistration(RegulationModel):
 
 
 @published_as("InForce")
-class LegalActValidityPeriod(RegulationModel, DayPeriod):
+class LegalActValidityPeriod(RegulationModel, DateRangeMixin):
     """The period in which a legal act is in force.
 
     `since` is the first day in force, and `until` is the first day no longer in force. Set `assumed` if the act's text

@@ -142,7 +142,7 @@ class BenefitRules(RegulationModel):
     def find_benefit(self, code: str | None) -> BenefitDefinition | None:
         return next((benefit for benefit in self.what if benefit.code == code), None)
 
-    def find_reason_to_stop_benefit(self, code: str) -> Stop | None:
+    def find_benefit_stop_reason_by_code(self, code: str) -> Stop | None:
         return next((stop for stop in self.stops if stop.code == code), None)
 
     def get_benefit(self, code: str) -> BenefitDefinition:

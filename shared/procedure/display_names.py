@@ -42,7 +42,9 @@ def compute_display_names_digest() -> str:
     When it changes, data that contains them must be rebuilt.
     """
     return digest_of(
-        "\n".join(f"{act} {wording.model_dump_json()}" for act, wording in sorted(_get_display_names_by_act().items()))
+        "\n".join(
+            f"{act} {wording.model_dump_json()}" for act, wording in sorted(_get_display_names_by_legal_act().items())
+        )
     )
 
 
@@ -56,8 +58,12 @@ def get_display_names(edition: RegulationEdition) -> DisplayNames:
     procedure = edition.procedure
     form_fields = procedure.form.project.get("properties", {})
     return DisplayNames(
-        short=_add_example_suffix_if_act_is_invented(edition, wording.procedures.get(procedure.code, procedure.title)),
-        service=_add_example_suffix_if_act_is_invented(edition, wording.services.get(procedure.code, procedure.title)),
+        short=_add_example_suffix_for_fictional_legal_act(
+            edition, wording.procedures.get(procedure.code, procedure.title)
+        ),
+        service=_add_example_suffix_for_fictional_legal_act(
+            edition, wording.services.get(procedure.code, procedure.title)
+        ),
         provider=wording.providers.get(procedure.provider.code, procedure.provider.title),
         documents={
             d.code: wording.documents.get(d.code) or DisplayNameWithHint(title=d.title) for d in procedure.documents
@@ -66,7 +72,7 @@ def get_display_names(edition: RegulationEdition) -> DisplayNames:
     )
 
 
-def _add_example_suffix_if_act_is_invented(edition: RegulationEdition, name: TrilingualName) -> TrilingualName:
+def _add_example_suffix_for_fictional_legal_act(edition: RegulationEdition, name: TrilingualName) -> TrilingualName:
     """Append "(example)" to a public service's name if its legal act is a fictional example.
 
     The word is added here and not in the act's files, so that a region's copy of the example does not inherit it.
@@ -92,10 +98,10 @@ def get_form_field_title(edition: RegulationEdition, name: str) -> TrilingualNam
 
 def get_custom_display_names(edition: RegulationEdition) -> DisplayNamesFile:
     """Return the display names from the legal act's `words.yaml`, without falling back to the official names."""
-    return edition.words or _get_display_names_by_act().get(edition.act.code, DisplayNamesFile())
+    return edition.words or _get_display_names_by_legal_act().get(edition.act.code, DisplayNamesFile())
 
 
-def _get_display_names_by_act() -> dict[str, DisplayNamesFile]:
+def _get_display_names_by_legal_act() -> dict[str, DisplayNamesFile]:
     return _load_display_name_files(os.environ.get("REGLAMENT_REGULATIONS", ""))
 
 

@@ -15,16 +15,16 @@ from shared.contracts.canonical import canonical, digest_of
 from shared.operator_files import InvalidRegulation as InvalidRegulation
 from shared.operator_files import RegulationFileFault as RegulationFileFault
 from shared.operator_files import (
+    build_fault_with_line_from_file,
     build_regulation_file_fault,
-    locate_fault_in_file,
     parse_operator_yaml,
-    read_operator_text,
+    read_operator_file_as_text,
 )
 from shared.procedure import act_checks, checks, wording
 from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.basics import RegulationModel
 from shared.procedure.benefit_checks import check_benefit_definitions
-from shared.procedure.fee_checks import check_fee
+from shared.procedure.fee_checks import check_service_fee_definition
 from shared.procedure.form_checks import check_application_form_schema
 from shared.procedure.format import Procedure
 from shared.procedure.score_checks import check_competition_rules
@@ -123,7 +123,7 @@ def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
     if misplaced := list(_find_misplaced_files(folder)):
         raise InvalidRegulation(misplaced)
     paths = list_procedure_files(folder)
-    read_text = cache(read_operator_text)  # The editions are built from the same texts that were checked.
+    read_text = cache(read_operator_file_as_text)  # The editions are built from the same texts that were checked.
 
     def parse_file(path: Path, model: type[RegulationModel]) -> RegulationModel:
         return _parse_and_validate_yaml(path, read_text(path), model)
@@ -181,7 +181,7 @@ def _check_procedure_files(
             *actor_faults,
             *act_checks.check_document_submission_steps(procedure),
             *check_benefit_definitions(procedure),
-            *check_fee(procedure),
+            *check_service_fee_definition(procedure),
         )
         errors += [add_line_number_to_fault(path, fault) for fault in procedure_faults]
     return errors
@@ -296,7 +296,7 @@ def read_regulation_file(path: Path, model: type[RegulationModelT]) -> Regulatio
 
     Raise InvalidRegulation with every error, its line and how to fix it.
     """
-    parsed = _parse_and_validate_yaml(path, read_operator_text(path), model)
+    parsed = _parse_and_validate_yaml(path, read_operator_file_as_text(path), model)
     assert isinstance(parsed, model)
     return parsed
 
@@ -321,4 +321,4 @@ def _check_procedure(procedure: Procedure) -> list[checks.RegulationFault]:
 
 def add_line_number_to_fault(path: Path, fault: checks.RegulationFault) -> RegulationFileFault:
     """Convert a RegulationFault to a RegulationFileFault by finding the line of the error in this file."""
-    return locate_fault_in_file(path, fault.loc, fault.message)
+    return build_fault_with_line_from_file(path, fault.loc, fault.message)

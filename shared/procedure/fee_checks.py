@@ -7,7 +7,7 @@ from shared.procedure.format import Procedure
 from shared.texts.sentences import translate_message
 
 
-def check_fee(procedure: Procedure) -> Iterator[RegulationFault]:
+def check_service_fee_definition(procedure: Procedure) -> Iterator[RegulationFault]:
     if (fee := procedure.fee) is None:
         return
     grounds = [ground.code for ground in procedure.refusal_grounds if ground.shown_by is None]

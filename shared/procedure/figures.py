@@ -14,7 +14,7 @@ from typing import Annotated
 
 from pydantic import BeforeValidator, Field
 
-from shared.operator_files import RegulationFileFault, locate_fault_in_file, read_operator_file
+from shared.operator_files import RegulationFileFault, build_fault_with_line_from_file, load_operator_yaml_file
 from shared.procedure.amounts import TENGE_AMOUNT_VALIDATOR
 from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.procedure.validation_messages import describe_regulation_error
@@ -136,7 +136,7 @@ def find_unknown_reference_amounts(used_codes: Collection[str]) -> list[Regulati
         known=", ".join(built_in),
     )
     unknown = (code for code in load_reference_amounts() if code not in built_in and code not in used_codes)
-    return [locate_fault_in_file(path, (code,), message) for code in unknown]
+    return [build_fault_with_line_from_file(path, (code,), message) for code in unknown]
 
 
 @cache
@@ -149,7 +149,7 @@ def _load_merged_reference_amounts(operator_file: str) -> dict[str, ReferenceAmo
 
 
 def _read_reference_amounts_file(path: Path) -> dict[str, ReferenceAmountHistory]:
-    return read_operator_file(path, dict[Code, ReferenceAmountHistory], describe_regulation_error)
+    return load_operator_yaml_file(path, dict[Code, ReferenceAmountHistory], describe_regulation_error)
 
 
 def round_to_tiyn(amount: Decimal) -> Decimal:

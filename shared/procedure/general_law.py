@@ -106,15 +106,15 @@ class GeneralLaw(RegulationModel):
         }
 
 
-def find_hearing_rule(day: date) -> HearingRule | None:
+def find_hearing_time_limits(day: date) -> HearingRule | None:
     return _find_rule_in_force(_load_general_law().hearing, day)
 
 
-def find_complaint_rule(day: date) -> ComplaintRule | None:
+def find_complaint_time_limits(day: date) -> ComplaintRule | None:
     return _find_rule_in_force(_load_general_law().complaint, day)
 
 
-def find_rule_for_carrying_out_decision(day: date) -> CarryOutRule | None:
+def find_time_limit_to_carry_out_decision(day: date) -> CarryOutRule | None:
     return _find_rule_in_force(_load_general_law().carry_out, day)
 
 

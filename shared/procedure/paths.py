@@ -28,7 +28,7 @@ def walk_procedure_paths(
     outcomes: Iterable[str | None] = [None]
     if are_preconditions_met(path, step.only):
         possible = signing_outcomes if step.kind == "sign-protocol" else _list_step_outcomes(procedure, path, step)
-        outcomes = _drop_equivalent_outcomes(procedure, step, possible)
+        outcomes = _drop_outcomes_with_same_next_steps(procedure, step, possible)
     for outcome in outcomes:
         yield from walk_procedure_paths(procedure, signing_outcomes, {**path, step.code: outcome})
 
@@ -84,7 +84,9 @@ def _list_step_outcomes(procedure: Procedure, path: OutcomesByStepCode, step: Pr
     return step.outcomes
 
 
-def _drop_equivalent_outcomes(procedure: Procedure, step: ProcedureStep, outcomes: Collection[str]) -> list[str]:
+def _drop_outcomes_with_same_next_steps(
+    procedure: Procedure, step: ProcedureStep, outcomes: Collection[str]
+) -> list[str]:
     """Drop the step outcomes that lead to the same next steps, so that fewer paths need checking.
 
     Keep each outcome that a condition in the procedure names, and one of the remaining outcomes.

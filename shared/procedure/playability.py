@@ -41,9 +41,12 @@ def check_cases_can_be_completed(procedure: Procedure) -> list[RegulationFault]:
 
     Each place in the procedure's file is reported once.
     """
-    if faults := [*_check_only_signing_steps_list_signers(procedure), *_check_form_asks_for_amount(procedure)]:
+    if faults := [
+        *_check_only_signing_steps_list_signers(procedure),
+        *_check_application_form_asks_for_amount(procedure),
+    ]:
         return faults
-    paths = list(islice(_walk_all_paths(procedure), MAX_PROCEDURE_PATHS_TO_CHECK + 1))
+    paths = list(islice(_walk_all_procedure_paths(procedure), MAX_PROCEDURE_PATHS_TO_CHECK + 1))
     if len(paths) > MAX_PROCEDURE_PATHS_TO_CHECK:
         message = "a case can take more than {most} paths, too many to check; let fewer steps depend on outcomes"
         return [RegulationFault(("actions",), translate_message(message, most=MAX_PROCEDURE_PATHS_TO_CHECK))]
@@ -57,11 +60,15 @@ def check_cases_can_be_completed(procedure: Procedure) -> list[RegulationFault]:
 
 def list_paths_to_case_ending(procedure: Procedure, end: CaseEndingRule) -> list[OutcomesByStepCode]:
     """Return the sequences of steps and outcomes by which a case can reach this ending."""
-    paths = (path for path in _walk_all_paths(procedure) if _are_decisions_on_path_legally_possible(procedure, path))
+    paths = (
+        path
+        for path in _walk_all_procedure_paths(procedure)
+        if _are_decisions_on_path_legally_possible(procedure, path)
+    )
     return [path for path in paths if _can_path_reach_case_ending(procedure, path, end)]
 
 
-def _walk_all_paths(procedure: Procedure) -> Iterator[OutcomesByStepCode]:
+def _walk_all_procedure_paths(procedure: Procedure) -> Iterator[OutcomesByStepCode]:
     return walk_procedure_paths(procedure, STEP_KINDS["sign-protocol"].outcomes)
 
 
@@ -84,7 +91,7 @@ def _check_only_signing_steps_list_signers(procedure: Procedure) -> Iterator[Reg
             yield RegulationFault(loc, translate_message(message, kind=step.kind))
 
 
-def _check_form_asks_for_amount(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_application_form_asks_for_amount(procedure: Procedure) -> Iterator[RegulationFault]:
     kinds = {step.kind for _, step in procedure.steps.values()}
     papers = procedure.given.papers if procedure.given else (procedure.result,)
     prints_amount = "sign-contract" in kinds or ("prepare-result" in kinds and "contract" in papers)

@@ -10,7 +10,7 @@ from xml.etree.ElementTree import Element, fromstring
 from xml.parsers.expat import ExpatError, ParserCreate
 from zipfile import ZipFile, ZipInfo
 
-from shared.tables.package import WorkbookArchive, WorkbookParts, find_workbook_parts
+from shared.tables.package import WorkbookArchive, XlsxInternalFileNames, find_xlsx_internal_file_names
 from shared.tables.refusals import TableFileDamaged, TableImportError, UnsafeWorkbook
 from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, MAX_ROWS
 
@@ -59,7 +59,7 @@ def report_errors_as_damaged_file() -> Iterator[None]:
         raise TableFileDamaged from error
 
 
-def validate_workbook_archive(archive: WorkbookArchive) -> WorkbookParts:
+def validate_workbook_archive(archive: WorkbookArchive) -> XlsxInternalFileNames:
     """Return the workbook's parts, or reject an archive that is not a workbook or is unsafe to unpack.
 
     The sizes that the archive declares can be trusted, because no more than the declared size is ever unpacked.
@@ -70,7 +70,7 @@ def validate_workbook_archive(archive: WorkbookArchive) -> WorkbookParts:
     if len(entries) > MAX_XLSX_ZIP_ENTRIES or sum(entry.file_size for entry in entries) > MAX_UNPACKED_BYTES:
         raise _build_unsafe_workbook_error()
     with report_errors_as_damaged_file():
-        parts = find_workbook_parts(archive, partial(parse_xml_part, archive))
+        parts = find_xlsx_internal_file_names(archive, partial(parse_xml_part, archive))
         streamed = set(parts.worksheets.values()) - {parts.shared_strings}
         for entry in entries:
             if entry.filename not in streamed and entry.file_size > MAX_IN_MEMORY_ZIP_ENTRY_BYTES:

@@ -10,7 +10,7 @@ from openpyxl.utils.cell import range_boundaries
 
 from shared.tables.cells import CellValue
 from shared.tables.headings import SheetHeadings
-from shared.tables.placeholders import is_ditto
+from shared.tables.placeholders import means_same_as_above
 from shared.tables.refusals import DittoMarkNotResolved
 from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, TableRow, UnreadableCell, is_blank
 
@@ -38,7 +38,7 @@ class DittoAndMergedCellFiller:
             cell, above = cells[position], self._above.get(position)
             if row.number <= self._merged_until_row[position]:
                 cells[position] = above
-            elif isinstance(cell, str) and is_ditto(cell):
+            elif isinstance(cell, str) and means_same_as_above(cell):
                 cells[position] = UnreadableCell(DittoMarkNotResolved) if is_blank(above) else above
             self._above[position] = None if row.contains_only_column_numbers else cells[position]
         self._merged_until_row |= self._last_row_by_top_cell.get(row.number, {})

@@ -31,13 +31,13 @@ class WorkbookArchive(ZipFile):
         """Override ZipFile's lookup of an entry, so that it compares normalised names."""
         return self._entry_by_key[_normalize_zip_entry_name(name)]
 
-    def find_part(self, name: str) -> str | None:
+    def find_zip_entry_name(self, name: str) -> str | None:
         """Return the exact name of this file inside the XLSX archive, or None if the archive has no such file."""
         entry = self._entry_by_key.get(_normalize_zip_entry_name(name))
         return entry.filename if entry else None
 
 
-class WorkbookParts(NamedTuple):
+class XlsxInternalFileNames(NamedTuple):
     """The names of the XML files ("parts") inside an XLSX archive.
 
     `worksheets` is keyed by relationship id. `other_relationships` has the ids of all other parts, such as charts.
@@ -56,39 +56,39 @@ class _XlsxPartRelationship(NamedTuple):
     target: str
 
 
-def find_workbook_parts(archive: WorkbookArchive, parse_part: XmlPartParser) -> WorkbookParts:
+def find_xlsx_internal_file_names(archive: WorkbookArchive, parse_part: XmlPartParser) -> XlsxInternalFileNames:
     """Locate the workbook, worksheet, style and shared string files inside an XLSX archive.
 
     Raise UnsupportedTableFileFormat, StrictXlsxFormatNotSupported, or TableFileDamaged if a worksheet is missing.
     """
-    workbook = _find_workbook_part_of_kind(
-        archive, _read_relationships(archive, "", parse_part), "officedocument", "xl/workbook.xml"
+    workbook = _find_xlsx_internal_file_of_kind(
+        archive, _read_links_between_xlsx_parts(archive, "", parse_part), "officedocument", "xl/workbook.xml"
     )
     tag = parse_part(workbook).tag if workbook and not workbook.casefold().endswith(".bin") else None
     if workbook is None or tag != _WORKBOOK_TAG:
         raise StrictXlsxFormatNotSupported if tag == _STRICT_WORKBOOK_TAG else UnsupportedTableFileFormat
-    relationships = _read_relationships(archive, workbook, parse_part)
+    relationships = _read_links_between_xlsx_parts(archive, workbook, parse_part)
     targets = {link.id: link.target for link in relationships if link.kind == "worksheet"}
-    worksheets = {link_id: part for link_id, target in targets.items() if (part := archive.find_part(target))}
+    worksheets = {link_id: part for link_id, target in targets.items() if (part := archive.find_zip_entry_name(target))}
     if not worksheets or len(worksheets) < len(targets):
         raise TableFileDamaged
-    return WorkbookParts(
+    return XlsxInternalFileNames(
         workbook,
-        _find_workbook_part_of_kind(archive, relationships, "sharedstrings", "xl/sharedStrings.xml"),
-        _find_workbook_part_of_kind(archive, relationships, "styles", "xl/styles.xml"),
+        _find_xlsx_internal_file_of_kind(archive, relationships, "sharedstrings", "xl/sharedStrings.xml"),
+        _find_xlsx_internal_file_of_kind(archive, relationships, "styles", "xl/styles.xml"),
         worksheets,
         {link.id for link in relationships} - worksheets.keys(),
     )
 
 
-def _find_workbook_part_of_kind(
+def _find_xlsx_internal_file_of_kind(
     archive: WorkbookArchive, relationships: list[_XlsxPartRelationship], kind: str, usual_name: str
 ) -> str | None:
     names = (*(link.target for link in relationships if link.kind == kind), usual_name)
-    return next(filter(None, map(archive.find_part, names)), None)
+    return next(filter(None, map(archive.find_zip_entry_name, names)), None)
 
 
-def _read_relationships(
+def _read_links_between_xlsx_parts(
     archive: WorkbookArchive, source: str, parse_part: XmlPartParser
 ) -> list[_XlsxPartRelationship]:
     """Return the links from one file in an XLSX archive to other files, with absolute target paths.
@@ -96,7 +96,7 @@ def _read_relationships(
     If `source` is empty, return the links from the archive's root.
     """
     folder, name = posixpath.split(source.replace("\\", "/"))
-    part = archive.find_part(f"{folder}/_rels/{name}.rels")
+    part = archive.find_zip_entry_name(f"{folder}/_rels/{name}.rels")
     return [
         _XlsxPartRelationship(
             link.get("Id", ""),

@@ -74,7 +74,7 @@ def is_placeholder_for_no_value(text: str, *, may_be_name: bool = False) -> bool
     )
 
 
-def is_ditto(text: str, *, may_be_name: bool = False) -> bool:
+def means_same_as_above(text: str, *, may_be_name: bool = False) -> bool:
     """Return whether a cell's whole text says "same as above".
 
     With `may_be_name`, a word that could be a name does not count.
@@ -91,6 +91,6 @@ def is_ditto(text: str, *, may_be_name: bool = False) -> bool:
     )
 
 
-def contains_ditto(text: str) -> bool:
+def contains_same_as_above_mark(text: str) -> bool:
     """Return whether a cell's text contains a ditto mark ("same as above"), alone or as in `-//-, 5`."""
-    return is_ditto(text, may_be_name=True) or bool(_EMBEDDED_DITTO_PATTERN.search(text))
+    return means_same_as_above(text, may_be_name=True) or bool(_EMBEDDED_DITTO_PATTERN.search(text))

@@ -11,7 +11,7 @@ from shared.tables import refusals
 from shared.tables.cells import validate_cell
 from shared.tables.columns import ColumnDefinition
 from shared.tables.headings import SheetHeadings, format_cell_address
-from shared.tables.placeholders import contains_ditto
+from shared.tables.placeholders import contains_same_as_above_mark
 from shared.tables.sheets import MAX_COLUMNS, TableRow, UnreadableCell, is_blank
 
 RowModelT = TypeVar("RowModelT")
@@ -96,7 +96,7 @@ class TableRowReader:
         try:
             if isinstance(cell, UnreadableCell):
                 raise cell.refused
-            if isinstance(cell, str) and contains_ditto(cell):
+            if isinstance(cell, str) and contains_same_as_above_mark(cell):
                 raise refusals.DittoMarkNotResolved
             if cell is not None:
                 return (self.headings.table.readers[column.reads](validate_cell(cell)),)

@@ -18,7 +18,7 @@ from shared.tables.archive import (
     validate_workbook_archive,
 )
 from shared.tables.cells import CellValue
-from shared.tables.package import WorkbookArchive, WorkbookParts
+from shared.tables.package import WorkbookArchive, XlsxInternalFileNames
 from shared.tables.refusals import ErrorInCell, FormulaInCell, TableFileDamaged
 from shared.tables.sheets import MAX_SHEET_NAME_LENGTH, TableRow, TableSheet, UnreadableCell, build_row
 
@@ -51,7 +51,7 @@ class _WorkbookReader:
     openpyxl's `load_workbook` is not used, because it expects fixed part names and skips a sheet that it cannot find.
     """
 
-    def __init__(self, archive: WorkbookArchive, parts: WorkbookParts) -> None:
+    def __init__(self, archive: WorkbookArchive, parts: XlsxInternalFileNames) -> None:
         parser: Any = WorkbookParser(archive, parts.workbook, keep_links=False)
         parser.parse()
         self._archive, self._strings, self._date_options = archive, list[str](), {"epoch": parser.wb.epoch}

@@ -21,7 +21,7 @@ from shared.tables.xlsx import workbook_to_bytes
 StreamedCellValue = str | int | Decimal | date
 DATE_FORMAT = "dd.mm.yyyy"
 AMOUNT_FORMAT = "0.00"
-_FIRST_SHEET_ZIP_ENTRY = "xl/worksheets/sheet1.xml"
+_FIRST_WORKSHEET_ZIP_ENTRY = "xl/worksheets/sheet1.xml"
 _END_OF_ROWS_XML_TAG = b"</sheetData>"
 _SHEET_DIMENSION_TAG_PATTERN = re.compile(rb"<dimension [^>]*>")
 _XML_UNSAFE_CHARACTER_PATTERN = re.compile("[&<>\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
@@ -47,7 +47,7 @@ class _DrainableByteBuffer(RawIOBase):
         return b"".join(chunks)
 
 
-class WorkbookStream:
+class StreamingXlsxWriter:
     """Writes an XLSX file as a stream, by appending rows to the first sheet of the workbook `book`.
 
     Each method returns the next bytes of the file.
@@ -64,10 +64,10 @@ class WorkbookStream:
         self._amount_style, self._date_style = amount_sample.style_id, date_sample.style_id
         sheet.delete_rows(self._last_row + 1)
         with self._render_workbook_as_zip() as parts:
-            head, _, self._sheet_tail = parts.read(_FIRST_SHEET_ZIP_ENTRY).partition(_END_OF_ROWS_XML_TAG)
+            head, _, self._sheet_tail = parts.read(_FIRST_WORKSHEET_ZIP_ENTRY).partition(_END_OF_ROWS_XML_TAG)
         self._output = _DrainableByteBuffer()
         self._archive = ZipFile(cast("IO[bytes]", self._output), "w", ZIP_DEFLATED, compresslevel=1)
-        self._sheet = self._archive.open(_FIRST_SHEET_ZIP_ENTRY, "w")
+        self._sheet = self._archive.open(_FIRST_WORKSHEET_ZIP_ENTRY, "w")
         self._sheet.write(
             _SHEET_DIMENSION_TAG_PATTERN.sub(b"", head)
         )  # Some readers would stop at the stated last row.
@@ -93,7 +93,7 @@ class WorkbookStream:
         self._sheet.close()
         with self._render_workbook_as_zip() as parts, self._archive:
             for name in parts.namelist():
-                if name != _FIRST_SHEET_ZIP_ENTRY:
+                if name != _FIRST_WORKSHEET_ZIP_ENTRY:
                     self._archive.writestr(name, parts.read(name))
         return self._output.take()
 

@@ -29,7 +29,7 @@ def join_text_into_one_line(text: str) -> str:
 def normalize_pasted_text(text: str) -> str:
     """Return the text without invisible characters, and with plain digits, hyphens and single spaces."""
     if not text.isascii():
-        text = "".join(map(_to_plain_character, remove_invisible_characters(text)))
+        text = "".join(map(_to_ascii_digit_or_sign, remove_invisible_characters(text)))
     return " ".join(text.split())
 
 
@@ -38,7 +38,7 @@ def remove_separators_from_pasted_number(text: str) -> str:
     return normalize_pasted_text(text).replace(" ", "").replace("-", "")
 
 
-def _to_plain_character(character: str) -> str:
+def _to_ascii_digit_or_sign(character: str) -> str:
     if unicodedata.category(character) == "Pd":
         return "-"
     return _ASCII_SIGN_BY_LOOKALIKE.get(character) or str(unicodedata.decimal(character, character))

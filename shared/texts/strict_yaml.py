@@ -62,7 +62,7 @@ def find_duplicate_keys(text: str) -> Iterator[tuple[int, str]]:
     Raises YamlNestedTooDeeply or another yaml.YAMLError.
     """
     _require_shallow_nesting(text)
-    yield from _find_duplicates_in_node(yaml.compose(text, Loader=yaml.CSafeLoader), set())
+    yield from _find_duplicate_keys_in_yaml_node(yaml.compose(text, Loader=yaml.CSafeLoader), set())
 
 
 def load_yaml(text: str) -> Any:
@@ -109,18 +109,18 @@ def _is_same_key(written: object, step: str | int) -> bool:
     return written == str(step) or (isinstance(step, int) and str(written).lstrip("0") == str(step))
 
 
-def _find_duplicates_in_node(node: yaml.Node | None, visited: set[yaml.Node]) -> Iterator[tuple[int, str]]:
+def _find_duplicate_keys_in_yaml_node(node: yaml.Node | None, visited: set[yaml.Node]) -> Iterator[tuple[int, str]]:
     """Yield the repeated keys below this node. `visited` prevents repeats, because YAML aliases share nodes."""
     if node is None or node in visited:
         return
     visited.add(node)
     if isinstance(node, yaml.SequenceNode):
         for item in node.value:
-            yield from _find_duplicates_in_node(item, visited)
+            yield from _find_duplicate_keys_in_yaml_node(item, visited)
     if isinstance(node, yaml.MappingNode):
         seen = set()
         for key, value in node.value:
             if str(key.value) in seen:
                 yield key.start_mark.line + 1, str(key.value)
             seen.add(str(key.value))
-            yield from _find_duplicates_in_node(value, visited)
+            yield from _find_duplicate_keys_in_yaml_node(value, visited)

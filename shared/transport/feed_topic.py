@@ -20,7 +20,7 @@ _CLOUD_EVENT_RECORD_HEADERS = {"content-type": CLOUD_EVENT_MEDIA_TYPE}
 
 
 @dataclass(frozen=True)
-class FeedTopic:
+class AgencyFeedKafkaWriter:
     """An open connection to one agency's topic. After an error, open a new one, because the producer may be stuck."""
 
     name: str
@@ -55,7 +55,7 @@ class FeedTopic:
 
 
 @asynccontextmanager
-async def open_feed_topic(cluster: KafkaCluster, agency: str) -> AsyncIterator[FeedTopic]:
+async def open_agency_feed_kafka_writer(cluster: KafkaCluster, agency: str) -> AsyncIterator[AgencyFeedKafkaWriter]:
     """Connect to an agency's Kafka topic with a separate producer, so that a failing topic cannot delay other agencies.
 
     Raises KafkaError, which is UnknownTopicOrPartitionError if the topic is missing or the user has no access to it.
@@ -71,4 +71,4 @@ async def open_feed_topic(cluster: KafkaCluster, agency: str) -> AsyncIterator[F
         broker = create_publishing_broker(cluster)
         clients.push_async_callback(broker.stop)
         await broker.connect()
-        yield FeedTopic(name, broker, offset_reader)
+        yield AgencyFeedKafkaWriter(name, broker, offset_reader)

@@ -42,14 +42,14 @@ async def insert_valid_events(connection: DbConnection, rows: Sequence[NewEventR
     # lock first: a rollback to the savepoint would release a later lock
     await connection.execute(f"{LOCK_EVENT_COPYING_SQL}; savepoint together")
     with suppress(ReceivedEventConflictsWithHistory, *POISON_RECORD_ERRORS):
-        await insert_event_copies(connection, rows)
+        await insert_events_from_other_services(connection, rows)
         return {}
     await connection.execute("rollback to together")
     reasons = {index: await _try_insert_event(connection, row) for index, row in enumerate(rows)}
     return {index: reason for index, reason in reasons.items() if reason}
 
 
-async def insert_event_copies(connection: DbConnection, rows: Sequence[NewEventRow]) -> None:
+async def insert_events_from_other_services(connection: DbConnection, rows: Sequence[NewEventRow]) -> None:
     """Insert other services' events unchanged, skipping duplicates.
 
     Raises ReceivedEventConflictsWithHistory if they conflict with stored events.
@@ -65,7 +65,7 @@ async def insert_event_copies(connection: DbConnection, rows: Sequence[NewEventR
 async def _try_insert_event(connection: DbConnection, row: NewEventRow) -> str | None:
     try:
         async with connection.transaction():
-            await insert_event_copies(connection, [row])
+            await insert_events_from_other_services(connection, [row])
     except ReceivedEventConflictsWithHistory as forked:
         return f"another event has the same stream version or id: {forked}"
     except POISON_RECORD_ERRORS as error:

@@ -11,7 +11,7 @@ from faststream import AckPolicy, ExceptionMiddleware
 from faststream.kafka import KafkaBroker
 from faststream.message import StreamMessage
 
-from shared.kernel.runtime.cancellation import raise_if_cancelled, run_until_first_exits
+from shared.kernel.runtime.cancellation import raise_if_cancelled, run_until_first_coroutine_ends
 from shared.kernel.store.event_store import EventStore
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
@@ -28,7 +28,7 @@ from shared.transport.workarounds.batch_subscriber import (
 )
 from shared.transport.workarounds.consumer_health import close_connections
 from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions
-from shared.transport.workarounds.poll_errors import report_poll_errors
+from shared.transport.workarounds.poll_errors import patch_consumer_to_report_poll_errors
 from shared.transport.workarounds.undecodable_records import replace_undecodable_records
 
 MAX_BATCH_RECORDS = 500
@@ -96,8 +96,10 @@ class _KafkaEventReceiver:
                 await self._broker.start()
                 consumer: AIOKafkaConsumer = self._subscriber.consumer
                 enable_fetch_sessions(consumer)
-                report_poll_errors(consumer, self._back_off)  # the first poll starts at the next `await`
-                await run_until_first_exits(
+                patch_consumer_to_report_poll_errors(
+                    consumer, self._back_off
+                )  # the first poll starts at the next `await`
+                await run_until_first_coroutine_ends(
                     self._seeker.run(consumer, self._back_off),
                     self._inbox.watermark_tracker.run(consumer),
                     wait_until_kafka_cluster_id_changes(self._cluster, self._cluster_id),

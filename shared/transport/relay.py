@@ -11,7 +11,7 @@ from opentelemetry.trace import INVALID_SPAN, Span
 
 from shared.contracts.watermark import Watermark, watermark_topic
 from shared.kernel.runtime import failpoints
-from shared.kernel.runtime.cancellation import raise_if_cancelled, run_until_first_exits
+from shared.kernel.runtime.cancellation import raise_if_cancelled, run_until_first_coroutine_ends
 from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, EventRow, EventStore
 from shared.kernel.subscriptions.subscription import run_subscription
 from shared.telemetry.log import log_failure
@@ -74,7 +74,7 @@ async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack
 
     try:
         await broker.connect()
-        await run_until_first_exits(
+        await run_until_first_coroutine_ends(
             run_subscription(store, checkpoint_name, send_batch, event_filter=OWN_INTEGRATION_EVENTS_FILTER),
             _publish_watermarks(store, checkpoint_name, broker, cluster.prefix),
             wait_until_kafka_cluster_id_changes(cluster, current_cluster_id),

@@ -47,7 +47,7 @@ def build_kafka_offset_span_attributes(partition: int, offset: int) -> SpanAttri
 
 
 @contextmanager
-def trace_event_copies(source: str, target: str, rows: Sequence[EventRow]) -> Iterator[None]:
+def trace_events_copied_between_services(source: str, target: str, rows: Sequence[EventRow]) -> Iterator[None]:
     """Record producer and consumer tracing spans for events that are copied between services without Kafka."""
     sends = (
         _describe_messaging_span(EMBEDDED_MESSAGING_SYSTEM, "send", _get_topic_name(source, row), row, {})

@@ -15,7 +15,7 @@ def group_people_by_case(people: Iterable[DisclosedPerson]) -> dict[UUID, list[U
     return people_by_case
 
 
-async def record_names_disclosed_event(work: UnitOfWork, agency: str, people: Iterable[DisclosedPerson]) -> str:
+async def record_names_disclosed_to_agency(work: UnitOfWork, agency: str, people: Iterable[DisclosedPerson]) -> str:
     """Record a `NamesDisclosed` event, which says that an outside agency read these people's data.
 
     Record nothing if the agency has read exactly the same people before. Return the event's subject id.

@@ -14,7 +14,7 @@ from shared.refusal import RequestNestedTooDeeply
 from shared.web.problem import MAX_REPORTED_FIELD_ERRORS
 
 MAX_NESTING_LEVELS = 32
-MAX_ENTRIES_WITHOUT_STATED_LIMIT = 5000
+DEFAULT_MAX_JSON_COLLECTION_ENTRIES = 5000
 """The most entries in a list or mapping whose model states no maximum."""
 MAX_BYTES_PER_CHARACTER = 12
 """The most bytes that one character can take in JSON: two escapes, such as `\\ud83d\\ude00`."""
@@ -44,7 +44,7 @@ class JsonSizeBounds:
     """
 
     max_bytes: float = inf
-    max_entries: int = MAX_ENTRIES_WITHOUT_STATED_LIMIT
+    max_entries: int = DEFAULT_MAX_JSON_COLLECTION_ENTRIES
     fields: Mapping[str, "JsonSizeBounds"] = field(default_factory=dict)
     entry: "JsonSizeBounds | None" = None
 
@@ -63,14 +63,16 @@ def derive_size_bounds_from_schema(schema: JsonSchema, definitions: Mapping[str,
             definitions[name], {**definitions, name: {}}
         )  # A recursive model has no bound.
     if "type" not in schema and (variants := schema.get("anyOf") or schema.get("oneOf")):
-        return _merge_bounds([derive_size_bounds_from_schema(variant, definitions) for variant in variants])
+        return _merge_size_bounds_of_union_variants(
+            [derive_size_bounds_from_schema(variant, definitions) for variant in variants]
+        )
     match schema.get("type"):
         case "object":
-            return _derive_object_bounds(schema, definitions)
+            return _derive_json_object_size_bounds(schema, definitions)
         case "array":
             item = derive_size_bounds_from_schema(schema.get("items", {}), definitions)
             size = schema.get("maxItems", inf) * (item.max_bytes + JSON_FORMATTING_BYTES_PER_ENTRY)
-            return JsonSizeBounds(size, schema.get("maxItems", MAX_ENTRIES_WITHOUT_STATED_LIMIT), entry=item)
+            return JsonSizeBounds(size, schema.get("maxItems", DEFAULT_MAX_JSON_COLLECTION_ENTRIES), entry=item)
         case "string":
             return JsonSizeBounds(_calculate_max_string_bytes(schema), 0)
         case "integer" | "number" | "boolean" | "null":
@@ -78,7 +80,7 @@ def derive_size_bounds_from_schema(schema: JsonSchema, definitions: Mapping[str,
     return DEFAULT_JSON_SIZE_BOUNDS
 
 
-def _derive_object_bounds(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> JsonSizeBounds:
+def _derive_json_object_size_bounds(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> JsonSizeBounds:
     fields = {
         name: derive_size_bounds_from_schema(inner, definitions) for name, inner in schema.get("properties", {}).items()
     }
@@ -87,7 +89,7 @@ def _derive_object_bounds(schema: JsonSchema, definitions: Mapping[str, JsonSche
         size = sum(len(name) + bounds.max_bytes + JSON_FORMATTING_BYTES_PER_ENTRY for name, bounds in fields.items())
         return JsonSizeBounds(size, 0, fields)
     entry = derive_size_bounds_from_schema(other_entries, definitions) if isinstance(other_entries, Mapping) else None
-    return JsonSizeBounds(inf, schema.get("maxProperties", MAX_ENTRIES_WITHOUT_STATED_LIMIT), fields, entry)
+    return JsonSizeBounds(inf, schema.get("maxProperties", DEFAULT_MAX_JSON_COLLECTION_ENTRIES), fields, entry)
 
 
 def _calculate_max_string_bytes(schema: JsonSchema) -> float:
@@ -100,15 +102,18 @@ def _calculate_max_string_bytes(schema: JsonSchema) -> float:
     return length * (MAX_BYTES_PER_BASE64_CHARACTER if schema.get("format") == "signature" else MAX_BYTES_PER_CHARACTER)
 
 
-def _merge_bounds(variants: Sequence[JsonSizeBounds]) -> JsonSizeBounds:
+def _merge_size_bounds_of_union_variants(variants: Sequence[JsonSizeBounds]) -> JsonSizeBounds:
     """Return size limits that are large enough for every variant of a union type."""
     names = {name for variant in variants for name in variant.fields}
     entries = [variant.entry for variant in variants if variant.entry]
     return JsonSizeBounds(
         max(variant.max_bytes for variant in variants),
         max(variant.max_entries for variant in variants),
-        {name: _merge_bounds([v.fields[name] for v in variants if name in v.fields]) for name in names},
-        _merge_bounds(entries) if entries else None,
+        {
+            name: _merge_size_bounds_of_union_variants([v.fields[name] for v in variants if name in v.fields])
+            for name in names
+        },
+        _merge_size_bounds_of_union_variants(entries) if entries else None,
     )
 
 
@@ -131,7 +136,7 @@ def _iter_oversized_lists_and_objects(
     if len(location) > MAX_NESTING_LEVELS:
         raise RequestNestedTooDeeply(levels=MAX_NESTING_LEVELS)
     has_fixed_fields = isinstance(value, dict) and bool(bounds.fields) and not bounds.max_entries
-    max_entries = bounds.max_entries or MAX_ENTRIES_WITHOUT_STATED_LIMIT
+    max_entries = bounds.max_entries or DEFAULT_MAX_JSON_COLLECTION_ENTRIES
     if not has_fixed_fields and len(value) > max_entries:
         yield {"type": "too_long", "loc": location, "input": value, "ctx": {"max_length": max_entries}}
         return

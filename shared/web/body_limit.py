@@ -40,7 +40,7 @@ DEFAULT_MAX_BODY_BYTES = BYTES_PER_MEGABYTE
 """The size limit of a request body, unless the route declares its own or its model implies a lower one."""
 WHITESPACE_ALLOWANCE_BYTES = 2000
 """The extra bytes that a JSON request body may use for whitespace, beyond the size that its model allows."""
-FORM_OVERHEAD_BYTES = BYTES_PER_MEGABYTE
+MULTIPART_OVERHEAD_BYTES = BYTES_PER_MEGABYTE
 """Extra size allowed for the multipart form around an uploaded file."""
 MAX_OVERSIZED_BODY_BYTES_TO_DRAIN = 200 * BYTES_PER_MEGABYTE
 """The most bytes of an oversized request body that are read and discarded before the error is sent.
@@ -59,7 +59,7 @@ def declare_upload_size_limit(megabytes: int) -> dict[str, int]:
 
 
 @dataclass
-class RouteBodyRules:
+class RouteRequestBodyLimits:
     """The limits that one route sets on a request body. Each rule is derived when a request first needs it."""
 
     route: RouteContext
@@ -92,13 +92,13 @@ class RouteBodyRules:
         return ceil(size / BYTES_PER_KILOBYTE) * BYTES_PER_KILOBYTE
 
 
-def list_route_body_rules(app: FastAPI) -> Mapping[str, list[RouteBodyRules]]:
+def group_request_body_limits_by_method(app: FastAPI) -> Mapping[str, list[RouteRequestBodyLimits]]:
     """Return the rules of the app's HTTP routes by method, in the order in which the router tries the routes."""
-    rules: dict[str, list[RouteBodyRules]] = {}
+    rules: dict[str, list[RouteRequestBodyLimits]] = {}
     for route in iter_route_contexts(app.routes):
         if isinstance(route.original_route, APIRoute):
             for method in route.methods or ():
-                rules.setdefault(method, []).append(RouteBodyRules(route))
+                rules.setdefault(method, []).append(RouteRequestBodyLimits(route))
     return rules
 
 
@@ -114,14 +114,14 @@ class BodyLimitMiddleware:
         self.app, self.api = app, api
 
     @cached_property
-    def _rules_by_method(self) -> Mapping[str, list[RouteBodyRules]]:
-        return list_route_body_rules(self.api)
+    def _body_limits_by_http_method(self) -> Mapping[str, list[RouteRequestBodyLimits]]:
+        return group_request_body_limits_by_method(self.api)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             return await self.app(scope, receive, send)
         request = Request(scope)
-        rules = self._find_body_rules_for_request(scope)
+        rules = self._find_body_limits_for_request(scope)
         is_anonymous = rules is not None and rules.requires_login and find_token_error(request) is not None
         max_bytes = rules.max_bytes if rules else DEFAULT_MAX_BODY_BYTES
         try:
@@ -147,15 +147,15 @@ class BodyLimitMiddleware:
         del body
         return await self.app(scope, _build_asgi_receive_replaying_body(state, receive), send)
 
-    def _find_body_rules_for_request(self, scope: Scope) -> RouteBodyRules | None:
+    def _find_body_limits_for_request(self, scope: Scope) -> RouteRequestBodyLimits | None:
         """Return the rules of the route that will handle the request. GET routes parse no body, so they have none."""
-        candidates = () if scope["method"] == "GET" else self._rules_by_method.get(scope["method"], ())
+        candidates = () if scope["method"] == "GET" else self._body_limits_by_http_method.get(scope["method"], ())
         return next((rules for rules in candidates if rules.path_pattern.match(scope["path"])), None)
 
 
 def _add_multipart_overhead_to_size_limit(request: Request, max_bytes: int) -> int:
     is_upload = max_bytes > DEFAULT_MAX_BODY_BYTES and request.headers.get("content-type", "").startswith("multipart/")
-    return max_bytes + FORM_OVERHEAD_BYTES if is_upload else max_bytes
+    return max_bytes + MULTIPART_OVERHEAD_BYTES if is_upload else max_bytes
 
 
 def _check_json_size_and_depth(request: Request, body: bytes, bounds: JsonSizeBounds) -> Response | None:

@@ -29,7 +29,7 @@ from shared.web.idempotency import (
     require_idempotency_key,
     require_idempotency_key_unless_dry_run,
 )
-from shared.web.own_case_guard import OwnCaseGuard
+from shared.web.own_case_guard import OfficialInOwnCaseGuard
 from shared.web.portal_limits import require_portal_may_act_on_case
 from shared.web.request_span import get_application_id_in_path
 
@@ -94,8 +94,10 @@ class CommandRequest:
         return CommandSpanLabel(get_command_name(handler), get_application_id_in_path(self.request.scope))
 
     @property
-    def own_case_guard(self) -> OwnCaseGuard:
-        return OwnCaseGuard(self.actor_context.identity, self.request.path_params, Role.APPLICANT in self.roles)
+    def own_case_guard(self) -> OfficialInOwnCaseGuard:
+        return OfficialInOwnCaseGuard(
+            self.actor_context.identity, self.request.path_params, Role.APPLICANT in self.roles
+        )
 
     @property
     def document_issuer(self) -> DocumentIssuer:
@@ -120,7 +122,7 @@ class CommandRequest:
         """
         return build_event_actor(self.actor_context.caller, *self.roles)
 
-    def allow_own_case(self) -> "CommandRequest":
+    def allow_official_to_act_in_own_case(self) -> "CommandRequest":
         """Return a copy of this request that skips the check against officials acting in their own case.
 
         An official needs this exception to declare a conflict of interest.

@@ -31,6 +31,6 @@ def has_connection_capacity() -> bool:
     return lowest_free_fd < limit - limit // RATIO_OF_FILE_LIMIT_TO_RESERVED_FILES
 
 
-def build_retry_later_response() -> Response:
+def build_sse_reconnect_later_response() -> Response:
     """Return an empty event stream that tells the browser to reconnect later. Use it when there is no capacity."""
     return Response(f"retry: {RECONNECT_DELAY_SECONDS * 1000}\n\n", media_type="text/event-stream")

@@ -13,7 +13,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Query, Request
 from pydantic import AwareDatetime, BaseModel, Field
 
-from shared.case.assignment import get_involved_offices
+from shared.case.assignment import get_involved_offices_except_provider
 from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.providers import build_provider_and_office_titles
@@ -55,7 +55,7 @@ class DisclosureItem(BaseModel):
     cursor: str = Field(description="Continues after this item, in the list of any service")
 
 
-def build_disclosures_router(prefix: str) -> APIRouter:
+def build_personal_data_reads_router(prefix: str) -> APIRouter:
     """Build the route that shows a citizen who read their data in this service.
 
     The intake service's list links to it.
@@ -71,7 +71,7 @@ def build_disclosures_router(prefix: str) -> APIRouter:
         cursor: Cursor = None,
         limit: PageSize = 50,
     ) -> Page[DisclosureItem]:
-        ids = _verify_application_ids(request.app.state.secret, caller, applications) if applications else []
+        ids = _verify_and_unpack_application_ids(request.app.state.secret, caller, applications) if applications else []
         work = await get_service_node(request).begin_unit_of_work()
         return await build_page_of_personal_data_reads(work, caller.account, ids, language, cursor, limit)
 
@@ -81,19 +81,21 @@ def build_disclosures_router(prefix: str) -> APIRouter:
 def sign_application_ids(secret: bytes, caller: Caller, applications: Sequence[UUID]) -> str:
     """Pack and sign the ids of the caller's applications, so that another service can trust them in a URL."""
     packed = urlsafe_b64encode(b"".join(application.bytes for application in applications)).decode().rstrip("=")
-    return f"{packed}.{_compute_signature(secret, caller, packed)}"
+    return f"{packed}.{_compute_application_ids_signature(secret, caller, packed)}"
 
 
-def _verify_application_ids(secret: bytes, caller: Caller, signed: str) -> list[UUID]:
+def _verify_and_unpack_application_ids(secret: bytes, caller: Caller, signed: str) -> list[UUID]:
     """Return the ids that `sign_application_ids` signed. Raises NotFound unless it signed them for this caller."""
     packed, _, signature = signed.partition(".")
-    if not (signed.isascii() and hmac.compare_digest(signature, _compute_signature(secret, caller, packed))):
+    if not (
+        signed.isascii() and hmac.compare_digest(signature, _compute_application_ids_signature(secret, caller, packed))
+    ):
         raise NotFound
     raw = urlsafe_b64decode(packed + "=" * (-len(packed) % 4))
     return [UUID(bytes=raw[start : start + UUID_BYTES]) for start in range(0, len(raw), UUID_BYTES)]
 
 
-def _compute_signature(secret: bytes, caller: Caller, packed: str) -> str:
+def _compute_application_ids_signature(secret: bytes, caller: Caller, packed: str) -> str:
     scope = caller.counter_scope.model_dump_json() if caller.counter_scope else ""
     return compute_keyed_digest(secret, "disclosures", str(caller.account), scope, packed)
 
@@ -119,13 +121,13 @@ async def build_page_of_personal_data_reads(
     cases = {application: await load_case(work, application) for application in opened}
     titles = build_provider_and_office_titles(await load_regulation_edition_contents(work.store))
     items = [
-        _build_disclosure_item(disclosure, cases.get(disclosure.subject), titles, language)
+        _build_personal_data_read_item(disclosure, cases.get(disclosure.subject), titles, language)
         for disclosure in found[:limit]
     ]
     return Page(items=items, next=items[-1].cursor if len(found) > limit else None)
 
 
-def _build_disclosure_item(
+def _build_personal_data_read_item(
     disclosure: Disclosure, case: Case | None, titles: Mapping[str, TrilingualName], language: Language
 ) -> DisclosureItem:
     grants = _select_reader_roles_to_show(disclosure.grants, case)
@@ -154,5 +156,5 @@ def _select_reader_roles_to_show(grants: Sequence[AccountRoleGrant], case: Case 
 
     Prefer roles in the offices that work on the case, then roles that belong to no office. Failing both, return all.
     """
-    offices = {case.registered.provider, *get_involved_offices(case)} if case else set()
+    offices = {case.registered.provider, *get_involved_offices_except_provider(case)} if case else set()
     return [g for g in grants if g.provider in offices] or [g for g in grants if g.provider is None] or grants

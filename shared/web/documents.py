@@ -11,7 +11,7 @@ from pydantic import BaseModel, Field
 
 from shared.contracts.schema_names import published_as
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.issuing import build_pdf_file_name, build_sealed_pdf
+from shared.documents.issuing import build_pdf_file_name, build_signed_pdf_for_download
 from shared.documents.rendering import PdfDocument
 from shared.documents.seal import (
     PdfChangedAfterSigning,
@@ -73,13 +73,15 @@ def verify_document(file: bytes, secret: bytes) -> DocumentVerificationResponse:
         return DocumentVerificationResponse(found="changed")
 
 
-def build_document_link(kind: str, href: str, language: Language, qualifier: str = "") -> PrintableDocumentListItem:
+def build_document_list_item(
+    kind: str, href: str, language: Language, qualifier: str = ""
+) -> PrintableDocumentListItem:
     """Build a document's list entry. `qualifier` is added to the title when there may be several of this kind."""
     title = get_display_name_for_code("papers", kind, language)
     return PrintableDocumentListItem(kind=kind, title=f"{title}, {qualifier}" if qualifier else title, href=href)
 
 
-async def issue_and_serve_pdf(request: Request, document: PdfDocument, location: str) -> Response:
+async def serve_pdf_with_verification_code(request: Request, document: PdfDocument, location: str) -> Response:
     """Return the document as a PDF with a verification code printed on it. The code lets its holder look it up.
 
     `location` is the path that identifies the document. The first call records which path the code stands for.
@@ -102,7 +104,7 @@ async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocum
     name = build_pdf_file_name(document.kind, document.number or document.values["application"])
     headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'inline; filename="{name}"'}
     work = await get_service_node(request).begin_unit_of_work()
-    content = await build_sealed_pdf(work, request.app.state.secret, document, issued)
+    content = await build_signed_pdf_for_download(work, request.app.state.secret, document, issued)
     return Response(content, media_type="application/pdf", headers=headers)
 
 

@@ -27,7 +27,7 @@ from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 
 ANONYMOUS_ACCOUNT = UUID(int=0)
-READ_ONLY_POST_DEPENDENCIES = [Depends(allow_without_idempotency_key)]
+READ_ONLY_POST = [Depends(allow_without_idempotency_key)]
 """The dependencies of a POST route that changes nothing, and therefore needs no idempotency key."""
 DOCUMENT_KINDS_THAT_STATE_DECISION = ("refusal", "decision", "notice", "extract", "protocol-annex", "cover-letter")
 DocumentFinder = Callable[..., Awaitable[PdfDocument]]
@@ -120,18 +120,13 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
             request, replace(document, code=derive_document_lookup_code(request.app.state.secret, issued.place)), issued
         )
 
-    @router.post(
-        "/searches", summary="Look up a document by its verification code", dependencies=READ_ONLY_POST_DEPENDENCIES
-    )
+    @router.post("/searches", summary="Look up a document by its verification code", dependencies=READ_ONLY_POST)
     async def look_up_document(request: Request, lookup: DocumentLookup, language: RequestLanguage) -> PaperShown:
         """Return a summary of the document. No login is needed, because a 65-bit code cannot be guessed."""
         return await describe_document_by_code(request, lookup.code, language)
 
     @router.post(
-        "/downloads",
-        summary="Download the current PDF of a document",
-        dependencies=READ_ONLY_POST_DEPENDENCIES,
-        **PDF_ROUTE_OPTIONS,
+        "/downloads", summary="Download the current PDF of a document", dependencies=READ_ONLY_POST, **PDF_ROUTE_OPTIONS
     )
     async def download_document(request: Request, lookup: DocumentLookup) -> Response:
         return await download_document_by_code(request, lookup.code)

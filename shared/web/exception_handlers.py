@@ -26,7 +26,11 @@ from shared.refusal import (
 from shared.telemetry.log import log_failure
 from shared.texts.languages import choose_locale
 from shared.web.access import find_authentication_error
-from shared.web.field_errors import list_field_errors_of_refusal, list_fields_with_nul, translate_validation_errors
+from shared.web.field_errors import (
+    list_field_errors_of_refused_request,
+    list_fields_with_nul,
+    translate_validation_errors,
+)
 from shared.web.problem import build_problem_response
 from shared.web.refusal_log import log_denied_access
 from shared.web.route_inspection import list_allowed_methods
@@ -58,7 +62,9 @@ async def _handle_refused_request(request: Request, error: Exception) -> Respons
     if error.status in INVALID_REQUEST_STATUSES and (authentication_error := find_authentication_error(request)):
         return build_problem_response(request.scope, authentication_error)
     language = choose_locale(request.headers.get("accept-language"))
-    return build_problem_response(request.scope, error, errors=list_field_errors_of_refusal(error, language) or None)
+    return build_problem_response(
+        request.scope, error, errors=list_field_errors_of_refused_request(error, language) or None
+    )
 
 
 async def _handle_validation_error(request: Request, error: Exception) -> Response:

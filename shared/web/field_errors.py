@@ -57,7 +57,7 @@ def _translate_error(item: Mapping[str, Any], body: object, language: Language) 
     if item["type"] == "json_invalid":
         path = []
     elif place == "body":
-        path = _strip_union_tags(path, body, missing=item["type"] == "missing")
+        path = _strip_union_names_from_field_path(path, body, missing=item["type"] == "missing")
     pointer = "".join("/" + str(step).replace("~", "~0").replace("/", "~1") for step in path)
     params = dict(item.get("ctx", {}))
     reason = params.get("error")
@@ -75,7 +75,7 @@ def _translate_error(item: Mapping[str, Any], body: object, language: Language) 
     return RequestFieldError(place=place, pointer=pointer, what=what, how=how)
 
 
-def _strip_union_tags(path: Sequence[str | int], body: object, *, missing: bool) -> list[str | int]:
+def _strip_union_names_from_field_path(path: Sequence[str | int], body: object, *, missing: bool) -> list[str | int]:
     """Return a validation error's field path without the union member names that pydantic adds.
 
     Those names are recognised because they do not appear in the request body. A missing field does not appear there
@@ -106,21 +106,21 @@ For example, `minLength` maps to the error `string_too_short` and its parameter 
 """
 
 
-def list_field_errors_of_refusal(refused: Refused, language: Language) -> list[RequestFieldError]:
+def list_field_errors_of_refused_request(refused: Refused, language: Language) -> list[RequestFieldError]:
     """Convert a `Refused` exception into per-field errors, at most MAX_REPORTED_FIELD_ERRORS of them.
 
     The exception may carry further refusals in `other_refusals`. Their field errors are included too.
     """
-    return list(islice(_iter_field_errors_of_refusal(refused, language), MAX_REPORTED_FIELD_ERRORS))
+    return list(islice(_iter_field_errors_of_refused_request(refused, language), MAX_REPORTED_FIELD_ERRORS))
 
 
-def _iter_field_errors_of_refusal(refused: Refused, language: Language) -> Iterator[RequestFieldError]:
+def _iter_field_errors_of_refused_request(refused: Refused, language: Language) -> Iterator[RequestFieldError]:
     for schema_error in refused.schema_violations:
         yield _translate_schema_error(*schema_error, language)
     if refused.field:
         yield describe_refusal_as_field_error(refused, language)
     for other in refused.other_refusals:
-        yield from _iter_field_errors_of_refusal(other, language)
+        yield from _iter_field_errors_of_refused_request(other, language)
 
 
 def describe_refusal_as_field_error(refused: Refused, language: Language) -> RequestFieldError:

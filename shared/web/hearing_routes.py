@@ -16,13 +16,13 @@ from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.hearing import MAX_OBJECTIONS_TO_REFUSAL, list_refusal_announcements
 from shared.case.hearing_guard import (
-    build_announcement_delivered_event,
     build_intended_refusal_event,
-    check_whether_hearing_required,
+    build_refusal_announcement_delivered_event,
+    load_policies_and_check_if_hearing_required,
     require_open_hearing,
 )
 from shared.case.hearing_refusals import HearingNotRequired
-from shared.case.held_grant import require_no_earlier_grant
+from shared.case.held_grant import forbid_refusal_if_granted_before_complaint
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
 from shared.case.read_access import (
@@ -38,8 +38,8 @@ from shared.case.representation import can_act_for_applicant, iter_offices_that_
 from shared.contracts.hearing import RefusalIntended
 from shared.documents.hearing import (
     PRELIMINARY_DECISION_KIND,
-    build_location_of_preliminary_decision,
     build_preliminary_decision,
+    build_preliminary_decision_storage_path,
     issue_preliminary_decision,
 )
 from shared.documents.issuing import DocumentIssuer, require_latest_document_version
@@ -62,16 +62,16 @@ from shared.web.commands import ActorContext, Command, PlausibleDatetime, Signat
 from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
     PrintableDocumentListItem,
-    build_document_link,
+    build_document_list_item,
     is_demo_installation,
-    issue_and_serve_pdf,
+    serve_pdf_with_verification_code,
 )
 from shared.web.documents_by_code import load_case_and_log_anonymous_access
 from shared.web.printed_text import PrintedText
 
 ROLES_THAT_RECORD_NOTICE_DELIVERY = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
-DeliveryCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_RECORD_NOTICE_DELIVERY)]
-DecisionReaderCaller = Annotated[
+NoticeDeliveryCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_RECORD_NOTICE_DELIVERY)]
+CallerAllowedToReadDecisions = Annotated[
     Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.DECISION], Role.APPLICANT))
 ]
 ObjectionAnswers = Annotated[
@@ -108,9 +108,9 @@ async def announce_refusal_in_step(
 ) -> str:
     """Announce an intended refusal to the applicant. The caller must already be authorised to refuse in this step."""
     require_no_annulment_request(case)
-    if not await check_whether_hearing_required(work, case, work.now):
+    if not await load_policies_and_check_if_hearing_required(work, case, work.now):
         raise HearingNotRequired
-    require_no_earlier_grant(case)
+    forbid_refusal_if_granted_before_complaint(case)
     require_applicable_refusal_ground(case, command.ground, work.now)
     intent = build_intended_refusal_event(
         case, step, command.ground, command.reasons, work.now, told_at=command.told_at
@@ -128,7 +128,7 @@ def build_hearing_router(prefix: str) -> APIRouter:
 
 
 async def record_delivery(
-    application: UUID, by: DeliveryCommandRequest, command: RecordAnnouncementDelivery
+    application: UUID, by: NoticeDeliveryCommandRequest, command: RecordAnnouncementDelivery
 ) -> CommandAcceptedResponse:
     return await by.execute(_record_delivery, application, command)
 
@@ -148,7 +148,7 @@ async def _record_delivery(
     if command.told_at > work.now:
         stated, now = case.format_local_time(command.told_at), case.format_local_time(work.now)
         raise StatedTimeInFuture(stated=stated, now=now).attach_to_field("/told_at")
-    delivered = build_announcement_delivered_event(case, command.told_at, work.now)
+    delivered = build_refusal_announcement_delivered_event(case, command.told_at, work.now)
     if not (hearing.is_delivery_stated and delivered.told_at == hearing.told_at):
         work.record_integration_event(case.subject, delivered)
     return case.subject
@@ -157,7 +157,7 @@ async def _record_delivery(
 async def download_preliminary_decision(
     application: UUID,
     request: Request,
-    caller: DecisionReaderCaller,
+    caller: CallerAllowedToReadDecisions,
     ordinal: Annotated[
         int | None, Query(ge=1, description="Counts this service's announcements. Default: the latest")
     ] = None,
@@ -172,10 +172,10 @@ async def download_preliminary_decision(
     if len(announcements) < (ordinal or 1):
         raise NotFound
     step = announcements[-1][1].refusing_step
-    location = build_location_of_preliminary_decision(
+    location = build_preliminary_decision_storage_path(
         case, step, sum(i.refusing_step == step for _, i in announcements)
     )
-    return await issue_and_serve_pdf(
+    return await serve_pdf_with_verification_code(
         request, await _load_preliminary_decision_document(request, work, case, *announcements[-1]), location
     )
 
@@ -200,8 +200,10 @@ def list_preliminary_decision_links(
     for ordinal, (event, _) in enumerate(announcements[:-1] if with_replaced else (), 1):
         day = f"{case.calendar.to_local_date(event.at):%d.%m.%Y}"
         qualifier = load_display_names("hearing")["replaced"].render(language, {"day": day})
-        links.append(build_document_link(PRELIMINARY_DECISION_KIND, f"{href}?ordinal={ordinal}", language, qualifier))
-    return [*links, build_document_link(PRELIMINARY_DECISION_KIND, href, language)]
+        links.append(
+            build_document_list_item(PRELIMINARY_DECISION_KIND, f"{href}?ordinal={ordinal}", language, qualifier)
+        )
+    return [*links, build_document_list_item(PRELIMINARY_DECISION_KIND, href, language)]
 
 
 async def find_preliminary_decision_by_code(

@@ -232,7 +232,7 @@ class LiveUpdateWebSocket:
             except ValidationError:
                 continue
             renewed = await authenticate(self.websocket, token)
-            if not _is_same_token_holder(renewed, current.caller):
+            if not _is_same_account_and_portal_session(renewed, current.caller):
                 raise TokenInvalid
             current.caller = renewed
             await authorize(renewed)
@@ -298,7 +298,7 @@ async def _send_updates_and_heartbeats(
         store.reader_wakeups.discard(wakeup)
 
 
-def _is_same_token_holder(renewed: Caller, current: Caller) -> bool:
+def _is_same_account_and_portal_session(renewed: Caller, current: Caller) -> bool:
     """Return whether a renewed token has the same account as the current one and, for a portal, the same session.
 
     The connection watches for revocations of only that account and session.

@@ -10,11 +10,11 @@ from pydantic import BaseModel
 from shared.contracts.schema_names import apply_pinned_names
 from shared.texts.texts import load_problem_texts
 from shared.web.access import allow_anyone
-from shared.web.body_limit import OPENAPI_MAX_BODY_BYTES_KEY, list_route_body_rules
+from shared.web.body_limit import OPENAPI_MAX_BODY_BYTES_KEY, group_request_body_limits_by_method
 from shared.web.idempotency import DRY_RUN_HEADER, IDEMPOTENCY_KEY_HEADER
 from shared.web.legal_time import OFFICIAL_CLOCK_TIME_HEADER
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
-from shared.web.openapi_responses import make_response_schemas_extensible
+from shared.web.openapi_responses import allow_unknown_values_in_response_schemas
 from shared.web.problem import PROBLEM_MEDIA_TYPE, Problem, RequestFieldError
 from shared.web.read_your_writes import STALE_READ_HEADER
 from shared.web.response_defaults import OUTDATED_TOKEN_HEADER
@@ -84,14 +84,14 @@ def customize_openapi(app: FastAPI) -> None:
             )
             _add_body_size_limits(description, app)
             app.openapi_schema = apply_pinned_names(description)
-            make_response_schemas_extensible(app.openapi_schema)
+            allow_unknown_values_in_response_schemas(app.openapi_schema)
         return app.openapi_schema
 
     app.openapi = openapi  # type: ignore[method-assign]
 
 
 def _add_body_size_limits(description: dict[str, Any], app: FastAPI) -> None:
-    for method, routes in list_route_body_rules(app).items():
+    for method, routes in group_request_body_limits_by_method(app).items():
         for rules in routes:
             operation = description["paths"].get(rules.route.path_format, {}).get(method.lower(), {})
             if "requestBody" in operation:

@@ -15,7 +15,7 @@ RESPONSE_SCHEMA_NAME_SUFFIX = "-Output"
 """The suffix of a schema's relaxed copy for responses. Pydantic uses the same suffix for its own output schemas."""
 
 
-def make_response_schemas_extensible(description: dict[str, Any]) -> None:
+def allow_unknown_values_in_response_schemas(description: dict[str, Any]) -> None:
     """Change every schema that a response uses, so that it allows unknown fields and enum values.
 
     If a request uses the same named schema, the request keeps the strict one, and the responses get a relaxed copy.

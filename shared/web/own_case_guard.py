@@ -28,7 +28,7 @@ The operator only erases the data of cases that have ended.
 
 
 @dataclass(frozen=True, slots=True)
-class OwnCaseGuard:
+class OfficialInOwnCaseGuard:
     """Checks for one request that an official does not act in their own case.
 
     `is_open_to_applicants` is true if applicants may also use the route.

@@ -15,7 +15,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Forbidden
 
 ACCOUNT_ROUTE_PATTERN = re.compile(r"/api/\w+/v1/(sessions|accounts/me)(/|$)")
-PORTAL_SCOPE_KEY = "reglament.portal"
+AGENCY_PORTAL_ASGI_SCOPE_KEY = "reglament.portal"
 """The key in the ASGI scope that holds the name of the portal that sent the request, or None."""
 
 

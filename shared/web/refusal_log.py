@@ -21,7 +21,7 @@ MAX_LOG_ENTRIES_PER_CALLER = 50
 """The most denied requests that a process logs per time window for one account or one anonymous IP address."""
 MAX_ANONYMOUS_LOG_ENTRIES = 500
 """The most denied anonymous requests that a process logs per time window, for all IP addresses together."""
-TOKEN_ACCOUNT_SCOPE_KEY = "reglament.account"  # noqa: S105 - not a token
+TOKEN_ACCOUNT_ASGI_SCOPE_KEY = "reglament.account"  # noqa: S105 - not a token
 """The key in the ASGI scope that holds the account of the request's token, once its signature is verified."""
 ACCESS_ERRORS_TO_LOG = (Forbidden, TokenInvalid, TokenRevoked)
 """The errors that are written to the security log as denied access.
@@ -67,11 +67,11 @@ async def log_denied_access(connection: HTTPConnection, refused: Refused) -> Non
     if (
         not isinstance(refused, ACCESS_ERRORS_TO_LOG)
         or not hasattr(state, "node")
-        or _has_valid_optional_read_header(connection)
+        or _has_signed_access_probe_header(connection)
     ):
         return
-    account, route = scope.get(TOKEN_ACCOUNT_SCOPE_KEY), getattr(scope.get("route"), "path", None)
-    ids = _find_ids_in_path(connection)
+    account, route = scope.get(TOKEN_ACCOUNT_ASGI_SCOPE_KEY), getattr(scope.get("route"), "path", None)
+    ids = _find_uuids_in_url_path(connection)
     details = {"reason": refused.code(), "method": scope.get("method", "WEBSOCKET"), "route": route, **ids}
     if kind := state.refusal_quota.choose_log_entry_kind(account, get_source_address(), tuple(details.items())):
         subject = details.pop("account", None)
@@ -79,12 +79,12 @@ async def log_denied_access(connection: HTTPConnection, refused: Refused) -> Non
             await write_security_entry(state.node.store.pool, kind, actor=account, subject=subject, **details)
 
 
-def _has_valid_optional_read_header(connection: HTTPConnection) -> bool:
+def _has_signed_access_probe_header(connection: HTTPConnection) -> bool:
     marker, signed = connection.headers.get(ACCESS_PROBE_HEADER, ""), get_signed_source_address()
     return signed is not None and hmac.compare_digest(marker.encode(), signed.encode())
 
 
-def _find_ids_in_path(connection: HTTPConnection) -> dict[str, UUID]:
+def _find_uuids_in_url_path(connection: HTTPConnection) -> dict[str, UUID]:
     """Return the URL path parameters that are UUIDs, by name.
 
     A parameter named `subject` is returned as `id`, because `subject` means an account in the security log.

@@ -22,7 +22,7 @@ from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 from shared.web.problem import build_problem_response
 from shared.web.request_span import (
     KNOWN_HTTP_METHODS,
-    add_application_from_path_to_span,
+    add_application_number_from_url_to_span,
     add_route_and_status_to_span,
     start_request_span,
 )
@@ -56,7 +56,7 @@ class RequestContextMiddleware:
             with _log_and_measure_request(scope, send, request_span):
                 await self._call_app_with_error_fallback(scope, receive, send)
             if request_span.is_recording():
-                await add_application_from_path_to_span(request_span, scope, send.status)
+                await add_application_number_from_url_to_span(request_span, scope, send.status)
 
     async def _call_app_with_error_fallback(
         self, scope: Scope, receive: Receive, send: "_ResponseStatusRecorder"

@@ -10,7 +10,7 @@ from uuid import UUID
 from opentelemetry.trace import INVALID_SPAN, Span, SpanKind
 from starlette.types import Scope
 
-from shared.kernel.tracing import look_up_application_numbers
+from shared.kernel.tracing import cache_application_numbers_for_tracing
 from shared.telemetry.http_client import REDACTED
 from shared.telemetry.spans import add_application_numbers_to_span, mark_span_failed, start_span
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
@@ -43,7 +43,7 @@ def add_route_and_status_to_span(span: Span, scope: Scope, status: int | None) -
         mark_span_failed(span, str(status or "_OTHER"))
 
 
-async def add_application_from_path_to_span(span: Span, scope: Scope, status: int | None) -> None:
+async def add_application_number_from_url_to_span(span: Span, scope: Scope, status: int | None) -> None:
     """Add to the tracing span the number of the application whose id is in the request's URL path.
 
     Call it after the response was sent.
@@ -54,7 +54,7 @@ async def add_application_from_path_to_span(span: Span, scope: Scope, status: in
     if application := get_application_id_in_path(scope):
         node = getattr(scope["app"].state, "node", None) if "app" in scope else None
         if node and status and status < 500:
-            await look_up_application_numbers(node.store, [application])
+            await cache_application_numbers_for_tracing(node.store, [application])
         add_application_numbers_to_span(span, [application])
 
 

@@ -8,7 +8,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 OUTDATED_TOKEN_HEADER = "Reglament-Token-Outdated"  # noqa: S105 - not a token
 """Tells the client to refresh its access token, because the token names a lost role or an ended session."""
-OUTDATED_TOKEN_SCOPE_KEY = "reglament.token_outdated"  # noqa: S105 - not a token
+OUTDATED_TOKEN_ASGI_SCOPE_KEY = "reglament.token_outdated"  # noqa: S105 - not a token
 
 
 class ResponseDefaultsMiddleware:
@@ -27,7 +27,7 @@ class ResponseDefaultsMiddleware:
         async def send_with_defaults(message: Message) -> None:
             if message["type"] == "http.response.start":
                 MutableHeaders(scope=message).setdefault("Cache-Control", "no-store")
-                if inner_scope.get(OUTDATED_TOKEN_SCOPE_KEY):
+                if inner_scope.get(OUTDATED_TOKEN_ASGI_SCOPE_KEY):
                     MutableHeaders(scope=message)[OUTDATED_TOKEN_HEADER] = "true"
             await send({**message, "body": b""} if is_head and "body" in message else message)
 

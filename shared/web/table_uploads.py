@@ -16,12 +16,12 @@ from shared.texts.pasted import normalize_pasted_text
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.problem import RequestFieldError, build_problem_response
 
-MAX_REPORTED_TABLE_PROBLEMS = 1000
+MAX_REPORTED_SPREADSHEET_PROBLEMS = 1000
 """At most this many of a file's errors are listed in the response."""
 _UPLOAD_READ_CHUNK_BYTES = 1 << 20
 MAX_NAME_MISMATCH_CONFIRMATION_CHARS = 100_000
 
-ConfirmedIins = Annotated[
+IinsConfirmedDespiteNameMismatch = Annotated[
     str,
     Form(
         max_length=MAX_NAME_MISMATCH_CONFIRMATION_CHARS,
@@ -39,13 +39,15 @@ CONFIRMED_IINS_FIELD_SCHEMA = {
 
 A page shows the field only after the error `name-differs`.
 """
-TableRemarks = Annotated[list[str], Field(description="What was ignored in the table, in the caller's language")]
+SpreadsheetImportRemarks = Annotated[
+    list[str], Field(description="What was ignored in the table, in the caller's language")
+]
 
 
 class TableAcceptedResponse(CommandAcceptedResponse):
     """The response to a successful spreadsheet import. `remarks` says which parts of the file were ignored."""
 
-    remarks: TableRemarks
+    remarks: SpreadsheetImportRemarks
 
 
 def parse_confirmed_iins(text: str) -> set[str]:
@@ -54,7 +56,7 @@ def parse_confirmed_iins(text: str) -> set[str]:
 
 
 def build_remarks_on_ignored_columns(checked: TableValidationResult, language: Language) -> list[str]:
-    return [column.localize(language) for column in checked.ignored_columns[:MAX_REPORTED_TABLE_PROBLEMS]]
+    return [column.localize(language) for column in checked.ignored_columns[:MAX_REPORTED_SPREADSHEET_PROBLEMS]]
 
 
 def build_spreadsheet_field_schema(template_url: str, progress_url: str | None = None) -> dict[str, Any]:
@@ -65,7 +67,7 @@ def build_spreadsheet_field_schema(template_url: str, progress_url: str | None =
     return {"format": "file", "accept": [".xlsx", ".csv", ".txt"], "empty": template_url, **progress_entry}
 
 
-def save_upload(upload: BinaryIO, destination: Path) -> str:
+def save_upload_and_compute_sha256(upload: BinaryIO, destination: Path) -> str:
     """Write the uploaded file to `destination` and return its SHA-256."""
     digest = hashlib.sha256()
     with destination.open("wb") as output:
@@ -85,7 +87,7 @@ def build_cell_errors_response(
     language = choose_locale(request.headers.get("accept-language"))
     errors = [
         _build_spreadsheet_cell_error(problem, field, language)
-        for problem in table_error.checked.problems[:MAX_REPORTED_TABLE_PROBLEMS]
+        for problem in table_error.checked.problems[:MAX_REPORTED_SPREADSHEET_PROBLEMS]
     ]
     return build_problem_response(request.scope, refused, errors=errors)
 

@@ -48,4 +48,7 @@ def test_commands_run_inside_the_guard() -> None:
 
 
 def test_only_a_recusal_and_a_declared_conflict_are_allowed_in_ones_own_case() -> None:
-    assert list_modules_calling("allow_own_case") == {"services.commission.sitting.api", "services.expertise.api"}
+    assert list_modules_calling("allow_official_to_act_in_own_case") == {
+        "services.commission.sitting.api",
+        "services.expertise.api",
+    }

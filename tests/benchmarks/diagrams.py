@@ -8,14 +8,14 @@ from functools import partial
 from shared.diagrams.bpmn import render_bpmn
 from shared.diagrams.model import Diagram
 from shared.diagrams.pdf import render_diagram_as_pdf_annex
-from shared.diagrams.sheet import render_svg_sheet
+from shared.diagrams.sheet import render_svg_with_heading_and_legend
 from shared.diagrams.svg import render_svg
 from shared.texts.languages import LANGUAGES
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions
 from tests.diagrams.samples import build_all_diagrams, get_editions
 
 RENDERERS: dict[str, Callable[[Diagram], object]] = {
-    "SVG with its legend": render_svg_sheet,
+    "SVG with its legend": render_svg_with_heading_and_legend,
     "SVG for a phone": partial(render_svg, narrow=True),
     "BPMN": render_bpmn,
     "PDF": partial(render_diagram_as_pdf_annex, day=date(2019, 7, 25)),

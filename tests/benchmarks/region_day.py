@@ -13,7 +13,7 @@ from uuid import UUID, uuid4
 import httpx
 
 from reglament.demo.filling import payloads
-from reglament.demo.filling.cases import PlannedCase, Timeline
+from reglament.demo.filling.cases import PlannedCase, PlannedCaseTimeline
 from reglament.demo.filling.office import CaseScenario, load_demo_office
 from reglament.demo.filling.residents import ResidentGenerator
 from shared.identity.roles import Role
@@ -149,9 +149,9 @@ class WorkingDay:
         office, need = self._office, self._random.choice(self._office.needs)
         resident = self._residents.generate_resident(self._random.choice(list(office.settlements)), need.household)
         planned = PlannedCase(
-            next(self._indexes), Timeline(CaseScenario(), office.end_time, 0, {}, None), resident, need
+            next(self._indexes), PlannedCaseTimeline(CaseScenario(), office.end_time, 0, {}, None), resident, need
         )
-        body = payloads.build_registration(office, planned, {})
+        body = payloads.build_case_registration_payload(office, planned, {})
         case_id = await self._pick_official(Role.CHANCELLERY).send_command(APPLICATIONS_API, body)
         self._unassigned.append(RunningCase(case_id, resident.person.name.split()[0], next(self._executors)))
 

@@ -7,7 +7,7 @@ from typing import Any
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.example_case import (
-    OUTCOME_BY_OPTIONAL_ACTION,
+    CASE_OUTCOME_BY_ENDING_ACTION,
     WAIT_FOR_ESCALATION_ACTION,
     ExampleCase,
     ScriptedCaseAction,
@@ -83,7 +83,7 @@ class BrowserCasePlayer:
             await self.register()
         elif act.do == WAIT_FOR_ESCALATION_ACTION:
             await eventually(lambda: self.is_escalated(act))
-        elif act.do in OUTCOME_BY_OPTIONAL_ACTION:
+        elif act.do in CASE_OUTCOME_BY_ENDING_ACTION:
             await self.open_cabinet()
             await self.walker.run_named_command("applicant", act.do)
         elif act.party:

@@ -8,7 +8,7 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser
 
-from reglament.demo.case_runner import build_case_report, compare_case_with_expected_result
+from reglament.demo.case_runner import build_example_case_json_output, compare_case_with_expected_result
 from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import find_example_case_files, load_example_case
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
@@ -97,7 +97,10 @@ async def play_and_compare(
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
     state = await BrowserCasePlayer(installation, stage, example_case, PageWalker(visitors, look, hands)).play()
     assert (
-        compare_case_with_expected_result(build_case_report(state, published, seconds=0), published, example_case) == []
+        compare_case_with_expected_result(
+            build_example_case_json_output(state, published, seconds=0), published, example_case
+        )
+        == []
     )
     assert state["status"]["code"] == example_case.expect.outcome
 

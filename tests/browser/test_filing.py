@@ -9,7 +9,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import FictionalApplicant
 from reglament.demo.example_case_loading import load_example_case
 from shared.documents.embedded_signatures import verify_embedded_signatures
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.input_methods import PointerInput
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.browser.walker import PageWalker
@@ -74,7 +74,7 @@ async def test_invalid_upload_is_reported_and_the_other_files_stay_selected(
         await page.get_by_role("button", name="Өтінім беру").click()
         await page.click("[data-command=give-documents]")
         scans = page.locator("[type=file]")
-        for index, content in enumerate((make_scan_pdf(""), b"")):
+        for index, content in enumerate((make_sample_scan_pdf(""), b"")):
             await scans.nth(index).set_input_files({"name": "a.pdf", "mimeType": "application/pdf", "buffer": content})
         await page.click("main form button")
         error_text, chosen = await page.locator(".errors").inner_text(), await page.locator(".files").inner_text()
@@ -93,7 +93,7 @@ async def test_photos_are_added_one_after_another_and_removed_singly(
         for names, removed in ((("front", "blurred", "back"), "Алып тастау: blurred"), (("third",), None)):
             await page.click("[data-command=give-documents]")
             for name in names:
-                file = FilePayload(name=name, mimeType="application/pdf", buffer=make_scan_pdf(name))
+                file = FilePayload(name=name, mimeType="application/pdf", buffer=make_sample_scan_pdf(name))
                 await page.locator("[type=file]").first.set_input_files(file)
             await (page.get_by_label(removed) if removed else page.locator("[name=removed_files]").first).click()
             await page.click("main form button")
@@ -101,7 +101,7 @@ async def test_photos_are_added_one_after_another_and_removed_singly(
         links = [await link.get_attribute("href") or "" for link in await page.locator(".scans .narrow-only").all()]
         files = [await (await page.request.get(link)).body() for link in links]
         await page.context.clear_cookies()
-    assert files == [make_scan_pdf("back"), make_scan_pdf("third")]
+    assert files == [make_sample_scan_pdf("back"), make_sample_scan_pdf("third")]
 
 
 @pytest.mark.exhaustive

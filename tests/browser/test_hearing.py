@@ -3,7 +3,7 @@
 import pytest
 
 from reglament.demo.example_case import ScriptedCaseAction
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
 from tests.support.hearing import REASONS, prepare_heard_case
@@ -36,7 +36,7 @@ async def test_applicant_objects_and_reads_the_answer(installation: Installation
         await page.click("[data-command=object]")
         assert REASONS in await page.inner_text("main form")
         await page.fill("[name=text]", OBJECTION)
-        scan = {"name": "a.pdf", "mimeType": "application/pdf", "buffer": make_scan_pdf("Residence")}
+        scan = {"name": "a.pdf", "mimeType": "application/pdf", "buffer": make_sample_scan_pdf("Residence")}
         await page.set_input_files("[name='scans.files.scan']", scan)  # type: ignore[arg-type]
         await page.click("main form button:not([type=button])")
         assert OBJECTION in await page.inner_text(".objection")

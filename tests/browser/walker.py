@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 from playwright.async_api import FilePayload, Locator, Page
 
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.input_methods import PointerInput
 from tests.browser.visitors import DisplaySettings, Visitors
 
@@ -134,7 +134,7 @@ class PageWalker:
             if form_field["name"] == "table":
                 file = FilePayload(name="list.csv", mimeType="text/csv", buffer=self.table)
             else:
-                scan = make_scan_pdf(f"{self.case} {form_field['name']}")
+                scan = make_sample_scan_pdf(f"{self.case} {form_field['name']}")
                 file = FilePayload(name="scan.pdf", mimeType="application/pdf", buffer=scan)
             await locator.set_input_files(file)
         elif form_field["kind"] == "select-one":

@@ -26,7 +26,7 @@ from shared.kernel.store.event_store import EventStore, NewEventRow
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
-from shared.transport.inbox_insert import insert_event_copies
+from shared.transport.inbox_insert import insert_events_from_other_services
 from tests.support.stores import FixedClock
 from tests.support.waiting import eventually
 
@@ -230,7 +230,7 @@ class CommissionDriver:
             source,
         )
         async with self.store.pool.acquire() as connection, connection.transaction():
-            await insert_event_copies(connection, [row])
+            await insert_events_from_other_services(connection, [row])
         self.store.notify_commit()
 
     # -- the steps of a case

@@ -13,7 +13,7 @@ from services.commission.sitting.withdrawal import VoteClosedConcurrently
 from shared.case.loading import load_case
 from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.intake import WithdrawalRequested
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.web.access import find_routes_without_access_rule
@@ -421,7 +421,7 @@ class TestEventMetadata:
         application = await office.create_granted_application("paper")
         digest = await office.get_contract_digest(application)
         path = f"/contracts/{application}/paper-signature"
-        assert (await office.upload(CLERK, path, make_scan_pdf("signed"), digest=digest)).is_success
+        assert (await office.upload(CLERK, path, make_sample_scan_pdf("signed"), digest=digest)).is_success
         meta = await office.get_last_event_metadata(application)
         assert (meta["role"], meta["provider"], meta["on_behalf"]) == ("chancellery", PROVIDER, str(application))
 
@@ -440,7 +440,7 @@ class TestOutOfRangeTimestamp:
         roll_call = await office.post(FARIDA, f"/sittings/{sitting}/roll-call", present=MEMBERS, at=at)
         assert roll_call.status_code == 422
         path = f"/contracts/{application}/paper-signature"
-        assert (await office.upload(CLERK, path, make_scan_pdf(""), digest="0" * 64, at=at)).status_code == 422
+        assert (await office.upload(CLERK, path, make_sample_scan_pdf(""), digest="0" * 64, at=at)).status_code == 422
 
 
 class TestContract:
@@ -494,7 +494,7 @@ class TestContract:
     async def test_paper_applicant_signs_the_contract_with_a_scan(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application("paper")
         digest = await office.get_contract_digest(application)
-        content = make_scan_pdf("signed")
+        content = make_sample_scan_pdf("signed")
         response = await office.upload(CLERK, f"/contracts/{application}/paper-signature", content, digest=digest)
         assert response.is_success, response.text
         headers = office._headers(HEAD)
@@ -504,7 +504,7 @@ class TestContract:
     async def test_scan_of_a_contract_may_consist_of_several_files(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application("paper")
         digest, path = await office.get_contract_digest(application), f"/contracts/{application}"
-        pages = [make_scan_pdf(f"page {number}") for number in range(21)]
+        pages = [make_sample_scan_pdf(f"page {number}") for number in range(21)]
         for files, code in ((pages, "too-many-files"), ([pages[0], b"MZ"], "unknown-format")):
             assert (await office.upload(CLERK, f"{path}/paper-signature", *files, digest=digest)).json()["code"] == code
         assert (await office.upload(CLERK, f"{path}/paper-signature", *pages[:2], digest=digest)).is_success
@@ -528,12 +528,12 @@ class TestContract:
     async def test_scan_of_a_refused_signature_is_not_stored(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application("paper")
         path = f"/contracts/{application}/paper-signature"
-        response = await office.upload(CLERK, path, make_scan_pdf("signed"), digest="0" * 64)
+        response = await office.upload(CLERK, path, make_sample_scan_pdf("signed"), digest="0" * 64)
         assert response.json()["code"] == "contract-text-changed"
         early = {"digest": await office.get_contract_digest(application), "at": "2019-11-26T10:00:00+06:00"}
-        response = await office.upload(CLERK, path, make_scan_pdf("signed"), **early)
+        response = await office.upload(CLERK, path, make_sample_scan_pdf("signed"), **early)
         assert response.json()["code"] == "before-its-ground"
-        scan = hashlib.sha256(make_scan_pdf("signed")).hexdigest()
+        scan = hashlib.sha256(make_sample_scan_pdf("signed")).hexdigest()
         count_query = "select count(*) from documents where person = $1 and digest = $2"
         assert await office.store.pool.fetchval(count_query, application, scan) == 0
 

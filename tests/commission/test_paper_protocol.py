@@ -17,7 +17,7 @@ from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.contracts.commission import ProtocolApproved
 from shared.contracts.intake import OfficialNamed, PolicySet, Representative, RepresentativeNamed
 from shared.contracts.personal import Personal
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.commission.competitions import JURY, open_competition, split_total
 from tests.commission.office import (
     ASEL,
@@ -36,7 +36,7 @@ from tests.commission.test_sitting_hearing import hold_sitting
 
 CHAIR_IIN, MEMBER_IIN = "800101300006", "800101400002"
 LATER_IIN = make_valid_iin_or_bin("80010140001")
-SCAN = make_scan_pdf("1")
+SCAN = make_sample_scan_pdf("1")
 
 
 @dataclass
@@ -143,7 +143,7 @@ async def test_repeated_appointment_adds_the_iin(body: PaperBody) -> None:
 async def test_no_scan_is_lost_and_a_page_can_be_added_to_a_final_protocol(body: PaperBody) -> None:
     office = body.office
     sitting, digest = await body.decide(await office.create_admitted_application())
-    path, repeated, forgotten = f"/sittings/{sitting}/protocol", make_scan_pdf("2"), make_scan_pdf("3")
+    path, repeated, forgotten = f"/sittings/{sitting}/protocol", make_sample_scan_pdf("2"), make_sample_scan_pdf("3")
     refused = await office.upload(FARIDA, f"{path}/scans", forgotten, digest=digest)
     assert refused.json()["code"] == "protocol-not-signed-on-paper"
     form: dict[str, Any] = {"digest": digest, "members": [body.first, body.second], "approved": "true"}

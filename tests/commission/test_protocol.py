@@ -8,7 +8,7 @@ from typing import cast
 import pytest
 
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_text
+from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_json_to_sign
 from services.commission.sitting.refusals import (
     AgendaItemNotDiscussed,
     AgendaItemsStillUndecided,
@@ -76,7 +76,7 @@ class TestProtocolDrafting:
             sitting.cast_vote(BAKERY, member, FOR)
         sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT)
         sitting.draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
-        assert json.loads(build_protocol_text(sitting, sitting.drafted_protocol))["taken_off"] == [str(SAWMILL)]
+        assert json.loads(build_protocol_json_to_sign(sitting, sitting.drafted_protocol))["taken_off"] == [str(SAWMILL)]
 
     def test_drafting_needs_at_least_one_decision(self) -> None:
         sitting = build_begun_sitting(BAKERY)
@@ -92,7 +92,7 @@ class TestProtocolDrafting:
         sitting = build_drafted_sitting()
         assert (
             sitting.drafted_protocol.digest
-            == hashlib.sha256(build_protocol_text(sitting, sitting.drafted_protocol).encode()).hexdigest()
+            == hashlib.sha256(build_protocol_json_to_sign(sitting, sitting.drafted_protocol).encode()).hexdigest()
         )
 
     def test_protocol_content_has_decisions_and_reasons(self) -> None:
@@ -434,4 +434,4 @@ class TestProtocolFormat3:
 
 
 def build_text_in_format(form: int, sitting: Sitting) -> str:
-    return build_protocol_text(sitting, replace(sitting.drafted_protocol, form=form))
+    return build_protocol_json_to_sign(sitting, replace(sitting.drafted_protocol, form=form))

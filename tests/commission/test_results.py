@@ -5,7 +5,7 @@ from uuid import UUID, uuid4
 
 from shared.contracts.intake import Representative, RepresentativeNamed
 from shared.contracts.personal import Personal
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.office import ASEL, BOLAT, CHINGIZ, FARIDA, HEAD, MEMBERS, STARTS_AT, CommissionDriver
 from tests.commission.test_award import Region, region
@@ -36,7 +36,11 @@ async def test_signatures_on_paper_mix_with_a_dissent_and_an_approval_in_the_sys
     sitting = await office.convene_sitting(application)
     await office.begin_sitting(sitting)
     await office.post_ok(FARIDA, f"/sittings/{sitting}/results", items=[{"application": application, "votes": "for"}])
-    digest, protocol, scan = await office.draft_protocol(sitting), f"/sittings/{sitting}/protocol", make_scan_pdf("1")
+    digest, protocol, scan = (
+        await office.draft_protocol(sitting),
+        f"/sittings/{sitting}/protocol",
+        make_sample_scan_pdf("1"),
+    )
 
     async def record_signatures(*members: UUID) -> str | None:
         form: dict[str, Any] = {"digest": digest, "members": [str(member) for member in members]}
@@ -67,7 +71,9 @@ async def test_signer_who_has_become_a_party_does_not_sign_on_paper_either(offic
     representative = Representative(name=text, number=text, power_of_attorney="power", account=BOLAT)
     named = RepresentativeNamed(happened_at=STARTS_AT, representative=representative)
     await office.deliver_event("intake", str(application), named)
-    response = await office.upload(FARIDA, f"/sittings/{sitting}/protocol/paper-signatures", make_scan_pdf("1"), **form)
+    response = await office.upload(
+        FARIDA, f"/sittings/{sitting}/protocol/paper-signatures", make_sample_scan_pdf("1"), **form
+    )
     assert response.json()["code"] == "not-signer"
 
 

@@ -19,7 +19,7 @@ from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.contracts.intake import PolicySet
 from shared.contracts.personal import Personal
 from shared.documents.decisions import build_refusal_document
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.commission.office import (
     ASEL,
     BOLAT,
@@ -338,7 +338,7 @@ async def test_without_an_approval_the_last_signers_answer_waits(office: Commiss
     digest, protocol = await office.draft_and_sign_protocol(sitting.id), f"{sitting.path}/protocol"
 
     on_paper: dict[str, Any] = {"digest": digest, "members": [str(ASEL)]}
-    response = await office.upload(FARIDA, f"{protocol}/paper-signatures", make_scan_pdf("1"), **on_paper)
+    response = await office.upload(FARIDA, f"{protocol}/paper-signatures", make_sample_scan_pdf("1"), **on_paper)
     assert response.json()["code"] == "not-heard-yet"
     assert await office.post_refused(ASEL, f"{protocol}/signatures", digest=digest) == "not-heard-yet"
     assert await office.post_refused(FARIDA, f"{protocol}/refusals", member=ASEL, reason="Ill.") == "not-heard-yet"

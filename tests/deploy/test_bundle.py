@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.bundle.build import build_bundle, find_minimum_glibc_version, pack_bundle
+from deploy.bundle.build import build_offline_installer, find_minimum_glibc_version, pack_installer_file
 
 PYTHON_VERSION = sysconfig.get_python_version()
 IN_EMPTY_NETWORK = ["unshare", "--net", *(["--map-current-user", "--keep-caps"] if os.geteuid() else [])]
@@ -24,7 +24,7 @@ def pack_stand_in(folder: Path, release: str = "1.0.0-1", python: str = PYTHON_V
     """Pack a bundle whose only wheel is an empty file, so that pip cannot install it."""
     (folder / "content" / "wheels").mkdir(parents=True, exist_ok=True)
     (folder / "content" / "wheels" / f"part-1-py3-none-manylinux_{glibc}_x86_64.whl").touch()
-    return pack_bundle(folder / "content", folder, release, python)
+    return pack_installer_file(folder / "content", folder, release, python)
 
 
 def run_installer(bundle: Path, *arguments: object, **variables: str) -> subprocess.CompletedProcess[str]:
@@ -154,7 +154,7 @@ def read_lock_file(bundle: Path) -> str:
 def test_bundle_upgrades_and_runs_cases_without_a_network(tmp_path: Path) -> None:
     with open_closed_machine(tmp_path) as machine:
         assert [link["ifname"] for link in json.loads(machine.run("ip", "-json", "link", "show", "up"))] == ["lo"]
-        bundle = build_bundle(tmp_path / "built", PYTHON_VERSION)
+        bundle = build_offline_installer(tmp_path / "built", PYTHON_VERSION)
         assert "://" not in read_lock_file(bundle)
         mark_as_installed(tmp_path / "opt", "0.0.1-1")
         assert "It replaces 0.0.1-1" in machine.run("sh", bundle, tmp_path / "opt")

@@ -9,7 +9,7 @@ import pytest
 from shared.diagrams.build import build_diagram, list_diagram_kinds
 from shared.diagrams.flow import FlowChartBuilder
 from shared.diagrams.legend import build_legend_of_step_states, build_symbol_legend
-from shared.diagrams.marks import Mark, select_most_important_node_mark
+from shared.diagrams.marks import Mark, select_most_important_progress_mark
 from shared.diagrams.model import Diagram, DiagramKind, Edge, Node
 from shared.diagrams.outline import build_text_outline_of_diagram
 from shared.procedure.act import RegulationEdition
@@ -140,11 +140,11 @@ def test_interaction_uses_the_numbers_of_the_text() -> None:
 
 def test_a_box_shows_the_most_important_mark_of_its_steps() -> None:
     box = get_node(draw(GRANT), "sit")
-    assert select_most_important_node_mark(box, {"sit": Mark("done"), "decide": Mark("overdue")}).state == "overdue"
-    assert select_most_important_node_mark(
+    assert select_most_important_progress_mark(box, {"sit": Mark("done"), "decide": Mark("overdue")}).state == "overdue"
+    assert select_most_important_progress_mark(
         box, {"sit": Mark("done", ("1 May",)), "decide": Mark("done", ("2 May",))}
     ).notes == ("2 May",)
-    assert select_most_important_node_mark(box, {"check": Mark("done")}) == Mark()
+    assert select_most_important_progress_mark(box, {"check": Mark("done")}) == Mark()
 
 
 def test_legends_hold_only_what_is_drawn() -> None:

@@ -21,7 +21,7 @@ from shared.diagrams.marks import NODE_MARK_STATES
 from shared.diagrams.model import DIAGRAM_KINDS, Diagram, DiagramKind, Edge, Lane, Node
 from shared.diagrams.pdf import render_diagram_as_pdf_annex
 from shared.diagrams.shapes import ICONS
-from shared.diagrams.sheet import render_svg_sheet
+from shared.diagrams.sheet import render_svg_with_heading_and_legend
 from shared.diagrams.svg import render_svg
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR
 from shared.texts.languages import LANGUAGES, Language
@@ -75,7 +75,7 @@ def test_every_state_has_its_own_icon_and_word() -> None:
 
 def test_an_operators_text_stays_text() -> None:
     diagram, shown = build_diagram_with_markup(), '<b>&amp;"]]> #panic() $x$ 🚀'
-    for svg in (render_svg(diagram, narrow=True), render_svg_sheet(diagram)):
+    for svg in (render_svg(diagram, narrow=True), render_svg_with_heading_and_legend(diagram)):
         assert shown in [text.text for text in fromstring(svg).findall(".//{*}text")]
     assert {lane.get("name") for lane in fromstring(render_bpmn(diagram)).findall(".//{*}lane")} == {shown}
     assert (

@@ -8,7 +8,7 @@ import pytest
 from shared.diagrams.build import build_diagram
 from shared.diagrams.layout import NARROW_LAYOUT_WIDTH_PX, WIDE_LAYOUT_WIDTH_PX, Rectangle, lay_out_diagram
 from shared.diagrams.model import DIAGRAM_KINDS
-from shared.diagrams.text import HEADING_STYLE, TITLE_STYLE, measure_text, wrap_text
+from shared.diagrams.text import HEADING_STYLE, TITLE_STYLE, measure_text_width_px, wrap_text
 from shared.texts.languages import Language
 from tests.diagrams.geometry import Picture, count_crossings, describe_layout, find_faults
 from tests.diagrams.samples import GRANT, build_all_diagrams, generate_edition, get_editions, mark_every_node
@@ -56,13 +56,13 @@ def test_a_word_wider_than_any_box_is_cut_and_nothing_is_lost(width: int) -> Non
 
 
 def test_text_is_measured_with_the_widths_of_noto_sans() -> None:
-    assert measure_text("Hi", TITLE_STYLE) == pytest.approx(13 * (0.741 + 0.258))
-    assert measure_text("Hi", HEADING_STYLE) > measure_text("Hi", TITLE_STYLE)
+    assert measure_text_width_px("Hi", TITLE_STYLE) == pytest.approx(13 * (0.741 + 0.258))
+    assert measure_text_width_px("Hi", HEADING_STYLE) > measure_text_width_px("Hi", TITLE_STYLE)
 
 
 def test_numbers_and_paragraph_signs_stay_with_their_words() -> None:
     text = "срок 10 дней по приложению 2, §5.1"
-    assert wrap_text(text, TITLE_STYLE, measure_text("приложению 2, §5.1", TITLE_STYLE)) == [
+    assert wrap_text(text, TITLE_STYLE, measure_text_width_px("приложению 2, §5.1", TITLE_STYLE)) == [
         "срок 10 дней по",
         "приложению 2, §5.1",
     ]
@@ -82,4 +82,7 @@ def test_the_check_reports_each_kind_of_fault() -> None:
 
 
 def test_an_actions_number_stays_with_its_first_word() -> None:
-    assert wrap_text("Шаг 3. Проверка", TITLE_STYLE, measure_text("3. Проверка", TITLE_STYLE)) == ["Шаг", "3. Проверка"]
+    assert wrap_text("Шаг 3. Проверка", TITLE_STYLE, measure_text_width_px("3. Проверка", TITLE_STYLE)) == [
+        "Шаг",
+        "3. Проверка",
+    ]

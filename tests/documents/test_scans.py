@@ -8,8 +8,8 @@ import pytest
 from pypdf import PdfWriter
 from pypdf.generic import DecodedStreamObject
 
-from shared.documents.pdf_checks import check_pdf_and_send_verdicts, is_pdf_cut_off
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.pdf_checks import check_pdf_opens_and_report_to_parent, is_pdf_cut_off
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.documents.scans import require_readable_scan
 from shared.refusal import Refused
 from shared.texts.texts import render_problem_text
@@ -84,7 +84,7 @@ ACCEPTED = {
     "JPEG with restart markers": build_jpeg(RESTARTS),
     "JPEG of a blank page, coded as zeros": build_jpeg(bytes(5000), shortest_code_symbol=0),
     "PNG with bytes after its end": PNG + b"more",
-    "sample scan": make_scan_pdf("a"),
+    "sample scan": make_sample_scan_pdf("a"),
 }
 REFUSED = {
     "first third of a PDF": (PDF[: len(PDF) // 3], "damaged-file"),
@@ -125,7 +125,7 @@ def test_pdf_cut_off_at_any_length_is_noticed() -> None:
 
 
 VERDICT_BY_PDF = {
-    "sample scan": (make_scan_pdf("a"), "opens"),
+    "sample scan": (make_sample_scan_pdf("a"), "opens"),
     "header and end alone": (b"%PDF-1.4\n% a\n%%EOF\n", "damaged"),
     "bytes after its end": (PDF + bytes(5000), "opens"),
     "only forbids changes": (build_pdf(user_password=""), "opens"),
@@ -140,7 +140,7 @@ VERDICT_BY_PDF = {
 @pytest.mark.parametrize("name", VERDICT_BY_PDF)
 def test_pdf_is_damaged_only_if_a_viewer_cannot_repair_it(name: str) -> None:
     content, expected = VERDICT_BY_PDF[name]
-    check_pdf_and_send_verdicts(content, (verdicts := []).append)
+    check_pdf_opens_and_report_to_parent(content, (verdicts := []).append)
     assert verdicts[-1] == expected
 
 

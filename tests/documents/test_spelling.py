@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 from shared.documents.spelling import (
     MAX_SPELLED_NUMBER,
     NUMBER_AND_DATE_WORDS_BY_LANGUAGE,
-    spell_date,
-    spell_document_date,
+    format_date_following_document_number,
+    format_date_with_month_name,
     write_amount_in_words,
     write_number_in_words,
 )
@@ -62,13 +62,13 @@ def test_different_numbers_are_spelled_differently(number: int, other: int) -> N
 
 class TestDate:
     def test_date_is_written_with_the_month_name(self) -> None:
-        assert spell_date(date(2019, 12, 25), "kk") == "2019 жылғы 25 желтоқсан"
-        assert spell_date(date(2020, 3, 1), "ru") == "1 марта 2020 года"
+        assert format_date_with_month_name(date(2019, 12, 25), "kk") == "2019 жылғы 25 желтоқсан"
+        assert format_date_with_month_name(date(2020, 3, 1), "ru") == "1 марта 2020 года"
 
     def test_document_date_takes_the_right_grammatical_form(self) -> None:
-        assert spell_document_date(date(2019, 12, 25), "kk") == "2019 жылғы 25 желтоқсандағы"
-        assert spell_document_date(date(2020, 7, 3), "kk") == "2020 жылғы 3 шілдедегі"
-        assert spell_document_date(date(2019, 12, 25), "ru") == "от 25 декабря 2019 года"
+        assert format_date_following_document_number(date(2019, 12, 25), "kk") == "2019 жылғы 25 желтоқсандағы"
+        assert format_date_following_document_number(date(2020, 7, 3), "kk") == "2020 жылғы 3 шілдедегі"
+        assert format_date_following_document_number(date(2019, 12, 25), "ru") == "от 25 декабря 2019 года"
 
     def test_each_form_has_twelve_month_names(self) -> None:
         assert [

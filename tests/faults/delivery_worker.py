@@ -7,7 +7,7 @@ from functools import partial
 import asyncpg
 import uvloop
 
-from services.intake.delivery.supervisor import run_deliveries
+from services.intake.delivery.supervisor import run_event_deliveries_to_agencies
 from services.intake.delivery.webhook import WebhookTransport
 from services.intake.main import build
 from shared.calendar.clock import SystemClock
@@ -22,7 +22,7 @@ async def run_worker(store_dsn: str, vault_dsn: str) -> None:
     store = await EventStore("intake", store_dsn).open()
     node = build(store, KeyVault(await open_pool(vault_dsn, 2, asyncpg.Record)), SystemClock())
     node.loops["bells"] = partial(send_and_receive_commit_notifications, store)
-    node.loops["deliveries"] = partial(run_deliveries, node, [WebhookTransport(node, SECRET)])
+    node.loops["deliveries"] = partial(run_event_deliveries_to_agencies, node, [WebhookTransport(node, SECRET)])
     await node.start()
     print("started", flush=True)
     await asyncio.Event().wait()

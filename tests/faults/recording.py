@@ -14,7 +14,7 @@ ADMITTED_EVENT = ApplicationAdmitted.model_validate_json(read_example_body("Appl
 
 def build_admit_command(application: str) -> Callable[[UnitOfWork], Awaitable[str]]:
     async def command(work: UnitOfWork) -> str:
-        await work.prepare_to_record_events(application)
+        await work.load_stream_version_before_append(application)
         return str(work.record_integration_event(application, ADMITTED_EVENT))
 
     return command
@@ -23,5 +23,5 @@ def build_admit_command(application: str) -> Callable[[UnitOfWork], Awaitable[st
 async def when_admitted_then_note(work: UnitOfWork, row: EventRow) -> None:
     """Record an event about a separate "note" subject, which this reaction ignores."""
     if not (row.subject or "").startswith("note"):
-        await work.prepare_to_record_events(f"note-{row.subject}")
+        await work.load_stream_version_before_append(f"note-{row.subject}")
         work.record_integration_event(f"note-{row.subject}", ADMITTED_EVENT)

@@ -131,7 +131,7 @@ class TestCheckpointSavedBeforeEffect:
     async def test_checkpoint_saved_before_effect_loses_events(self, pair: ServicePair) -> None:
         await pair.admit()
         await pair.admit()
-        (_, last) = await pair.intake.store.read_events_after(START_POSITION, OWN_INTEGRATION_EVENTS_FILTER)
+        (_, last) = await pair.intake.store.read_events_after_position(START_POSITION, OWN_INTEGRATION_EVENTS_FILTER)
         await get_or_create_checkpoint(pair.commission, "copy:intake")
         await pair.commission.pool.execute(
             MOVE_CHECKPOINT_SQL, "copy:intake", *START_POSITION, *last.global_position
@@ -147,7 +147,7 @@ class TestCheckpointSavedAfterEffect:
     async def test_checkpoint_saved_separately_duplicates_a_reaction(self, pair: ServicePair) -> None:
         await pair.admit()
         effect = await pair.intake.event_handler_runner.handle_events(
-            await pair.intake.store.read_events_after(START_POSITION, INTEGRATION_EVENTS_FILTER)
+            await pair.intake.store.read_events_after_position(START_POSITION, INTEGRATION_EVENTS_FILTER)
         )
         assert effect
         async with pair.intake.store.pool.acquire() as connection, connection.transaction():
@@ -250,7 +250,7 @@ class TestTamperedEvents:
 
 
 async def _has_event_count(store: EventStore, number: int) -> bool:
-    return len(await store.read_events_after(START_POSITION, INTEGRATION_EVENTS_FILTER)) >= number
+    return len(await store.read_events_after_position(START_POSITION, INTEGRATION_EVENTS_FILTER)) >= number
 
 
 async def _acknowledge(link: KafkaLink, records: int) -> None:

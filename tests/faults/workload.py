@@ -288,7 +288,7 @@ async def _prepare_stages(operator: Client) -> dict[str, SharedStage]:
     await hardship.begin(START)
     grant = SharedStage(operator.http, operator, await _publish_grant_act(operator), clock_lock=hardship.clock_lock)
     await grant.prepare_demo_data(START)
-    await hardship.find_deciding_body(COMMISSION_MEMBER_USERNAMES[:MEMBER_COUNT], START)
+    await hardship.find_or_create_deciding_body(COMMISSION_MEMBER_USERNAMES[:MEMBER_COUNT], START)
     await enable_provider_policies(operator, hardship.provider_code, ["hearing"])
     head = await hardship.get_client("head")
     await head.command(_build_budget_path(hardship), {"amount": BUDGET_TENGE}, method="PUT")

@@ -12,7 +12,7 @@ from services.intake.feed.subscription import AgencyFeed, get_agency_feed
 from services.intake.main import app, build
 from shared.kernel.store.event_store import EventStore, NewEventRow
 from shared.kernel.store.vault import INSERT_KEYS_SQL
-from shared.transport.inbox_insert import insert_event_copies
+from shared.transport.inbox_insert import insert_events_from_other_services
 from tests.feed.recorded import RecordedStore, load_recorded_store
 from tests.intake.conftest import SIGNING_KEY
 from tests.intake.intake_client import MONDAY, SECRET, IntakeClient
@@ -42,7 +42,7 @@ class FeedInstallation:
 
     async def receive(self, rows: Iterable[NewEventRow]) -> None:
         async with self.store.pool.acquire() as connection:
-            await insert_event_copies(connection, list(rows))
+            await insert_events_from_other_services(connection, list(rows))
         self.store.notify_commit()
 
     async def add_reader(self, *rights: str, **settings: Any) -> Client:

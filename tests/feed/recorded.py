@@ -14,7 +14,7 @@ from uuid import UUID, uuid4
 from pydantic_core import from_json
 
 from deploy.postgres.binaries import find_postgres_binary
-from services.intake.feed.fold import FeedRowsResult, FeedRowsTask, compute_subject_feed_rows
+from services.intake.feed.fold import FeedRowsComputationInput, FeedRowsResult, compute_subject_feed_rows
 from shared.case.projections import ProjectionContext
 from shared.contracts.common import PublicFact
 from shared.contracts.sensitive import DataOwner, EncryptionContext
@@ -55,7 +55,9 @@ class RecordedStore:
     def fold(self, rows: Sequence[NewEventRow], folded_until: EventStorePosition = START_POSITION) -> FeedRowsResult:
         """Fold a subject as if its events had arrived in this order. The subject is the case, or its list's batch."""
         stored = [PicklableEventRow._make((1, position, *row)) for position, row in enumerate(rows, 1)]
-        task = FeedRowsTask(max(row.subject or "" for row in rows), cast("list[EventRow]", stored), folded_until)
+        task = FeedRowsComputationInput(
+            max(row.subject or "" for row in rows), cast("list[EventRow]", stored), folded_until
+        )
         return compute_subject_feed_rows(task, self.context)
 
     def list_entries(self, result: FeedRowsResult) -> list[dict[str, Any]]:

@@ -17,12 +17,12 @@ from reglament.client.client import Client
 from reglament.gateway.router import PrefixRouter
 from services.intake.main import create_agencies_app
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import NewEventRow
-from shared.transport.inbox_insert import insert_event_copies
+from shared.transport.inbox_insert import insert_events_from_other_services
 from tests.support.agencies import AGENCIES_API
 from tests.support.apis import reuse_routes
 
@@ -36,7 +36,7 @@ RECEIPT_TIME = "2019-11-25T10:05:00+06:00"
 IIN = "900101300017"
 OTHER_IIN = "900101800019"
 BIN = "100140000003"
-SAMPLE_PDF = make_scan_pdf("a business plan")
+SAMPLE_PDF = make_sample_scan_pdf("a business plan")
 
 
 def package_body(**overrides: Any) -> dict[str, Any]:
@@ -162,7 +162,7 @@ class IntakeClient:
             for s, f in events.items()
         ]
         async with self.node.store.pool.acquire() as connection, connection.transaction():
-            await insert_event_copies(connection, rows)
+            await insert_events_from_other_services(connection, rows)
 
     async def get_application(self, application: str) -> dict[str, Any]:
         response = await self.get(f"/applications/{application}")

@@ -10,7 +10,7 @@ from uuid import uuid4
 from httpx import Response
 
 from reglament.demo.certificate_authority import DemoCertificateAuthority
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.tokens import Caller, verify_token
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, PREFIX, IntakeClient
 
@@ -69,7 +69,7 @@ class OnlineApplicant:
         """Fill in all required sections of the draft."""
         await self.post_ok("own-data", APPLICANT_DETAILS | overrides.get("own", {}))
         await self.post_ok("project", {"project": PROJECT | overrides.get("project", {})})
-        scans = {code: (await self.upload(make_scan_pdf(code))).json()["id"] for code in REQUIRED_DOCUMENTS}
+        scans = {code: (await self.upload(make_sample_scan_pdf(code))).json()["id"] for code in REQUIRED_DOCUMENTS}
         await self.post_ok(
             "package", {"documents": [{"code": code, "digest": digest} for code, digest in scans.items()]}
         )

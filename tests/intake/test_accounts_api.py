@@ -185,7 +185,7 @@ class TestPublishingOfficialNames:
         self, counter: IntakeClient, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         async def publish_without_offices(work: UnitOfWork, account: Account) -> None:
-            await work.prepare_to_record_events(str(account.account))
+            await work.load_stream_version_before_append(str(account.account))
             work.record_integration_event(
                 str(account.account), OfficialNamed(happened_at=work.now, called=account.name)
             )  # type: ignore[arg-type]

@@ -9,7 +9,7 @@ import pytest
 from httpx import Response
 
 from services.intake.account import accounts
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.event_store import Conflict
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PROVIDER, SAMPLE_PDF, SECRET, IntakeClient, package_body
@@ -275,7 +275,7 @@ class TestWhenAHeadNamesTheExecutor:
     async def _upload_scans(self, counter: IntakeClient) -> dict[str, str]:
         """Upload a scan of each required document and return the digests by document code."""
         codes = await self._required_document_codes(counter)
-        return {code: (await counter.upload(make_scan_pdf(code))).json()["id"] for code in codes}
+        return {code: (await counter.upload(make_sample_scan_pdf(code))).json()["id"] for code in codes}
 
     async def _required_document_codes(self, counter: IntakeClient) -> list[str]:
         data = (await counter.get(f"/procedures/{INNOVATION_PROCEDURE}")).json()

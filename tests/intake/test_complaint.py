@@ -21,12 +21,12 @@ from services.intake.complaint.schemas import build_complaints_response
 from services.intake.successor.commands import CancelRefusal
 from shared.contracts.complaints import ComplaintDecider, ComplaintOutcome
 from shared.contracts.personal import Personal
-from shared.procedure.general_law import find_complaint_rule
+from shared.procedure.general_law import find_complaint_time_limits
 from tests.notification.case_of_today import CaseOfToday, build_complaint
 from tests.support.law_today import build_hardship, local_time
 
 CALENDAR = build_hardship().edition.provider_calendar
-RULE = find_complaint_rule(date(2026, 5, 4))
+RULE = find_complaint_time_limits(date(2026, 5, 4))
 REASON = Personal(person=uuid4(), text="Қосымша тексеру керек")
 
 

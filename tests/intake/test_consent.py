@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.intake.application.consent import build_consent_schema
+from services.intake.application.consent import build_data_consent_checkbox_schema
 from services.intake.application.household import needs_household_data
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import load_all_editions
@@ -15,7 +15,7 @@ HARDSHIP = next(edition for edition in EDITIONS.values() if needs_household_data
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_consent_names_the_provider_the_service_and_the_period(language: Language) -> None:
-    description = build_consent_schema(GRANT, language, at_counter=False)["description"]
+    description = build_data_consent_checkbox_schema(GRANT, language, at_counter=False)["description"]
     assert getattr(GRANT.procedure.provider.title, language) in description
     assert getattr(get_display_names(GRANT).service, language) in description
     assert " 5 " in description
@@ -23,5 +23,7 @@ def test_consent_names_the_provider_the_service_and_the_period(language: Languag
 
 @pytest.mark.parametrize("at_counter", [True, False])
 def test_household_is_mentioned_only_where_the_procedure_asks_about_it(at_counter: bool) -> None:
-    assert "household members agreed" in build_consent_schema(HARDSHIP, "en", at_counter=at_counter)["title"]
-    assert "household" not in str(build_consent_schema(GRANT, "en", at_counter=at_counter))
+    assert (
+        "household members agreed" in build_data_consent_checkbox_schema(HARDSHIP, "en", at_counter=at_counter)["title"]
+    )
+    assert "household" not in str(build_data_consent_checkbox_schema(GRANT, "en", at_counter=at_counter))

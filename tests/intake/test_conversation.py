@@ -9,12 +9,12 @@ from httpx import Response
 from services.intake.conversation.domain import MAX_UNANSWERED_MESSAGES, Conversation
 from services.intake.conversation.refusals import TooManyUnansweredMessages
 from shared.contracts.personal import Personal
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 from tests.intake.intake_client import IIN, MONDAY, OTHER_IIN, IntakeClient, applicant_body, package_body
 from tests.support.waiting import eventually
 
-CARD, NEW_CARD = make_scan_pdf("an identity card"), make_scan_pdf("a sharper identity card")
+CARD, NEW_CARD = make_sample_scan_pdf("an identity card"), make_sample_scan_pdf("a sharper identity card")
 REASON = {"reason": "It is the previous visitor's"}
 
 

@@ -8,7 +8,7 @@ import pytest
 from httpx import Response
 
 from shared.contracts.intake import AbsencesRecorded
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, IntakeClient, package_body
 
@@ -51,7 +51,7 @@ class ShymkentOffice:
     async def send_materials(self, executor: UUID) -> Response:
         data = (await self.counter.get(f"/procedures/{INNOVATION_PROCEDURE}")).json()["procedure"]["documents"]
         codes = [d["code"] for d in data if d.get("required", True)]
-        scans = {code: (await self.counter.upload(make_scan_pdf(code))).json()["id"] for code in codes}
+        scans = {code: (await self.counter.upload(make_sample_scan_pdf(code))).json()["id"] for code in codes}
         path = f"/applications/{self.application}/materials"
         return await self.post(path, {"scans": scans}, Role.EXECUTOR, account=executor)
 

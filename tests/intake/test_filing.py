@@ -19,7 +19,7 @@ from services.intake.draft.filing import retry_pending_submissions
 from services.intake.draft.scan_cleanup import delete_orphaned_scans
 from shared.documents.embedded_signatures import verify_embedded_signatures
 from shared.documents.issuing import DocumentIssuer
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.notary import SignatureVerifier
@@ -30,7 +30,7 @@ from shared.eds.revocation_list_archive import (
     load_archived_revocation_list,
 )
 from shared.eds.trust import SignatureTrustConfig, raise_ocsp_unavailable
-from shared.kernel.store.documents import delete_documents
+from shared.kernel.store.documents import delete_all_documents_of_person
 from tests.documents.pdf_text import extract_pdf_text
 from tests.eds.keys import OCSP_GOOD, OCSP_REVOKED, build_list_entries, build_revocation_list, write_list_sources
 from tests.intake.intake_client import IIN, OTHER_IIN, SECRET, package_body
@@ -82,7 +82,7 @@ class TestDraft:
     ) -> None:
         await (await visitor.start_draft()).fill_draft()
         scans = {item["digest"]: item["code"] for item in (await visitor.get_draft())["documents"] if item["digest"]}
-        scans[(await visitor.upload(make_scan_pdf("by mistake"))).json()["id"]] = "never attached"
+        scans[(await visitor.upload(make_sample_scan_pdf("by mistake"))).json()["id"]] = "never attached"
         if draft_state != "waits":
             await (visitor.file_draft(signer_iin=None) if draft_state == "is filed" else visitor.post_ok("end", {}))
         node, present = visitor.counter.node, []
@@ -94,7 +94,7 @@ class TestDraft:
         assert present == [{*REQUIRED_DOCUMENTS, "never attached"}, set(expected_scans)]
 
     async def test_scan_of_a_discarded_draft_is_kept_if_uploaded_at_the_counter(self, visitor: OnlineApplicant) -> None:
-        scan, node = make_scan_pdf("a plan"), visitor.counter.node
+        scan, node = make_sample_scan_pdf("a plan"), visitor.counter.node
         digest = (await (await visitor.start_draft()).upload(scan)).json()["id"]
         await visitor.post_ok("end", {})
         await node.store.pool.execute("update draft_scans set seen = now() - interval '25 hours'")
@@ -245,7 +245,7 @@ class TestOnlineApplicationDocuments:
         await (await visitor.start_draft()).fill_draft()
         representative = {"name": "Дана Омарова", "number": OTHER_IIN, "until": "2020-06-01", "signs": True}
         await visitor.post_ok("representative", {"representative": representative})
-        scan = (await visitor.upload(make_scan_pdf("power"))).json()["id"]
+        scan = (await visitor.upload(make_sample_scan_pdf("power"))).json()["id"]
         await visitor.post_ok("package", {"documents": [{"code": "power-of-attorney", "digest": scan}]})
         assert (await visitor.get_draft())["parts"][-1]["says"][0]["value"] == "Дана Омарова"
         assert "Вправе подписать договор" in extract_pdf_text((await visitor.get("paper")).content)
@@ -382,7 +382,7 @@ class TestFilingWhileOcspIsUnavailable:
         assert (f"reglament eds crl {digest}" in CliRunner().invoke(cli_app, check).output) == is_large
         assert "not revoked on" in CliRunner().invoke(cli_app, [*check, "--crl", str(tmp_path / "0.crl")]).output
         assert await find_signatures_with_lost_revocation_list(node.store.pool, node.vault, "") == ([], None)
-        await delete_documents(node.store.pool, REVOCATION_LIST_ARCHIVE_OWNER_ID)
+        await delete_all_documents_of_person(node.store.pool, REVOCATION_LIST_ARCHIVE_OWNER_ID)
         assert len((await find_signatures_with_lost_revocation_list(node.store.pool, node.vault, ""))[0]) == is_large
 
     async def test_pending_submission_is_returned_if_the_certificate_was_revoked(

@@ -27,7 +27,7 @@ def cluster(kafka: str) -> KafkaCluster:
 
 
 def run_worker(counter: IntakeClient, cluster: KafkaCluster | None) -> AbstractAsyncContextManager[None]:
-    return run_in_background(supervisor.run_deliveries(counter.node, [KafkaTransport(cluster)]))
+    return run_in_background(supervisor.run_event_deliveries_to_agencies(counter.node, [KafkaTransport(cluster)]))
 
 
 async def read_topic(cluster: KafkaCluster, agency: AddedAgency, count: int) -> list[dict[str, Any]]:

@@ -10,7 +10,7 @@ from services.intake.people.check import validate_recipient_spreadsheet
 from services.intake.people.settlements import choose_settlement_spellings
 from shared.identity.number import find_iin_or_bin_warning
 from shared.tables import people
-from shared.tables.placeholders import is_ditto
+from shared.tables.placeholders import means_same_as_above
 from tests.intake.test_people import ALIYA_IIN, EXAMPLE_IBAN, SERIK_IIN, UMIT_IIN, CheckedFile, write_workbook
 
 
@@ -69,7 +69,7 @@ class TestDittoMarks:
         "mark", ["-//-", "- // -", "—//—", "//", '-"-', "-«-", "»", "〃", "''", "-||-", "-/-", "То же", "тоже", "сол"]
     )
     def test_usual_marks_are_recognised(self, mark: str) -> None:
-        assert is_ditto(mark)
+        assert means_same_as_above(mark)
 
     def test_place_is_filled_from_above(self, file: Path) -> None:
         listed = check_lines(file, "ФИО;Округ;Адрес", "Ким;Созақ;Абай 1", "Ли;-//-;то же", 'Цой;-"-;Абай 4').people

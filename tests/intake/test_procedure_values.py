@@ -11,7 +11,7 @@ from httpx import Response
 
 from services.intake.act.values.changes import apply_requested_values_to_procedure, drop_keys_specific_to_original_act
 from services.intake.act.values.commands import ProcedureValues
-from services.intake.act.values.current import read_procedure_values
+from services.intake.act.values.current import dump_editable_settings
 from services.intake.act.yaml_files import update_yaml_text
 from shared.documents.published import load_act_document_settings
 from shared.identity.roles import Role
@@ -39,7 +39,7 @@ def test_confirming_every_value_of_a_bundled_procedure_changes_nothing(procedure
     for published in procedures.values():
         data = json.loads(published.text)["procedure"]
         apply_requested_values_to_procedure(
-            data, ProcedureValues(**read_procedure_values(published.edition.procedure, {}))
+            data, ProcedureValues(**dump_editable_settings(published.edition.procedure, {}))
         )
         assert data == json.loads(published.text)["procedure"]
         drop_keys_specific_to_original_act(data)

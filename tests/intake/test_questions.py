@@ -11,9 +11,9 @@ from uuid import uuid4
 import pytest
 from httpx import Response
 
-from reglament.demo.register import add_demo_register, when_question_is_asked_then_answer_as_demo_register
+from reglament.demo.register import add_simulated_state_register, when_question_is_asked_then_answer_as_demo_register
 from services.intake.feed.subscription import get_agency_feed
-from services.intake.register.rows import get_register_outcome
+from services.intake.register.rows import get_case_status_for_register
 from services.notification.cabinet.documents import describe_how_to_complain_or_reapply
 from services.notification.cabinet.messages import build_messages_with_trigger_events
 from services.portal.selection.actions import select_commands_allowed_in_bulk
@@ -145,7 +145,7 @@ async def test_answers_are_gone_after_an_erasure(counter: IntakeClient) -> None:
 
 
 async def test_demo_register_answers_unless_another_agency_does(counter: IntakeClient) -> None:
-    await add_demo_register(counter.node)
+    await add_simulated_state_register(counter.node)
     assert not await get_agency_feed(counter.node).is_active()
     await add_register(counter, "resident")
     application = await counter.register_application()
@@ -184,7 +184,7 @@ async def test_application_is_refused_once_every_gateway_reports_it_unpaid(count
     assert (message["template"], message["params"]["ground"]["en"]) == ("check-refused", "Not paid")
     assert "5\N{NO-BREAK SPACE}050 теңге" in message["params"]["reasons"]
     assert describe_how_to_complain_or_reapply(case, event.id)
-    assert get_register_outcome(case) == "refused"
+    assert get_case_status_for_register(case) == "refused"
     assert "Не оплачено" in extract_pdf_text((await counter.get(f"/applications/{application}/refusal/paper")).content)
 
 

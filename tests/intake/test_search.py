@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from services.intake.search import projections
-from services.intake.search.normalization import build_tsquery, extract_indexed_words, extract_search_words
+from services.intake.search.normalization import build_tsquery, extract_search_words, extract_words_for_search_index
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.intake.intake_client import (
     BIN,
@@ -250,14 +250,14 @@ def test_search_words_ignore_lookalike_and_invisible_characters(written, typed):
 
 @pytest.mark.parametrize(("written", "typed"), [("Ілияс", "Ильяс"), ("Наталья", "Наталия"), ("Әлия", "Алия")])
 def test_name_is_indexed_with_and_without_the_vowel_that_a_soft_sign_replaces(written, typed):
-    assert set(extract_search_words([typed])) <= set(extract_indexed_words([written]))
+    assert set(extract_search_words([typed])) <= set(extract_words_for_search_index([written]))
 
 
 @pytest.mark.parametrize(
     ("written", "typed"), [("Жұмабаев", "Джумабаев"), ("Джумабаев", "Жумабаев"), ("Гүлнар", "Гульнара")]
 )
 def test_name_is_found_by_its_other_usual_form(written, typed):
-    assert set(extract_search_words([typed])) <= set(extract_indexed_words([written]))
+    assert set(extract_search_words([typed])) <= set(extract_words_for_search_index([written]))
 
 
 def test_doubled_digits_are_kept():

@@ -67,7 +67,7 @@ async def test_only_entries_older_than_three_years_are_deleted(counter: IntakeCl
 
 async def test_refused_command_leaves_no_entry_of_a_grant(counter: IntakeClient) -> None:
     async def grant_and_fail(work: UnitOfWork) -> str:
-        work.record_security_entry(SecurityEntryKind.ROLE_GRANTED)
+        work.record_security_log_entry(SecurityEntryKind.ROLE_GRANTED)
         raise NotFound
 
     with pytest.raises(NotFound):

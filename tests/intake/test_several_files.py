@@ -4,7 +4,7 @@ import json
 from functools import partial
 from typing import Any
 
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from tests.documents.pdf_text import extract_pdf_text
@@ -12,7 +12,7 @@ from tests.intake.intake_client import OTHER_IIN, IntakeClient, package_body
 from tests.intake.online_applicant import OnlineApplicant
 from tests.intake.test_after_registration import INNOVATION_PROCEDURE
 
-PAGES = [make_scan_pdf(f"page {number}") for number in range(21)]
+PAGES = [make_sample_scan_pdf(f"page {number}") for number in range(21)]
 
 
 async def upload_pages(sender: IntakeClient | OnlineApplicant, count: int) -> list[str]:

@@ -12,7 +12,7 @@ from openpyxl import load_workbook
 
 from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.staff.importing.directory import OfficeDirectory, build_office_directory
-from services.intake.staff.importing.table import StaffRow, build_staff_template, validate_staff_table
+from services.intake.staff.importing.table import StaffRow, build_blank_staff_spreadsheet, validate_staff_spreadsheet
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.editions import PublishedEdition
 from shared.tables.check import read_validated_rows
@@ -33,7 +33,7 @@ def offices(procedures: dict[str, PublishedEdition]) -> OfficeDirectory:
 def read_table(content: bytes, offices: OfficeDirectory, folder: Path) -> list[tuple[Any, Any]]:
     """Return the cell and code of each error, or else the role and office of each grant."""
     (folder / "table").write_bytes(content)
-    if problems := validate_staff_table(folder / "table", offices, folder / "rows").problems:
+    if problems := validate_staff_spreadsheet(folder / "table", offices, folder / "rows").problems:
         return [(problem.cell, problem.code) for problem in problems]
     return [(g.role, g.provider) for row in read_validated_rows(folder / "rows", StaffRow) for g in row.grants]
 
@@ -112,7 +112,9 @@ class TestReading:
         self, procedures: dict[str, PublishedEdition], offices: OfficeDirectory, tmp_path: Path
     ) -> None:
         for language in LANGUAGES:
-            book = load_workbook(BytesIO(build_staff_template([procedures["sozak-2015/hardship"].edition], language)))
+            book = load_workbook(
+                BytesIO(build_blank_staff_spreadsheet([procedures["sozak-2015/hardship"].edition], language))
+            )
             sheet, help_sheet = book.worksheets
             roles, places = (help_sheet[v.formula1.partition("!")[2]] for v in sheet.data_validations.dataValidation)
             sheet.append([IIN, "Сәуле Ахметова", roles[0][0].value, places[1][0].value])

@@ -50,7 +50,9 @@ def short_waits(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def run_worker(counter: IntakeClient) -> AbstractAsyncContextManager[None]:
-    return run_in_background(supervisor.run_deliveries(counter.node, [WebhookTransport(counter.node, SECRET)]))
+    return run_in_background(
+        supervisor.run_event_deliveries_to_agencies(counter.node, [WebhookTransport(counter.node, SECRET)])
+    )
 
 
 async def register_and_withdraw(counter: IntakeClient) -> None:
@@ -186,7 +188,9 @@ async def run_workers_that_restart(counter: IntakeClient, count: int) -> AsyncIt
     async def restart_forever() -> None:
         while True:
             with pytest.raises(Exception):  # noqa: B017, PT011 - whichever error the lost connection causes
-                await supervisor.run_deliveries(counter.node, [WebhookTransport(counter.node, SECRET)])
+                await supervisor.run_event_deliveries_to_agencies(
+                    counter.node, [WebhookTransport(counter.node, SECRET)]
+                )
 
     workers = [asyncio.create_task(restart_forever()) for _ in range(count)]
     try:

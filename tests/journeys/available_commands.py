@@ -13,7 +13,7 @@ from uuid import uuid4
 
 from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.kernel.store.event_store import EventAppendBatch
 from tests.journeys.installation import Installation, Json
 
@@ -114,7 +114,7 @@ class FormFiller:
         if schema.get("format") == "date-time":
             return self.tomorrow
         return (
-            make_scan_pdf("signed")
+            make_sample_scan_pdf("signed")
             if schema.get("format") == "file"
             else SAMPLE_VALUES_BY_FORMAT.get(schema.get("format", ""), "Талқыланды")
         )
@@ -123,7 +123,7 @@ class FormFiller:
         codes = [o["const"] for o in schema["items"]["oneOf"] if o["needed"] or self.fill_optional]
         if schema["type"] == "array":
             return [{"code": code, "sheets": 1} for code in codes]
-        file = {"file": ("scan.pdf", make_scan_pdf("paper"), "application/pdf")}
+        file = {"file": ("scan.pdf", make_sample_scan_pdf("paper"), "application/pdf")}
         uploaded = await self.caller.command(schema["upload"], files=file)
         return dict.fromkeys(codes, uploaded["id"])
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from reglament.client.client import Client
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.journeys.filing import CABINET, COMMISSION, INTAKE
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import StepwiseDriver
@@ -65,7 +65,7 @@ class ContestedCase:
         return f"{self.path}/complaints/{filed['id']}"
 
     async def upload_scan(self) -> str:
-        files = {"file": ("scan.pdf", make_scan_pdf("a letter"), "application/pdf")}
+        files = {"file": ("scan.pdf", make_sample_scan_pdf("a letter"), "application/pdf")}
         return str((await self.installation.send(self.clerk, f"{self.path}/documents", files=files)).json()["id"])
 
     async def stop_after_three_payments(self) -> None:

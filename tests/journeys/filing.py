@@ -9,7 +9,7 @@ from typing import Any
 from uuid import uuid4
 
 from reglament.client.client import Client
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.journeys.conftest import PROCEDURE
 from tests.journeys.installation import Installation, Json, format_karaganda_time
 
@@ -151,7 +151,7 @@ class ApplicationDriver:
         return f"{COMMISSION}/contracts/{self.id}"
 
     @property
-    def item_path(self) -> str:
+    def agenda_item_api_path(self) -> str:
         assert self.sitting
         return f"{self.sitting.path}/items/{self.id}"
 
@@ -175,13 +175,15 @@ class SittingDriver:
 
     async def discuss(self, filing: ApplicationDriver | None = None) -> "SittingDriver":
         for each in [filing] if filing else self.applications:
-            await self.installation.send_ok("secretary", f"{each.item_path}/note", {"note": "Жоба таныстырылды."})
+            await self.installation.send_ok(
+                "secretary", f"{each.agenda_item_api_path}/note", {"note": "Жоба таныстырылды."}
+            )
         return self
 
     async def vote(self, votes: Mapping[str, str], filing: ApplicationDriver | None = None) -> "SittingDriver":
         for each in [filing] if filing else self.applications:
             for member, choice in votes.items():
-                await self.installation.send_ok(member, f"{each.item_path}/votes", {"choice": choice})
+                await self.installation.send_ok(member, f"{each.agenda_item_api_path}/votes", {"choice": choice})
         return self
 
     async def decide(
@@ -192,7 +194,9 @@ class SittingDriver:
             await self.installation.set_clock(at)
         silent_accounts = [self.installation.get_account_id(m) for m in silent]
         request = {"reasons": "Шарттарға сәйкестігі талқыланды.", "silent": silent_accounts}
-        await self.installation.send_ok("secretary", f"{(filing or self.applications[0]).item_path}/decision", request)
+        await self.installation.send_ok(
+            "secretary", f"{(filing or self.applications[0]).agenda_item_api_path}/decision", request
+        )
 
     async def get_vote_count(self) -> Json:
         """Return the vote count of the first agenda item."""
@@ -350,4 +354,4 @@ async def appoint(
 
 def build_scan_upload(name: str = "file") -> Json:
     """Return a unique PDF scan as a file field of a multipart form."""
-    return {name: ("scan.pdf", make_scan_pdf(uuid4().hex), "application/pdf")}
+    return {name: ("scan.pdf", make_sample_scan_pdf(uuid4().hex), "application/pdf")}

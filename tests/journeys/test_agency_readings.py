@@ -17,7 +17,7 @@ from shared.case.questions import build_url_path_for_agency_answer, list_questio
 from shared.contracts.disclosures import DisclosedPerson
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from shared.web.agency_readings import record_names_disclosed_event
+from shared.web.agency_readings import record_names_disclosed_to_agency
 from tests.feed.conftest import read_to_the_end
 from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
 from tests.journeys.filing import INTAKE, ApplicationDriver, create_registered_application
@@ -191,7 +191,7 @@ async def test_list_is_read_by_pages_and_one_persons_erasure_is_passed_on(instal
     late = [
         DisclosedPerson(application=UUID(case.application), person=UUID(await find_account(installation, bekzat[0])))
     ]
-    publish = partial(record_names_disclosed_event, agency=partial_reader.name, people=late)
+    publish = partial(record_names_disclosed_to_agency, agency=partial_reader.name, people=late)
     recorded = await installation.system.nodes["commission"].execute_command(publish, SYSTEM_ACTOR)
     await installation.wait_until_consistent(recorded.result)
     assert await list_told_erasures(installation, partial_reader, whole_reader) == [[case.application]] * 2

@@ -189,7 +189,7 @@ class TestItemLeavesAgenda:
     async def test_removing_an_item_reopens_only_that_application(self, installation: Installation) -> None:
         sitting = await create_convened_sitting(installation, 2)
         off, stays = sitting.applications
-        await installation.send_ok("executor", f"{off.item_path}/removal")
+        await installation.send_ok("executor", f"{off.agenda_item_api_path}/removal")
         assert (await off.get_open_steps(), await stays.get_open_steps()) == (["convene"], ["sit"])
 
     async def test_moving_an_item_voids_the_steps_of_the_first_sitting(self, installation: Installation) -> None:
@@ -198,7 +198,7 @@ class TestItemLeavesAgenda:
         await first.call_roll()
         await first.discuss()
         assert await moved.get_open_steps() == ["decide"]
-        await installation.send_ok("executor", f"{moved.item_path}/transfer", {"sitting": second.id})
+        await installation.send_ok("executor", f"{moved.agenda_item_api_path}/transfer", {"sitting": second.id})
         state = await moved.get_cabinet_state()
         assert ([o["step"] for o in state["open"]], state["reopened"]) == (["sit"], ["sit"])
         assert state["sitting"]["id"] == second.id
@@ -209,7 +209,11 @@ class TestItemLeavesAgenda:
         sitting, other = await create_approved_sitting(installation), await create_convened_sitting(installation)
         body = {"sitting": other.id}
         await installation.send_refused(
-            "executor", f"{sitting.applications[0].item_path}/transfer", body, code="item-decided", status=409
+            "executor",
+            f"{sitting.applications[0].agenda_item_api_path}/transfer",
+            body,
+            code="item-decided",
+            status=409,
         )
 
 

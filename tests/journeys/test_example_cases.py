@@ -11,7 +11,7 @@ import pytest_asyncio
 
 from reglament.client.client import Answered
 from reglament.client.papers import SERVICES
-from reglament.demo.case_runner import build_case_report, compare_case_with_expected_result
+from reglament.demo.case_runner import build_example_case_json_output, compare_case_with_expected_result
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.example_case import ExampleCase, parse_local_time
@@ -105,7 +105,7 @@ async def check_example_case(
 
 
 async def play_and_compare(published: PublishedEdition, example_case: ExampleCase, driver: ExampleCaseDriver) -> None:
-    result = build_case_report(await driver.play_all_actions(), published, seconds=0)
+    result = build_example_case_json_output(await driver.play_all_actions(), published, seconds=0)
     assert compare_case_with_expected_result(result, published, example_case) == []
     assert result["cabinet"]["status"] == example_case.expect.outcome
 

@@ -40,7 +40,7 @@ async def publish_papers(work: UnitOfWork, published: PublishedEdition, template
         build_subject_id_for_legal_act(published.edition.act.code),
     )
     owner, text = derive_provider_encryption_key_id(provider), json.dumps({"complaints": {"to": HIGHER_BODY}})
-    await work.prepare_to_record_events(subject)
+    await work.load_stream_version_before_append(subject)
     await work.load_person_keys([owner])
     requisites = {provider: Personal(person=owner, text=text)}
     work.record_integration_event(

@@ -6,7 +6,7 @@ from uuid import uuid4
 import jsonschema
 import pytest
 
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import (
@@ -80,7 +80,7 @@ class TestIdempotencyKey:
 
     async def test_refused_command_does_not_use_up_its_key(self, installation: Installation) -> None:
         sitting, key = await create_discussed_sitting(installation), str(uuid4())
-        path, body = f"{sitting.applications[0].item_path}/decision", {"reasons": "Талқыланды."}
+        path, body = f"{sitting.applications[0].agenda_item_api_path}/decision", {"reasons": "Талқыланды."}
         secretary = await installation.stage.get_client("secretary")
         assert (await installation.send(secretary, path, body, key=key)).json()["code"] == "votes-missing"
         await sitting.vote(dict.fromkeys(sitting.present, "for"))
@@ -159,7 +159,7 @@ class TestInvalidRequests:
     async def test_a_document_may_be_longer_but_not_beyond_20_megabytes(self, installation: Installation) -> None:
         form = {
             "data": {"number": installation.new_iin()},
-            "files": {"file": ("a.pdf", make_scan_pdf("") + b" " * 1_500_000)},
+            "files": {"file": ("a.pdf", make_sample_scan_pdf("") + b" " * 1_500_000)},
         }
         await installation.send_ok("clerk", f"{INTAKE}/documents", **form)
         form["files"] = {"file": ("a.pdf", b"%PDF-1.4\n" + b"0" * 21_000_000)}

@@ -10,7 +10,7 @@ import pytest
 from fastapi.routing import iter_route_contexts
 
 from reglament.client.client import Client
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AGENCY_ROLES, Role
 from shared.web.access import RoleGuard
 from shared.web.available_commands.example import build_example_from_schema, encode_request_body
@@ -109,7 +109,7 @@ async def send_example_command(installation: Installation, sender: Client, route
     )
     if route.path.endswith("}/documents"):
         content, media_type = encode_request_body(
-            {"file": make_scan_pdf("").decode()}, SCAN_FORM, "multipart/form-data"
+            {"file": make_sample_scan_pdf("").decode()}, SCAN_FORM, "multipart/form-data"
         )
     path = re.sub("{application}|{entitlement}", application, route.path.replace("{ordinal}", "1"))
     path = re.sub(r"{\w+}", str(uuid4()), path)
@@ -268,7 +268,9 @@ class TestAtASitting:
 
         recused = [item["recused"] for item in (await sitting.get_details())["items"]]
         assert recused == [{chair.account: "іс өзіне қатысты"}, {}]  # In Kazakh, although the secretary reads English.
-        await installation.send_refused(chair.client, f"{own.item_path}/votes", {"choice": "for"}, **OWN_CASE)
+        await installation.send_refused(
+            chair.client, f"{own.agenda_item_api_path}/votes", {"choice": "for"}, **OWN_CASE
+        )
         await sitting.vote({"own-chair": "for"}, other)
         await sitting.vote({"deputy": "for", "member-1": "for", "member-2": "against"})
         await sitting.decide(own, at=DECIDED_AT)
@@ -287,7 +289,9 @@ class TestAtASitting:
         [filing] = sitting.applications
         await name_representative(filing, member.number)
         undashed = replace(filing, id=filing.id.replace("-", ""))
-        await installation.send_refused(member.client, f"{undashed.item_path}/votes", {"choice": "for"}, **OWN_CASE)
+        await installation.send_refused(
+            member.client, f"{undashed.agenda_item_api_path}/votes", {"choice": "for"}, **OWN_CASE
+        )
         await sitting.decide(silent=("chair", "member-2"))
         count = await sitting.get_vote_count()
         assert (count["in_favour"], count["against"]) == (0, 1)
@@ -302,7 +306,7 @@ class TestAtASitting:
             await installation.send_refused(
                 official.client, f"{sitting.path}/cancellation", {"reason": "-"}, **OWN_CASE
             )
-            await installation.send_refused(official.client, f"{own.item_path}/removal", {}, **OWN_CASE)
+            await installation.send_refused(official.client, f"{own.agenda_item_api_path}/removal", {}, **OWN_CASE)
             return
         seats, day = f"{COMMISSION}/bodies/{body}", "2019-12-01"
         relief = {"account": installation.get_account_id("secretary"), "seat": "secretary", "until": day}
@@ -313,5 +317,5 @@ class TestAtASitting:
         roll = {"present": [installation.get_account_id(member) for member in ("chair", "member-1")]}
         path = f"{sitting.path}/roll-call"
         await installation.send_refused(official.client, path, roll, code="secretary-is-party", status=422)
-        await installation.send_ok("executor", f"{own.item_path}/removal", {})
+        await installation.send_ok("executor", f"{own.agenda_item_api_path}/removal", {})
         await installation.send_ok(official.client, path, roll)

@@ -10,7 +10,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.example_case_loading import load_example_case
 from services.notification.mail.notices import compose_email_to_applicant
 from services.notification.settings import MailSettings
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import EMBEDDED_ONLY
@@ -84,7 +84,7 @@ async def test_corrected_report_keeps_its_files_and_adds_new_ones(installation: 
     application = await register_household(installation, "shu", "Ким Ольга", "с. Шу, ул. Новая, 27")
     site, path = make_site_commission(installation, "shu"), f"/applications/{application}"
     first, second = [
-        (await site.command(f"{INTAKE}{path}/documents", files={"file": ("a.pdf", make_scan_pdf(text))}))["id"]
+        (await site.command(f"{INTAKE}{path}/documents", files={"file": ("a.pdf", make_sample_scan_pdf(text))}))["id"]
         for text in ("first", "second")
     ]
     report = {"step": "household", "outcome": "positive", "findings": "Угля нет."}
@@ -100,7 +100,7 @@ async def test_corrected_report_keeps_its_files_and_adds_new_ones(installation: 
         ("Attachment", first),
         ("Signed act", second),
     ]
-    assert await download(installation, site, f"{INTAKE}{path}/documents/{second}") == make_scan_pdf("second")
+    assert await download(installation, site, f"{INTAKE}{path}/documents/{second}") == make_sample_scan_pdf("second")
     printed = extract_pdf_text(await download(installation, site, f"{EXPERTISE}{path}/reports/household/paper"))
     assert "ул. Новая, 27" in printed
     assert second in printed

@@ -9,7 +9,7 @@ import pytest
 import pytest_asyncio
 
 from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS
-from reglament.demo.register import add_demo_register
+from reglament.demo.register import add_simulated_state_register
 from services.intake.main import publish_editions
 from tests.intake.test_questions import PAID_PROCEDURE, add_fee
 from tests.journeys.conftest import run_installation
@@ -28,7 +28,7 @@ async def own_installation(
     """An installation with the demonstration's register and a fee, both of which would disturb the shared one."""
     async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("questions")) as running:
         await publish_editions(running.system.nodes["intake"], [add_fee(PAID_PROCEDURE)])
-        await add_demo_register(running.system.nodes["intake"])
+        await add_simulated_state_register(running.system.nodes["intake"])
         await running.set_clock(REGISTERED_AT)
         yield running
 

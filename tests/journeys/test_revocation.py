@@ -128,6 +128,6 @@ async def test_member_removed_after_the_roll_call_cannot_vote(installation: Inst
     sitting = await (await (await create_convened_sitting(installation, body=body)).call_roll()).discuss()
     removal = {"account": installation.get_account_id("member-1"), "seat": "member", "until": HELD_AT[:10]}
     await installation.operator.command(f"{COMMISSION}/bodies/{body}/reliefs", removal)
-    votes = f"{sitting.applications[0].item_path}/votes"
+    votes = f"{sitting.applications[0].agenda_item_api_path}/votes"
     await installation.send_refused("member-1", votes, {"choice": "for"}, code="not-your-body", status=403)
     await sitting.vote({"member-2": "for"})

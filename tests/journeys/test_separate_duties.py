@@ -91,7 +91,11 @@ async def test_member_who_checked_is_recused_but_signs(installation: Installatio
         sitting = await convene_sitting(installation, filing, body=body)
         await (await sitting.call_roll(("chair", "member-1", "member-2", "checker"))).discuss()
         await installation.send_refused(
-            checker.client, f"{filing.item_path}/votes", {"choice": "for"}, code="checker-may-not-decide", status=403
+            checker.client,
+            f"{filing.agenda_item_api_path}/votes",
+            {"choice": "for"},
+            code="checker-may-not-decide",
+            status=403,
         )
         await sitting.vote({"chair": "for", "member-1": "for", "member-2": "for"})
         await sitting.decide(at=DECIDED_AT)

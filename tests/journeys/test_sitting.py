@@ -21,14 +21,14 @@ ALL_MEMBERS = ("chair", "deputy", "member-1", "member-2", "member-3")
 
 
 async def recuse(installation: Installation, sitting: SittingDriver, member: str, by: str | None = None) -> None:
-    path = f"{sitting.applications[0].item_path}/recusals/{installation.get_account_id(member)}"
+    path = f"{sitting.applications[0].agenda_item_api_path}/recusals/{installation.get_account_id(member)}"
     await installation.send_ok(by or member, path, {"reason": "Жақын туыс."})
 
 
 async def assert_vote_refused(
     installation: Installation, sitting: SittingDriver, member: str, choice: str, code: str
 ) -> None:
-    path = f"{sitting.applications[0].item_path}/votes"
+    path = f"{sitting.applications[0].agenda_item_api_path}/votes"
     await installation.send_refused(member, path, {"choice": choice}, code=code, status=409)
 
 
@@ -41,7 +41,11 @@ class TestRollCall:
         assert ([o["step"] for o in state["open"]], state["reopened"]) == (["convene"], ["convene"])
         assert "unscheduled-no-quorum" in [m["template"] for m in state["messages"]]
         await installation.send_refused(
-            "secretary", f"{sitting.applications[0].item_path}/note", {"note": "…"}, code="not-on-agenda", status=409
+            "secretary",
+            f"{sitting.applications[0].agenda_item_api_path}/note",
+            {"note": "…"},
+            code="not-on-agenda",
+            status=409,
         )
 
     async def test_roll_cannot_be_called_before_the_start_time(self, installation: Installation) -> None:
@@ -65,7 +69,11 @@ class TestRollCall:
     async def test_nothing_is_discussed_before_the_roll_call(self, installation: Installation) -> None:
         sitting = await create_convened_sitting(installation)
         await installation.send_refused(
-            "secretary", f"{sitting.applications[0].item_path}/note", {"note": "…"}, code="no-roll-call", status=409
+            "secretary",
+            f"{sitting.applications[0].agenda_item_api_path}/note",
+            {"note": "…"},
+            code="no-roll-call",
+            status=409,
         )
 
 
@@ -88,7 +96,7 @@ class TestOpenVote:
         sitting = await create_discussed_sitting(installation)
         await sitting.vote({"chair": "for", "member-1": "abstain"})
         reasons = {"reasons": "Талқыланды."}
-        path = f"{sitting.applications[0].item_path}/decision"
+        path = f"{sitting.applications[0].agenda_item_api_path}/decision"
         await installation.send_refused("secretary", path, reasons, code="votes-missing", status=409)
         await sitting.decide(silent=["member-2"])
         count = await sitting.get_vote_count()
@@ -149,7 +157,7 @@ class TestRecusal:
     async def test_member_cannot_recuse_after_voting(self, installation: Installation) -> None:
         sitting = await create_discussed_sitting(installation)
         await sitting.vote({"member-2": "for"})
-        path = f"{sitting.applications[0].item_path}/recusals/{installation.get_account_id('member-2')}"
+        path = f"{sitting.applications[0].agenda_item_api_path}/recusals/{installation.get_account_id('member-2')}"
         await installation.send_refused("member-2", path, {"reason": "Туыс."}, code="voted-already", status=409)
 
     async def test_where_all_are_recused_nothing_is_decided(self, installation: Installation) -> None:
@@ -158,7 +166,11 @@ class TestRecusal:
             await recuse(installation, sitting, member)
         body = {"reasons": "Талқыланды."}
         await installation.send_refused(
-            "secretary", f"{sitting.applications[0].item_path}/decision", body, code="nobody-may-vote", status=409
+            "secretary",
+            f"{sitting.applications[0].agenda_item_api_path}/decision",
+            body,
+            code="nobody-may-vote",
+            status=409,
         )
 
 
@@ -193,7 +205,7 @@ class TestBackdatingAndListing:
         sitting = await create_discussed_sitting(installation)
         await sitting.vote(dict.fromkeys(PRESENT_MEMBERS, "for"))
         await installation.set_clock("2019-12-04 09:00")
-        path = f"{sitting.applications[0].item_path}/decision"
+        path = f"{sitting.applications[0].agenda_item_api_path}/decision"
         ahead = {"reasons": "…", "at": format_karaganda_time("2019-12-04 09:30")}
         problem = await installation.send_refused("secretary", path, ahead, code="in-the-future", status=422)
         assert "09:0" in problem["detail"]  # The present time has the offset of the stated one, and is not in UTC.

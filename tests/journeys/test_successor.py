@@ -56,7 +56,7 @@ async def test_successor_of_too_small_a_grant_pays_the_difference(installation: 
     await chain.cancel_on_complaint("2026-05-13 11:00")
     acts = build_hardship_acts("2026-05-14", "living-alone", "100")
     await chain.play(*acts[:-3])
-    proposal = f"{chain.driver.sittings.item_path}/proposal"
+    proposal = f"{chain.driver.sittings.agenda_item_api_path}/proposal"
     assert await chain.send_refused("secretary", proposal, what="living-alone", count="50") == "less-than-before"
     await chain.play(*acts[-3:])
     refusal = {"ground": "unreliable-data", "reasons": "-"}
@@ -112,7 +112,7 @@ async def test_successor_of_a_signed_contract_covers_only_the_difference(install
     await chain.set_budget(asked)
     sit = next(place for place, act in enumerate(acts) if act["do"] == "sit") + 1
     await chain.play(*acts[:sit])
-    await chain.send("secretary", f"{chain.driver.sittings.item_path}/proposal", sum=str(asked - 100_000))
+    await chain.send("secretary", f"{chain.driver.sittings.agenda_item_api_path}/proposal", sum=str(asked - 100_000))
     await chain.play(*acts[sit:])
 
     await chain.cancel_on_complaint("2026-05-13 11:00")
@@ -120,7 +120,7 @@ async def test_successor_of_a_signed_contract_covers_only_the_difference(install
     await chain.play(*acts[:sit])
     lower = str(asked - 100_001)
     assert (
-        await chain.send_refused("secretary", f"{chain.driver.sittings.item_path}/proposal", sum=lower)
+        await chain.send_refused("secretary", f"{chain.driver.sittings.agenda_item_api_path}/proposal", sum=lower)
         == "less-than-before"
     )
     state = await chain.play(*acts[sit:])

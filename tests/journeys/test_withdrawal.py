@@ -46,7 +46,7 @@ class TestBeforeTheVoteIsClosed:
         filing = sitting.applications[0]
         await filing.withdraw()
         assert (await filing.get_cabinet_state())["status"]["code"] == "withdrawn"
-        path = f"{filing.item_path}/votes"
+        path = f"{filing.agenda_item_api_path}/votes"
         await installation.send_refused("member-2", path, {"choice": "for"}, code="not-on-agenda", status=409)
 
     async def test_clerk_can_record_a_withdrawal_at_the_counter(self, installation: Installation) -> None:

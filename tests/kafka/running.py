@@ -63,7 +63,7 @@ async def wait_for_copies(store: EventStore, count: int) -> list[EventRow]:
     results: list[EventRow] = []
 
     async def has_enough() -> bool:
-        results[:] = await store.read_events_after(START_POSITION, COPIED_EVENTS_FILTER, 10_000)
+        results[:] = await store.read_events_after_position(START_POSITION, COPIED_EVENTS_FILTER, 10_000)
         return len(results) >= count
 
     await wait_until(has_enough)

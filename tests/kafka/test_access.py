@@ -48,7 +48,7 @@ from shared.environment import ConfigurationError
 from shared.kernel.store.event_store import EventStore
 from shared.transport.cluster import KafkaCluster, cluster_id, create_topics
 from shared.transport.dead_letters import DeadLetterCipher, list_dead_letters
-from shared.transport.feed_topic import open_feed_topic
+from shared.transport.feed_topic import open_agency_feed_kafka_writer
 from tests.kafka.feed_consumer import run_example_consumer
 from tests.kafka.poison import build_valid_record
 from tests.kafka.running import KafkaLink, get_comparable_fields, run_loops, wait_for_copies
@@ -383,7 +383,7 @@ class TestFeedTopic:
         assert _read_topic_setting(admin, "agency.treasury", "retention.ms") == str(30 * 24 * 3600 * 1000)
 
         event = {"type": "reglament.case.ended.v1", "subject": "case", "time": "2019-12-12T06:00:00Z"}
-        async with open_feed_topic(intake, "treasury") as topic:
+        async with open_agency_feed_kafka_writer(intake, "treasury") as topic:
             await topic.write(("case", json.dumps(event | {"id": id_}).encode()) for id_ in "abac")
         assert [event["id"] for event in await run_example_consumer(outside, tmp_path, count=3)] == ["a", "b", "c"]
         record = await read_first_record(outside, "agency.treasury")
@@ -400,7 +400,7 @@ class TestFeedTopic:
         assert [acl for acl in await _list_acls(admin) if acl[0] == "User:treasury" or "agency." in acl[3]] == []
         assert not (await check_connection(outside)).met
         with pytest.raises(UnknownTopicOrPartitionError):
-            async with open_feed_topic(intake, "treasury"):
+            async with open_agency_feed_kafka_writer(intake, "treasury"):
                 pass
 
 

@@ -93,7 +93,7 @@ class TestWatermarks:
         rows = await append_sample_events(intake, *CASE_EVENTS)
         async with run_loops(link.relay(intake), link.receive(commission)):
             await wait_until(lambda: _has_watermark(commission))
-            received_rows = await commission.read_events_after(START_POSITION, "origin is not null")
+            received_rows = await commission.read_events_after_position(START_POSITION, "origin is not null")
         assert len(received_rows) == len(rows)
 
     async def test_watermark_is_saved_only_after_all_earlier_events_are_stored(
@@ -104,7 +104,7 @@ class TestWatermarks:
             await wait_until(lambda: _is_relay_caught_up(intake, link.cluster))
         async with run_loops(link.relay(intake), link.receive(commission)):
             await wait_until(lambda: _has_watermark(commission))
-            received_rows = await commission.read_events_after(START_POSITION, "origin is not null", 10_000)
+            received_rows = await commission.read_events_after_position(START_POSITION, "origin is not null", 10_000)
         assert len(received_rows) == len(rows)
 
 

@@ -85,7 +85,7 @@ async def open_loan(work: UnitOfWork, title: str, borrower: Personal | None = No
 
 async def renew_loan(work: UnitOfWork, title: str, days: int = 7) -> str:
     loan = await work.load_aggregate(Loan, f"loan:{title}")
-    await work.prepare_to_record_events(title)
+    await work.load_stream_version_before_append(title)
     loan.renew(days)
     work.save_aggregate(loan)
     return title

@@ -147,7 +147,7 @@ class TestCacheAfterErasure:
 async def test_cache_entries_expire_automatically(
     store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(cache, "CACHE_GENERATION_SECONDS", 0.001)
+    monkeypatch.setattr(cache, "CACHE_ROTATION_INTERVAL_SECONDS", 0.001)
     cache._start_cache_rotation_thread.cache_clear()
     _, name = await lend_to_new_person(store, vault)
     await read_borrowers(begin_loan_work(store, vault))

@@ -2,13 +2,13 @@
 
 import pytest
 
-from shared.kernel.checks.event_copies import StoredEventDigest, StreamVersion, read_event_range
+from shared.kernel.checks.event_copies import StoredEventDigest, StreamVersion, read_range_of_event_digests
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.transport.copying import build_event_copy
-from shared.transport.inbox_insert import insert_event_copies
+from shared.transport.inbox_insert import insert_events_from_other_services
 from tests.kernel.samples import (
     append_rows,
     begin_loan_work,
@@ -54,10 +54,10 @@ class TestStreamIntegrityCheck:
     ) -> None:
         rows = [build_event_copy(r, "archive") for r in await read_all_events(store_with_loans) if r.subject == "abai"]
         async with other_connection.pool.acquire() as connection, connection.transaction():
-            await insert_event_copies(connection, rows[1:])
+            await insert_events_from_other_services(connection, rows[1:])
         assert await check_all_streams(other_connection, 100) == ([], 1)
         async with other_connection.pool.acquire() as connection, connection.transaction():
-            await insert_event_copies(connection, [rows[0]._replace(data="{}")])
+            await insert_events_from_other_services(connection, [rows[0]._replace(data="{}")])
         problems, _ = await check_all_streams(other_connection, 100)
         assert [d.subject for d in problems] == ["archive:abai@1"]
 
@@ -68,15 +68,15 @@ class TestEventCopiesCheck:
     ) -> None:
         rows = [build_event_copy(r, "archive") for r in await read_all_events(store_with_loans) if r.subject]
         async with other_connection.pool.acquire() as connection, connection.transaction():
-            await insert_event_copies(connection, rows)
+            await insert_events_from_other_services(connection, rows)
         await append_rows(
             other_connection, build_foreign_event("abai", 1, service="press")
         )  # another source's events are not included
         events: list[StoredEventDigest] = []
         after = StreamVersion()
         while True:
-            own = await read_event_range(store_with_loans, "archive", after, None, 4)
-            copies = await read_event_range(other_connection, "archive", after, own.until, 4)
+            own = await read_range_of_event_digests(store_with_loans, "archive", after, None, 4)
+            copies = await read_range_of_event_digests(other_connection, "archive", after, own.until, 4)
             assert (own.digest, len(own.events)) == (copies.digest, len(copies.events))
             events += own.events
             if own.until is None:

@@ -11,7 +11,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name, get_owner_role
 from deploy.postgres.requirements import check_postgres_requirements
 from shared.kernel import migrate as migrating
-from shared.kernel.checks.event_copies import StreamVersion, read_event_range
+from shared.kernel.checks.event_copies import StreamVersion, read_range_of_event_digests
 from shared.kernel.migrate import migrate
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import ensure_read_model_built, is_read_model_built, rebuild_read_model
@@ -90,4 +90,4 @@ async def test_migration_fixes_collation_and_keeps_all_data(
     assert not await is_read_model_built(projector)
     await ensure_read_model_built(projector)
     assert await read_event_counts(store) == {"loan:abai": 1}
-    assert len((await read_event_range(store, "library", StreamVersion(), None, 10)).events) == 1
+    assert len((await read_range_of_event_digests(store, "library", StreamVersion(), None, 10)).events) == 1

@@ -17,7 +17,7 @@ from shared.transport.inbox_insert import (
     INSERT_EVENT_COPIES_SQL,
     LOCK_EVENT_COPYING_SQL,
     ReceivedEventConflictsWithHistory,
-    insert_event_copies,
+    insert_events_from_other_services,
     insert_valid_events,
 )
 from tests.kernel.samples import (
@@ -53,7 +53,7 @@ def get_event_columns(rows: Sequence[EventRow]) -> list[tuple[Any, ...]]:
 
 async def copy_in_transaction(store: EventStore, rows: Sequence[NewEventRow]) -> None:
     async with store.pool.acquire() as connection, connection.transaction():
-        await insert_event_copies(connection, rows)
+        await insert_events_from_other_services(connection, rows)
 
 
 async def store_two_loans(store: EventStore, vault: KeyVault) -> list[EventRow]:

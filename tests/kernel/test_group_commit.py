@@ -20,7 +20,7 @@ class FakeStore:
     def __init__(self, running_count):
         self.groups, self.commits = [], GroupCommit(self.commit)
         for command in range(running_count):
-            self.commits.register_command(command)
+            self.commits.mark_command_started(command)
 
     async def commit(self, group):
         self.groups.append(group)

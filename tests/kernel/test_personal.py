@@ -10,7 +10,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import KeyRing, KeyVault, extract_person_ids
+from shared.kernel.store.vault import KeyRing, KeyVault, find_person_ids_in_encrypted_values
 from tests.kernel.samples import Loan, LoanOpened, begin_loan_work, open_loan, renew_loan
 
 NAME = "Асан Үсенов"
@@ -141,7 +141,10 @@ class TestExtractPersonIds:
     async def test_person_ids_are_extracted_from_encrypted_values(self, vault: KeyVault) -> None:
         person = await create_person(vault)
         encrypted = Personal(person=person, text=NAME).model_dump_json(context=await vault.load_keys([person]))
-        assert extract_person_ids([f'{{"a": {encrypted}, "b": [{encrypted}]}}', "{}"]) == {person}
+        assert find_person_ids_in_encrypted_values([f'{{"a": {encrypted}, "b": [{encrypted}]}}', "{}"]) == {person}
 
     def test_malformed_person_id_is_ignored(self) -> None:
-        assert extract_person_ids(['{"person": "------------------------------------", "sealed": ""}']) == set()
+        assert (
+            find_person_ids_in_encrypted_values(['{"person": "------------------------------------", "sealed": ""}'])
+            == set()
+        )

@@ -65,7 +65,7 @@ async def record_loan_opened(store: EventStore, vault: KeyVault, title: str, bor
 
 async def record_loan_renewed(store: EventStore, vault: KeyVault, title: str) -> None:
     work = begin_loan_work(store, vault)
-    await work.prepare_to_record_events(title)
+    await work.load_stream_version_before_append(title)
     work.record_integration_event(title, LoanRenewed(happened_at=MARCH_2019, days=7))
     await work.commit()
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from shared.kernel.checks.read_models import check_read_model
+from shared.kernel.checks.read_models import compare_read_model_with_events
 from shared.kernel.projections.projection import Projection, Projector, ReadModelRows
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.projections.runner import run_projections
@@ -27,7 +27,7 @@ LOAN_STREAMS = Projection("lent", TABLE_DDL, lambda _: True, load_no_context, fo
 
 async def open_or_renew_loan(store: EventStore, vault: KeyVault, title: str) -> None:
     work = begin_loan_work(store, vault)
-    await work.prepare_to_record_events(title)
+    await work.load_stream_version_before_append(title)
     loan = await work.find_aggregate(Loan, Loan.create_id(title))
     if loan is None:
         loan = Loan(title)
@@ -61,7 +61,7 @@ class TestProjectionOfPrivateStreams:
         await open_or_renew_loan(store, vault, "abai")
         projector = Projector(LOAN_STREAMS, store, vault)
         await rebuild_read_model(projector)
-        assert await check_read_model(projector, "", 100) == ([], None)
+        assert await compare_read_model_with_events(projector, "", 100) == ([], None)
         await store.pool.execute("update views.lent set happened = 9")
-        problems, _ = await check_read_model(projector, "", 100)
+        problems, _ = await compare_read_model_with_events(projector, "", 100)
         assert [(d.check, d.subject) for d in problems] == [("view", "lent/loan:abai")]

@@ -19,7 +19,7 @@ from shared.kernel.subscriptions.subscription import (
     HandlerResultWriter,
     get_or_create_checkpoint,
 )
-from shared.transport.inbox_insert import insert_event_copies
+from shared.transport.inbox_insert import insert_events_from_other_services
 from tests.kernel.samples import (
     MARCH_2019,
     Loan,
@@ -78,7 +78,7 @@ class TestReactions:
         event = build_foreign_event("abai", 1)
         for _ in range(2):
             async with store.pool.acquire() as connection, connection.transaction():
-                await insert_event_copies(connection, [event])
+                await insert_events_from_other_services(connection, [event])
             await run_reactor(store, vault)
         assert await count_loans(store) == {"abai-1": 1}
 
@@ -244,7 +244,7 @@ class TestEventArrivesDuringRetry:
         await append_rows(store, build_foreign_event("bad", 2))
         node = build_reactor(store, vault)
         effect = await node.handle_events(
-            await store.read_events_after(
+            await store.read_events_after_position(
                 await get_or_create_checkpoint(store, REACTOR_NAME), INTEGRATION_EVENTS_FILTER
             )
         )
@@ -348,7 +348,7 @@ class TestDeferredEvent:
 
         async def changes_then_waits(work: UnitOfWork, event: EventRow) -> None:
             loan = await work.load_aggregate(Loan, "loan:abai")
-            await work.prepare_to_record_events("abai")
+            await work.load_stream_version_before_append("abai")
             loan.renew(1)
             if event.subject == "early":
                 raise EventDependencyMissing("edition")

@@ -59,7 +59,7 @@ async def prepare_loan(store: EventStore, vault: KeyVault, title: str) -> UnitOf
     shelf_work = begin_shelf_work(store, vault)
     shelf = await shelf_work.load_aggregate(Shelf, "shelf:poems")
     assert shelf.open
-    shelf_work.lock_aggregate_version(shelf)
+    shelf_work.require_aggregate_unchanged_at_commit(shelf)
     shelf_work.save_aggregate(Loan(title))
     return shelf_work
 

@@ -212,7 +212,7 @@ class TestEffectAndCheckpointAtomicity:
     async def test_saving_checkpoint_before_effect_loses_events(self, store: EventStore) -> None:
         """This is the negative control. It simulates a crash between two separate commits."""
         expected = await store_hundred_events(store)
-        rows = await store.read_events_after(
+        rows = await store.read_events_after_position(
             await following.get_or_create_checkpoint(store, "reader"), "subject is not null", 30
         )
         move = "update cursors set tx = $1, position = $2 where name = 'reader'"

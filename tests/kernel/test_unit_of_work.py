@@ -127,7 +127,7 @@ class TestRecordIntegrationEvent:
 
         await append_rows(store, build_row("archive:abai", 1, "abai"))
         work = begin_loan_work(store, vault)
-        await work.prepare_to_record_events("abai")
+        await work.load_stream_version_before_append("abai")
         work.loaded_subjects["abai"] = Observer()
         work.record_integration_event("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
         assert observed == [(2, "LoanOpened")]
@@ -171,6 +171,6 @@ class TestPrefetch:
         work = begin_loan_work(store, vault)
         await renew_loan(work, "abai")
         for n in range(MAX_ENTRIES_PER_PREFETCH_HINT):
-            await work.prepare_to_record_events(str(n))
+            await work.load_stream_version_before_append(str(n))
         await work.commit()
         assert store.prefetch_hints.get_prefetch_hint("loan:abai") == PrefetchHint()

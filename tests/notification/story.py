@@ -21,7 +21,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.store.event_store import EventStore, NewEventRow
 from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.procedure.editions import PublishedEdition, load_all_editions
-from shared.transport.inbox_insert import insert_event_copies
+from shared.transport.inbox_insert import insert_events_from_other_services
 
 SET_WATERMARK_SQL = (
     "insert into watermarks(source, at) values($1, $2) on conflict (source) do update set at = excluded.at"
@@ -81,7 +81,7 @@ class CaseStory:
 
     async def deliver(self, *rows: NewEventRow) -> None:
         async with self.log.pool.acquire() as connection, connection.transaction():
-            await insert_event_copies(connection, rows)
+            await insert_events_from_other_services(connection, rows)
         self.log.notify_commit()
 
     def _build_row(self, source: str, subject: str, version: int, event: PublicFact, keys: KeyRing) -> NewEventRow:

@@ -314,7 +314,7 @@ class TestResultByEmail:
         await run_mail_round(harness, smtp)
         order = ResultCopyOrdered(happened_at=utc(11, 26, 7), choice=uuid4(), issuer="intake", files=uuid4())
         work = await harness.node.begin_unit_of_work()
-        await work.prepare_to_record_events(story.subject)
+        await work.load_stream_version_before_append(story.subject)
         work.record_integration_event(story.subject, order)
         await work.commit()
         await self.deliver_part(story, order.files, 1, "JVBE")

@@ -15,7 +15,7 @@ from shared.contracts.people import ListedPerson, PeopleGranted, PeopleListed, p
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.store.event_store import NewEventRow
-from shared.transport.inbox_insert import insert_event_copies
+from shared.transport.inbox_insert import insert_events_from_other_services
 from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.support.apis import reuse_routes
 
@@ -54,7 +54,7 @@ class BeneficiaryListPart:
             uuid4(), f"{source}:{subject}", 1, subject, event.name(), data, "{}", datetime.now(UTC), source
         )
         async with self.harness.store.pool.acquire() as connection, connection.transaction():
-            await insert_event_copies(connection, [row])
+            await insert_events_from_other_services(connection, [row])
         self.harness.store.notify_commit()
         await self.harness.wait_until_idle()
 

@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 from services.portal.api_client import ApiError
-from services.portal.case_file.archive import stream_archive
+from services.portal.case_file.archive import stream_case_documents_zip
 
 CASE = {"number": "SZK/2026/000001", "service": "Help", "applicant": {"name": "<b>Күләш</b>"}}
 
@@ -24,7 +24,7 @@ async def build_archive(*answers: tuple[str, int]) -> ZipFile:
 
     visit: Any = SimpleNamespace(api=SimpleNamespace(send_request=send_request), translate=str, language="kk")
     documents = [{"title": title, "href": str(status)} for title, status in answers]
-    return ZipFile(BytesIO(b"".join([piece async for piece in stream_archive(visit, CASE, documents)])))
+    return ZipFile(BytesIO(b"".join([piece async for piece in stream_case_documents_zip(visit, CASE, documents)])))
 
 
 async def test_index_links_each_file_and_marks_a_missing_one() -> None:

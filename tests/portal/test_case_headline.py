@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.portal.case_headline import NON_HEADLINE_MESSAGE_TEMPLATES, select_headline_message
+from services.portal.case_headline import NON_HEADLINE_MESSAGE_TEMPLATES, select_message_for_case_page_headline
 from services.portal.formatting import PageFormatter
 from shared.procedure.messages import load_built_in_messages
 
@@ -28,7 +28,7 @@ def step(kind, *missing, role="head"):
 def test_headline_is_a_message_only_while_it_is_true(templates, state, expected):
     running = {"result": None, "open": [], "corrections_asked": None, "withdrawal": None}
     messages = [{"template": template} for template in templates.split()]
-    headline = select_headline_message(running | state | {"messages": messages})
+    headline = select_message_for_case_page_headline(running | state | {"messages": messages})
     assert (headline and headline["template"]) == expected
 
 

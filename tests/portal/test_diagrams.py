@@ -7,7 +7,7 @@ import pytest
 from starlette.responses import JSONResponse
 
 from reglament.demo.example_case_loading import load_example_case
-from services.intake.diagram.changes import build_edition_preview
+from services.intake.diagram.changes import build_edition_diagrams_and_changes
 from services.intake.diagram.schemas import list_diagram_responses
 from services.portal.diagrams.changes import highlight_changed_diagram_boxes
 from services.portal.diagrams.load import find_bottleneck, format_working_duration
@@ -16,7 +16,7 @@ from services.portal.formatting import PageFormatter
 from services.portal.visit import WORDS_BY_LANGUAGE
 from shared.case.case import Case
 from shared.case.limits import list_time_limits
-from shared.case.step_states import describe_case_path
+from shared.case.step_states import describe_case_step_states_and_ending
 from shared.case.timeline import list_case_deadlines
 from shared.diagrams.build import build_diagram
 from shared.diagrams.marks import Mark
@@ -33,7 +33,11 @@ NOT_TAKEN = Mark("not-taken")
 
 def build_state(case: Case, **fields: Any) -> dict[str, Any]:
     limits = list_time_limits(case) if case.registered else []
-    state = {"path": describe_case_path(case), "deadlines": list_case_deadlines(case, limits), "open": []}
+    state = {
+        "path": describe_case_step_states_and_ending(case),
+        "deadlines": list_case_deadlines(case, limits),
+        "open": [],
+    }
     return state | {"state": case.progress.ended.outcome if case.progress.ended else "running"} | fields
 
 
@@ -170,7 +174,7 @@ class TestChangesOfEdition:
         new = modified_edition(GRANT, **changes, documents=data["documents"][:-1])
         old = modified_edition(GRANT)
 
-        preview = build_edition_preview(new.edition, old, "en").model_dump()
+        preview = build_edition_diagrams_and_changes(new.edition, old, "en").model_dump()
         assert highlight_changed_diagram_boxes(
             SAY, build_diagram(new.edition, "directory", "en"), preview["changes"]
         ) == {
@@ -183,7 +187,7 @@ class TestChangesOfEdition:
             highlight_changed_diagram_boxes(SAY, build_diagram(new.edition, "interaction", "en"), preview["changes"])
         ) == ["p1"]
         assert preview["other_changes"] == ["the documents"]
-        reverted = build_edition_preview(old.edition, new, "en").changes
+        reverted = build_edition_diagrams_and_changes(old.edition, new, "en").changes
         assert [change.step for change in reverted if change.change == "removed"] == ["assign"]
 
     def test_new_step_in_an_existing_box_changes_the_box(self) -> None:

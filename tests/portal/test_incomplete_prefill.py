@@ -1,6 +1,6 @@
 """The registration form's input is carried over to the form that turns a package away."""
 
-from services.portal.incomplete.prefill import prefill_incomplete_application_form
+from services.portal.incomplete.prefill import prefill_missing_documents_form
 
 
 def test_required_documents_without_sheets_or_a_file_are_ticked() -> None:
@@ -8,4 +8,4 @@ def test_required_documents_without_sheets_or_a_file_are_ticked() -> None:
     register = {"form": {"properties": {"documents": {"items": {"oneOf": options}}}}}
     typed = {"paper.sheets": "10", "scan.kept": "digest:scan.pdf", "zero.sheets": "0", "empty.sheets": " "}
     submitted = {f"documents.{name}": [value] for name, value in typed.items()}
-    assert prefill_incomplete_application_form(register, submitted)["missing"] == ["zero", "empty"]
+    assert prefill_missing_documents_form(register, submitted)["missing"] == ["zero", "empty"]

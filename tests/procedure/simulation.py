@@ -6,7 +6,7 @@ from typing import cast
 from uuid import UUID
 
 from reglament.demo.example_case import (
-    OUTCOME_BY_OPTIONAL_ACTION,
+    CASE_OUTCOME_BY_ENDING_ACTION,
     WAIT_FOR_ESCALATION_ACTION,
     ExampleCase,
     ScriptedCaseAction,
@@ -69,9 +69,9 @@ class SimulatedCase:
 
     def _perform_act(self, act: ScriptedCaseAction) -> None:
         at = self.parse_instant(act.stated or act.at)
-        if act.do in OUTCOME_BY_OPTIONAL_ACTION:
+        if act.do in CASE_OUTCOME_BY_ENDING_ACTION:
             end = Decision(
-                happened_at=at, ends=OUTCOME_BY_OPTIONAL_ACTION[act.do], rests_on=self.case.handover_dependency_ids
+                happened_at=at, ends=CASE_OUTCOME_BY_ENDING_ACTION[act.do], rests_on=self.case.handover_dependency_ids
             )
             self._append(self.case.progress.custodian, end)
             return

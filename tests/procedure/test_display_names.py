@@ -19,7 +19,7 @@ from shared.procedure.editions import (
     to_published_edition,
 )
 from shared.procedure.wording import DisplayNamesFile, select_used_display_names
-from shared.web.available_commands.form import build_command_form
+from shared.web.available_commands.form import build_command_form_schema
 
 RELEASED_DIGESTS = {
     "atyrau-2019/grants": "7cb7cf944a9bbcec6d2ee454431f0c1671a1fefd006c47a582aeef61feebea0e",
@@ -76,7 +76,7 @@ class TestOperatorAct:
         assert anchor in path.read_text()
         path.write_text(path.read_text().replace(anchor, "properties:\n      roof_area: {type: string}\n      title:"))
         (published,) = load_editions_from_act_folder(operator_act)
-        form = build_command_form(
+        form = build_command_form_schema(
             build_register_application_command(published.edition, CLERK, "2021-02-01T10:00:00+06:00", "ru"), "ru"
         )
         titles = {name: field["title"] for name, field in form["properties"]["project"]["properties"].items()}

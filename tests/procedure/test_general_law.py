@@ -11,9 +11,9 @@ from shared.procedure.editions import load_all_editions
 from shared.procedure.general_law import (
     GENERAL_LAW_FILE,
     GeneralLaw,
-    find_complaint_rule,
-    find_hearing_rule,
-    find_rule_for_carrying_out_decision,
+    find_complaint_time_limits,
+    find_hearing_time_limits,
+    find_time_limit_to_carry_out_decision,
     list_general_refusal_grounds,
 )
 from shared.texts.bundled_yaml import load_bundled_yaml
@@ -21,7 +21,13 @@ from shared.texts.paragraphs import format_paragraph_reference
 
 
 @pytest.mark.parametrize(
-    "find", [find_hearing_rule, find_complaint_rule, find_rule_for_carrying_out_decision, list_general_refusal_grounds]
+    "find",
+    [
+        find_hearing_time_limits,
+        find_complaint_time_limits,
+        find_time_limit_to_carry_out_decision,
+        list_general_refusal_grounds,
+    ],
 )
 def test_law_applies_from_its_first_day(find) -> None:
     assert not find(date(2021, 6, 30))
@@ -29,7 +35,7 @@ def test_law_applies_from_its_first_day(find) -> None:
 
 
 def test_amendment_keeps_what_it_does_not_change() -> None:
-    before, after = find_hearing_rule(date(2025, 12, 28)), find_hearing_rule(date(2025, 12, 29))
+    before, after = find_hearing_time_limits(date(2025, 12, 28)), find_hearing_time_limits(date(2025, 12, 29))
     assert before
     assert after
     assert (before.not_under, before.assumed) == (Term(days=3), False)

@@ -12,7 +12,7 @@ from reglament.storage.backup_encryption import BackupOrRestoreError, add_encryp
 from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.backup_rotation import (
     BACKUP_OWNER_ID_FILE,
-    create_rotated_backup,
+    create_backup_and_delete_oldest,
     delete_old_backups,
     find_newest_backup,
 )
@@ -81,13 +81,15 @@ async def test_failed_backup_deletes_nothing_and_leaves_nothing(
         owner = (folder / BACKUP_OWNER_ID_FILE).read_text()
         earlier.extend(write_backup(folder.parent, day, owner) for day in (1, 2))
         with pytest.raises(BackupOrRestoreError, match=r"another backup into .* is running"):
-            await create_rotated_backup(home, folder.parent, keep=1)
+            await create_backup_and_delete_oldest(home, folder.parent, keep=1)
         raise BackupOrRestoreError("the disk is full")
 
     earlier: list[Path] = []
     monkeypatch.setattr(backup_rotation, "create_backup", write_files)
     with pytest.raises(BackupOrRestoreError, match="the disk is full"):
-        await create_rotated_backup(InstallationHome.open(tmp_path / "home").path, tmp_path / "series", keep=1)
+        await create_backup_and_delete_oldest(
+            InstallationHome.open(tmp_path / "home").path, tmp_path / "series", keep=1
+        )
     assert sorted((tmp_path / "series").iterdir()) == earlier
 
 
@@ -101,7 +103,7 @@ async def test_clone_never_deletes_the_backups_of_its_original(
 
     monkeypatch.setattr(backup_rotation, "create_backup", write_files)
     home, series = InstallationHome.open(tmp_path / "home").path, tmp_path / "series"
-    await create_rotated_backup(home, series, keep=1)
+    await create_backup_and_delete_oldest(home, series, keep=1)
     original = next(series.iterdir()).rename(series / "reglament-20200101T213000Z")
     if clone == "on another machine":
         (machine_id := tmp_path / "machine-id").write_text("another")
@@ -111,7 +113,7 @@ async def test_clone_never_deletes_the_backups_of_its_original(
         restore_secrets(BackupFolder(original), home)
     else:
         home = shutil.copytree(home, tmp_path / "copy")
-    await create_rotated_backup(home, series, keep=1)
+    await create_backup_and_delete_oldest(home, series, keep=1)
     assert (original / "vault" / "secret").exists()
     assert f"The newest is {original.name}" in capsys.readouterr().err
 

@@ -20,7 +20,7 @@ from reglament.storage.external_postgres import (
     SAVED_SERVER_ADDRESS_FILE,
     find_external_postgres,
     prepare_external_postgres,
-    save_server_address_in_home,
+    save_server_address_in_data_folder,
 )
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import InstallationHomeUnusable
@@ -77,7 +77,7 @@ async def test_service_is_not_restored_from_another_installations_backup(tmp_pat
 
 
 async def test_forgotten_variable_does_not_start_an_empty_installation(tmp_path: Path) -> None:
-    save_server_address_in_home(tmp_path, Settings(postgres_host="127.0.0.1", postgres_prefix="grants_"))
+    save_server_address_in_data_folder(tmp_path, Settings(postgres_host="127.0.0.1", postgres_prefix="grants_"))
     with pytest.raises(InstallationHomeUnusable, match=r"set POSTGRES_HOST=127.0.0.1 .* POSTGRES_PREFIX=grants_"):
         await find_external_postgres(tmp_path)
 
@@ -134,7 +134,7 @@ class TestOnServer:
     ) -> None:
         variables.setenv("POSTGRES_PREFIX", "lax_")
         server = await prepare(tmp_path / "first")
-        save_server_address_in_home(InstallationHome.open(tmp_path / "former").path, server)
+        save_server_address_in_data_folder(InstallationHome.open(tmp_path / "former").path, server)
         for home in ("new", "former"):
             with pytest.raises(InstallationHomeUnusable, match="which is not the one in"):
                 await prepare(tmp_path / home)
@@ -173,7 +173,9 @@ class TestOnServer:
         await prepare(tmp_path / "theirs")
         with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
             await create_backup(InstallationHome.open(tmp_path / "never started").path, tmp_path / "backup")
-        save_server_address_in_home(InstallationHome.open(tmp_path / "ours").path, Settings(postgres_prefix="ours_"))
+        save_server_address_in_data_folder(
+            InstallationHome.open(tmp_path / "ours").path, Settings(postgres_prefix="ours_")
+        )
         with pytest.raises(InstallationHomeUnusable, match="already has an installation"):
             await create_backup(tmp_path / "ours", tmp_path / "backup")
 

@@ -4,7 +4,7 @@ from collections import Counter
 
 import pytest
 
-from reglament.demo.filling.cases import plan_cases
+from reglament.demo.filling.cases import plan_sample_cases
 from reglament.demo.filling.example_office import load_example_office, plan_example_office
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import build_schedule
@@ -14,12 +14,12 @@ from tests.support.variations import variations
 
 
 def test_same_number_of_cases_gives_the_same_plan() -> None:
-    assert plan_cases(load_demo_office(), 40) == plan_cases(load_demo_office(), 40)
+    assert plan_sample_cases(load_demo_office(), 40) == plan_sample_cases(load_demo_office(), 40)
 
 
 def test_three_hundred_cases_make_a_busy_office() -> None:
     office = load_demo_office()
-    cases = plan_cases(office, 300)
+    cases = plan_sample_cases(office, 300)
     applications_by_person = Counter(case.resident.person for case in cases)
     last_sitting = [action for action in build_schedule(office, cases)[-1] if action.kind == "sit"]
     assert len({person.name for person in applications_by_person}) == len(applications_by_person) > 270
@@ -33,7 +33,7 @@ def test_three_hundred_cases_make_a_busy_office() -> None:
 )
 def test_plan_fits_the_period_and_gives_everybody_a_valid_iin_of_their_own(count: int) -> None:
     office = load_demo_office()
-    cases = plan_cases(office, count)
+    cases = plan_sample_cases(office, count)
     actions = [action for day in build_schedule(office, cases) for action in day]
     numbers = [p.number for r in {case.resident for case in cases} for p in (r.person, *r.relatives)]
     assert len({case.received_at for case in cases}) == sum(action.kind == "register" for action in actions) == count

@@ -5,7 +5,7 @@ from jsonschema import Draft202012Validator
 
 from reglament.demo.case_checks import find_example_case_errors
 from reglament.demo.example_case_loading import load_example_case
-from reglament.demo.form_answers import fill_project_form, find_valid_answer
+from reglament.demo.form_answers import build_demo_application_form_answers, find_valid_sample_value_for_field
 from shared.procedure.editions import load_all_editions
 
 TENGE_SCHEMA = {"type": "string", "pattern": r"^[1-9][0-9]{0,11}(\.[0-9]{2})?$"}
@@ -26,13 +26,13 @@ TENGE_SCHEMA = {"type": "string", "pattern": r"^[1-9][0-9]{0,11}(\.[0-9]{2})?$"}
     ids=lambda schema: schema.get("pattern") or "-".join(map(str, schema)),
 )
 def test_demo_applicant_finds_a_valid_answer_for_each_question_type(schema):
-    assert Draft202012Validator(schema).is_valid(find_valid_answer("own_money", schema))
+    assert Draft202012Validator(schema).is_valid(find_valid_sample_value_for_field("own_money", schema))
 
 
 def test_demo_applicant_can_fill_every_built_in_form():
     for published in load_all_editions().values():
         form = published.edition.procedure.form.project
-        assert Draft202012Validator(form).is_valid(fill_project_form(form))
+        assert Draft202012Validator(form).is_valid(build_demo_application_form_answers(form))
 
 
 def test_lint_names_the_question_that_needs_an_example():

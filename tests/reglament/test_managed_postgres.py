@@ -121,5 +121,5 @@ async def test_backup_and_restore_work_on_a_managed_server(
     await admin.close()
     assert await restore_full_backup(tmp_path / "anew", tmp_path / "kept") == [*SERVICES, "vault", "demonstration"]
     store = await stores.open_event_store(settings, "intake")
-    assert await store.read_events_after(START_POSITION) == []
+    assert await store.read_events_after_position(START_POSITION) == []
     await store.close()

@@ -35,7 +35,8 @@ async def store_database(store: EventStore, postgres: EmbeddedPostgres) -> Scrat
 
 async def read_unprocessed_subjects(store: EventStore, reader: str) -> list[str | None]:
     return [
-        row.subject for row in await store.read_events_after(await find_checkpoint(store, reader) or START_POSITION)
+        row.subject
+        for row in await store.read_events_after_position(await find_checkpoint(store, reader) or START_POSITION)
     ]
 
 

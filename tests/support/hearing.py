@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.editions import PublishedEdition
 from tests.journeys.installation import Installation
 from tests.journeys.other_procedures import StepwiseDriver
@@ -63,7 +63,7 @@ class HeardCase:
         return await self.send(who, f"{self.intake}/hearing/{route}", **body)
 
     async def upload_scan(self, who: str = "register") -> str:
-        files = {"file": ("a.pdf", make_scan_pdf("Hearing"), "application/pdf")}
+        files = {"file": ("a.pdf", make_sample_scan_pdf("Hearing"), "application/pdf")}
         return str((await (await self.get_client(who)).command(f"{self.intake}/documents", files=files))["id"])
 
     async def fetch_state(self) -> Json:

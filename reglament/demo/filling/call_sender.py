@@ -11,7 +11,7 @@ from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import COMMISSION_PATH, INTAKE_PATH, ensure_commission_exists, sign_protocol
 from reglament.demo.filling.staff import LoggedInDemoClients
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import load_all_editions
@@ -48,7 +48,7 @@ class CompetitionActionSender:
             self._sittings_by_day |= {to_date(datetime.fromisoformat(r["starts_at"])): r["id"] for r in page["items"]}
 
     async def _get_client(self, role: Role) -> Client:
-        return await self.logins.get_official_client(self.office.find_official(role))
+        return await self.logins.get_official_client(self.office.find_official_username(role))
 
     async def _send(self, action: Action, client: Client, path: str, body: Any = None, **options: Any) -> str:
         """Send a command and return the id in its response. An idempotency key makes it safe to send again."""
@@ -72,7 +72,7 @@ class CompetitionActionSender:
         clerk, entrant, documents = await self._get_client(Role.CHANCELLERY), self.plan.entrants[project], []
         person = {"number": entrant.person.number, "name": entrant.person.name}
         for document in self._edition.procedure.documents:
-            file = {"file": ("scan.pdf", make_scan_pdf(f"{project.day} {document.code}"), "application/pdf")}
+            file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{project.day} {document.code}"), "application/pdf")}
             scan = await clerk.command(f"{INTAKE_PATH}/documents", data={"number": person["number"]}, files=file)
             documents.append({"code": document.code, "digest": scan["id"], "compared": True})
         body = {
@@ -144,6 +144,6 @@ class CompetitionActionSender:
             if row["outcome"] == "granted":
                 path = f"{COMMISSION_PATH}/contracts/{row['application']}"
                 signed = {"digest": (await head.get(path))["digest"]}
-                file = {"scan": ("contract.pdf", make_scan_pdf(signed["digest"]), "application/pdf")}
+                file = {"scan": ("contract.pdf", make_sample_scan_pdf(signed["digest"]), "application/pdf")}
                 await self._send(action, clerk, f"{path}/paper-signature", data=signed, files=file)
                 await self._send(action, head, f"{path}/signatures", {"party": "provider", **signed})

@@ -12,7 +12,7 @@ from random import Random
 from reglament.demo.filling.office import CaseScenario, DemoOffice, HouseholdKind, Need
 from reglament.demo.filling.residents import Person, Resident, ResidentGenerator
 
-CASE_COUNT_ASSUMED_BY_SCENARIOS = 300
+SCENARIO_PROPORTION_DENOMINATOR = 300
 """The number of sample cases for which the scenarios' counts in `office.yaml` are written.
 
 A scenario with `cases: 30` gets 30 of every 300 cases, however many cases are created.
@@ -28,7 +28,7 @@ MAX_ATTEMPTS_TO_GENERATE_CASE_TIMELINE = 10_000
 
 
 @dataclass(frozen=True, slots=True)
-class Timeline:
+class PlannedCaseTimeline:
     """When the steps of one planned case happen. Days are indexes into the office's list of working days.
 
     `step_days` maps the code of each step that gets done to its day.
@@ -46,7 +46,7 @@ class PlannedCase:
     """One sample case that is to be created. `index` is its position in the order of registration."""
 
     index: int
-    timeline: Timeline
+    timeline: PlannedCaseTimeline
     resident: Resident
     need: Need
 
@@ -67,7 +67,7 @@ class PlannedCase:
         return Random(f"{self.index} {purpose}")  # noqa: S311 - generates demo data, not secrets
 
 
-def plan_cases(office: DemoOffice, count: int) -> list[PlannedCase]:
+def plan_sample_cases(office: DemoOffice, count: int) -> list[PlannedCase]:
     """Plan `count` sample cases for the office, and return them in the order of registration."""
     rng = Random(count)  # noqa: S311 - generates demo data, not secrets
     timeline_generator = _TimelineGenerator(office, rng, _list_past_sitting_days(office, count))
@@ -84,7 +84,7 @@ def _choose_scenarios(office: DemoOffice, count: int) -> list[CaseScenario]:
     remaining cases get the default scenario.
     """
     totals = [
-        round(total * count / CASE_COUNT_ASSUMED_BY_SCENARIOS)
+        round(total * count / SCENARIO_PROPORTION_DENOMINATOR)
         for total in accumulate(c.cases for c in office.scenarios)
     ]
     chosen = [scenario for scenario in office.scenarios if scenario.essential]
@@ -110,7 +110,7 @@ class _TimelineGenerator:
     past_sitting_days: list[int]
     _taken_times: set[datetime] = field(default_factory=set)
 
-    def generate_timeline(self, scenario: CaseScenario) -> Timeline:
+    def generate_timeline(self, scenario: CaseScenario) -> PlannedCaseTimeline:
         """Choose random days for a case's steps, and retry until they fit the period, the sittings and the time limits."""
         for _ in range(MAX_ATTEMPTS_TO_GENERATE_CASE_TIMELINE):
             if timeline := self._try_generating_timeline(scenario):
@@ -118,7 +118,7 @@ class _TimelineGenerator:
                 return timeline
         raise ValueError(f"no days fit the scenario {scenario!r}")
 
-    def _try_generating_timeline(self, scenario: CaseScenario) -> Timeline | None:
+    def _try_generating_timeline(self, scenario: CaseScenario) -> PlannedCaseTimeline | None:
         office, last_day = self.office, len(self.office.working_days) - 1
         waits = {
             code: self.rng.choice(scenario.days.get(code, office.steps[code].days))
@@ -142,7 +142,7 @@ class _TimelineGenerator:
         times = [registered_at, *(office.to_instant(day, office.steps[code].at) for code, day in days.items())]
         if max(times) > office.end_time or registered_at in self._taken_times:
             return None
-        return Timeline(scenario, registered_at, first_day, days, stop_day if scenario.withdrawn else None)
+        return PlannedCaseTimeline(scenario, registered_at, first_day, days, stop_day if scenario.withdrawn else None)
 
     def _iter_step_codes(self, scenario: CaseScenario) -> Iterator[str]:
         """Yield the codes of the procedure steps that a case with this scenario goes through, up to its `stops_at` step."""
@@ -167,7 +167,9 @@ class _TimelineGenerator:
         return opens + timedelta(minutes=self.rng.randrange((closes - opens) // timedelta(minutes=1)))
 
 
-def _choose_applicants(office: DemoOffice, rng: Random, timelines: list[Timeline]) -> dict[int, tuple[Resident, Need]]:
+def _choose_applicants(
+    office: DemoOffice, rng: Random, timelines: list[PlannedCaseTimeline]
+) -> dict[int, tuple[Resident, Need]]:
     """Return the applicant and the reason for applying, for each position in `timelines`. Some applicants apply twice."""
     generator, chosen = ResidentGenerator(office, rng), dict[int, tuple[Resident, Need]]()
     unused_units = list(office.settlements)
@@ -177,14 +179,14 @@ def _choose_applicants(office: DemoOffice, rng: Random, timelines: list[Timeline
         scenario = timelines[position].scenario
         named = office.people[scenario.applicant] if scenario.applicant else None
         household: HouseholdKind = "family" if named or rng.random() < SHARE_OF_APPLICANTS_WITH_FAMILY else "elder"
-        unit = _choose_settlement(office, rng, scenario, unused_units)
+        unit = _choose_applicant_town_or_village(office, rng, scenario, unused_units)
         resident = generator.generate_resident(unit, household, Person(named.iin, named.name) if named else None)
         needs = [need for need in office.needs if need.household == household]
         chosen[position] = resident, (need := _choose_reason_for_applying(rng, needs))
         grants = [
             p
             for p, t in enumerate(timelines)
-            if p not in chosen and _can_serve_as_earlier_grant(t, timelines[position])
+            if p not in chosen and _can_be_earlier_case_of_same_applicant(t, timelines[position])
         ]
         if scenario.earlier_help and grants:
             others = [other for other in needs if other != need]
@@ -195,7 +197,9 @@ def _choose_applicants(office: DemoOffice, rng: Random, timelines: list[Timeline
     return chosen
 
 
-def _choose_settlement(office: DemoOffice, rng: Random, scenario: CaseScenario, unused_units: list[str]) -> str:
+def _choose_applicant_town_or_village(
+    office: DemoOffice, rng: Random, scenario: CaseScenario, unused_units: list[str]
+) -> str:
     """Choose the applicant's settlement from those that the scenario allows.
 
     If the scenario names none, prefer a settlement that has no case yet.
@@ -211,7 +215,7 @@ def _choose_reason_for_applying(rng: Random, needs: list[Need]) -> Need:
     return rng.choices(needs, [need.weight for need in needs])[0]
 
 
-def _can_serve_as_earlier_grant(earlier: Timeline, later: Timeline) -> bool:
+def _can_be_earlier_case_of_same_applicant(earlier: PlannedCaseTimeline, later: PlannedCaseTimeline) -> bool:
     """Return whether two sample cases can share an applicant, who gets a benefit in `earlier` and reapplies in `later`.
 
     `earlier` must be an ordinary granted case, tied to no settlement, that ends several days before `later` begins.

@@ -10,7 +10,7 @@ from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
 from reglament.demo.policies import enable_provider_policies
 from shared.case.policies import Policy
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 
 
@@ -50,7 +50,7 @@ class ExampleOfficeActionSender(ActionSender):
 
         The request waits until that service has received the events of the last command sent for the case.
         """
-        token, clerk = self._tokens_by_case.get(case.index), self.office.find_official(Role.CHANCELLERY)
+        token, clerk = self._tokens_by_case.get(case.index), self.office.find_official_username(Role.CHANCELLERY)
         path = f"/api/{service}/v1/applications/{self._get_application_id(case)}{route}"
         return await (await self.logins.get_official_client(clerk)).get(path, **({"after": token} if token else {}))
 
@@ -59,9 +59,9 @@ class ExampleOfficeActionSender(ActionSender):
 
         It first waits until intake has received the notice of refusal or the decision to which the applicant responds.
         """
-        case, handle = action.cases[0], self.office.find_official(Role.CHANCELLERY)
+        case, handle = action.cases[0], self.office.find_official_username(Role.CHANCELLERY)
         await self._fetch_case_data_after_last_command(case, "intake", "/complaints")
-        file = {"file": ("scan.pdf", make_scan_pdf(f"{case.index} {action.kind}"), "application/pdf")}
+        file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{case.index} {action.kind}"), "application/pdf")}
         path = self._get_case_path(action)
         scan = await (await self.logins.get_official_client(handle)).command(f"{path}/documents", files=file)
         await self._send(action, handle, f"{path}/{route}", body | {"scans": [scan["id"]]})
@@ -77,7 +77,7 @@ class ExampleOfficeActionSender(ActionSender):
         case = action.cases[0]
         body = {"ground": self.plan.disputes[case.index].ground, "reasons": self._get_dispute_text(action, "reasons")}
         path = f"/api/commission/v1/determinations/{self._get_application_id(case)}/announcements"
-        await self._send(action, self.office.find_official(Role.HEAD), path, body)
+        await self._send(action, self.office.find_official_username(Role.HEAD), path, body)
 
     async def object(self, action: Action) -> None:
         """Record the applicant's objection to the announced refusal."""
@@ -91,11 +91,11 @@ class ExampleOfficeActionSender(ActionSender):
         await self._send_command_with_scanned_document(action, "hearing/waiver", {})
         await self._fetch_case_data_after_last_command(action.cases[0], "commission", "/commands")
 
-    async def _build_refusal(self, action: Action) -> dict[str, Any]:
+    async def _build_refusal_payload(self, action: Action) -> dict[str, Any]:
         hearing = (await self._fetch_case_data_after_last_command(action.cases[0], "notification"))["hearing"]
         objections = hearing["objections"] if hearing else ()
         answers = {objection["id"]: self._get_dispute_text(action, "answer") for objection in objections}
-        return await super()._build_refusal(action) | {"answers": answers}
+        return await super()._build_refusal_payload(action) | {"answers": answers}
 
     # -- complaint
 
@@ -105,27 +105,27 @@ class ExampleOfficeActionSender(ActionSender):
             action, "complaints", {"text": self._get_dispute_text(action, "complaint")}
         )
 
-    async def _find_complaint_route(self, action: Action) -> str:
+    async def _fetch_latest_complaint_api_path(self, action: Action) -> str:
         complaints = await self._fetch_case_data_after_last_command(action.cases[0], "intake", "/complaints")
         return f"complaints/{complaints['items'][-1]['id']}"
 
     async def pass_complaint_on(self, action: Action) -> None:
         """Forward the applicant's complaint to the higher authority."""
-        path = f"{self._get_case_path(action)}/{await self._find_complaint_route(action)}/passing-on"
-        await self._send(action, self.office.find_official(Role.CHANCELLERY), path, {})
+        path = f"{self._get_case_path(action)}/{await self._fetch_latest_complaint_api_path(action)}/passing-on"
+        await self._send(action, self.office.find_official_username(Role.CHANCELLERY), path, {})
 
     async def dismiss(self, action: Action) -> None:
         """Record that the higher authority has dismissed the applicant's complaint."""
         body = {"outcome": "dismissed", "reasons": self._get_dispute_text(action, "verdict")}
         await self._send_command_with_scanned_document(
-            action, f"{await self._find_complaint_route(action)}/decisions", body
+            action, f"{await self._fetch_latest_complaint_api_path(action)}/decisions", body
         )
 
     async def satisfy(self, action: Action) -> None:
         """Uphold the applicant's complaint, as the head of the office."""
-        path = f"{self._get_case_path(action)}/{await self._find_complaint_route(action)}/satisfaction"
+        path = f"{self._get_case_path(action)}/{await self._fetch_latest_complaint_api_path(action)}/satisfaction"
         body = {"reasons": self._get_dispute_text(action, "verdict")}
-        await self._send(action, self.office.find_official(Role.HEAD), path, body)
+        await self._send(action, self.office.find_official_username(Role.HEAD), path, body)
         await self._remember_id_of_replacing_case(action.cases[0])
 
     async def _remember_id_of_replacing_case(self, case: PlannedCase) -> None:

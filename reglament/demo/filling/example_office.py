@@ -15,7 +15,7 @@ from typing import Any
 
 from pydantic import Field
 
-from reglament.demo.filling.cases import PlannedCase, Timeline
+from reglament.demo.filling.cases import PlannedCase, PlannedCaseTimeline
 from reglament.demo.filling.office import BilingualText, CaseScenario, DemoOffice, OfficeFileModel
 from reglament.demo.filling.residents import Person, Resident, ResidentGenerator
 from reglament.demo.filling.schedule import PAY_LIST_CREATION_TIME_OF_DAY, Action, group_by_day, list_case_actions
@@ -134,7 +134,7 @@ class ExampleOfficePlan:
     schedule: list[list[Action]] = field(default_factory=list)
 
 
-def choose_example_office_cases_and_calls(main_cases: int) -> list[CaseStory | CallStory]:
+def choose_sample_cases_and_competitions(main_cases: int) -> list[CaseStory | CallStory]:
     """Choose the sample cases and calls for applications to create from `example_office.yaml`.
 
     Their number grows with `main_cases`, the number of cases in the main demo office.
@@ -153,7 +153,7 @@ def plan_example_office(main_cases: int) -> ExampleOfficePlan:
 
     The plan depends only on `main_cases`, the number of cases in the main demo office.
     """
-    example, stories = load_example_office(), choose_example_office_cases_and_calls(main_cases)
+    example, stories = load_example_office(), choose_sample_cases_and_competitions(main_cases)
     if not stories:
         return ExampleOfficePlan()
     planner = _ExampleOfficePlanner(example, ResidentGenerator(example.office, Random(0)))  # noqa: S311 - demo data, not secrets
@@ -161,7 +161,11 @@ def plan_example_office(main_cases: int) -> ExampleOfficePlan:
         Action(planner.to_instant(day, PAY_LIST_CREATION_TIME_OF_DAY), "pay", "pay", ()) for day in example.pay_lists
     ]
     for index, story in enumerate(stories, FIRST_CASE_INDEX):
-        actions += planner.plan_call(index, story) if isinstance(story, CallStory) else planner.plan_case(index, story)
+        actions += (
+            planner.plan_call_for_applications(index, story)
+            if isinstance(story, CallStory)
+            else planner.plan_case(index, story)
+        )
     planner.plan.schedule = group_by_day(example.office, actions)
     return planner.plan
 
@@ -176,7 +180,7 @@ class _ExampleOfficePlanner:
     def to_instant(self, day: date, at: time) -> datetime:
         return self.example.office.to_instant(self.example.office.working_days.index(day), at)
 
-    def plan_call(self, index: int, story: CallStory) -> Iterator[Action]:
+    def plan_call_for_applications(self, index: int, story: CallStory) -> Iterator[Action]:
         """Add a call for applications to the plan, and yield the actions that carry it out. Their `step` is the call's code."""
         self.plan.calls[story.call], self.plan.call_indexes[story.call] = story, index
         for project in story.projects:
@@ -211,7 +215,7 @@ class _ExampleOfficePlanner:
     def _settlement_code(self) -> str:
         return next(iter(self.example.office.settlements))
 
-    def _build_timeline(self, index: int, scenario: CaseScenario, story: CaseActionDates) -> Timeline:
+    def _build_timeline(self, index: int, scenario: CaseScenario, story: CaseActionDates) -> PlannedCaseTimeline:
         office = self.example.office
         days = {code: office.working_days.index(day) for code, day in story.days.items() if code in office.steps}
         if story.sitting:
@@ -219,4 +223,4 @@ class _ExampleOfficePlanner:
             days = {code: sitting - before for code, before in self.example.days_before_sitting.items()} | days
         first_day, opens = min(days.values()), office.counter_hours[0][0]
         registered_at = office.to_instant(first_day, opens) + timedelta(minutes=9 * (index - FIRST_CASE_INDEX))
-        return Timeline(scenario, registered_at, first_day, days, None)
+        return PlannedCaseTimeline(scenario, registered_at, first_day, days, None)

@@ -171,7 +171,7 @@ class DemoOffice(OfficeFileModel):
     def to_instant(self, working_day: int, at: time) -> datetime:
         return datetime.combine(self.working_days[working_day], at, ZoneInfo(self.edition.act.zone))
 
-    def find_official(self, role: Role, office: str | None = None) -> str:
+    def find_official_username(self, role: Role, office: str | None = None) -> str:
         """Return the username of the first person with this role at the given office, by default the provider's main office."""
         return next(handle for handle, person in self.people.items() if (person.role, person.office) == (role, office))
 

@@ -14,11 +14,11 @@ from shared.procedure.benefits import LIFE_EVENT_DATE_FIELD
 SHARE_OF_GRANTS_WITH_A_VOTE_AGAINST = 0.12
 
 
-def list_document_codes(office: DemoOffice, case: PlannedCase) -> list[str]:
+def list_attached_document_codes(office: DemoOffice, case: PlannedCase) -> list[str]:
     return [*office.documents, *filter(None, [case.need.proof])]
 
 
-def build_registration(office: DemoOffice, case: PlannedCase, scans: dict[str, str]) -> dict[str, Any]:
+def build_case_registration_payload(office: DemoOffice, case: PlannedCase, scans: dict[str, str]) -> dict[str, Any]:
     """Return the request body that registers the planned case.
 
     `scans` maps the codes of the uploaded documents to their digests. All other documents are registered as paper only.
@@ -41,7 +41,7 @@ def build_registration(office: DemoOffice, case: PlannedCase, scans: dict[str, s
         "documents": [
             {"code": code, "compared": True}
             | ({"digest": scans[code]} if code in scans else {"sheets": rng.randint(1, 3)})
-            for code in list_document_codes(office, case)
+            for code in list_attached_document_codes(office, case)
         ],
     }
 
@@ -59,7 +59,7 @@ def build_official_report_payload(office: DemoOffice, case: PlannedCase, step: s
     return {"step": step, "outcome": outcome, "findings": choose_report_findings(office, case, step, outcome)}
 
 
-def build_income_report(office: DemoOffice, case: PlannedCase, step: str) -> dict[str, Any]:
+def build_household_income_payload(office: DemoOffice, case: PlannedCase, step: str) -> dict[str, Any]:
     """Return a report of household incomes that leads to the step's planned outcome. The applicant is the only earner."""
     outcome, means = case.scenario.outcomes.get(step, "positive"), office.edition.procedure.means
     assert means
@@ -69,7 +69,7 @@ def build_income_report(office: DemoOffice, case: PlannedCase, step: str) -> dic
     return {"incomes": incomes, "findings": choose_report_findings(office, case, step, outcome)}
 
 
-def build_vote_result(office: DemoOffice, case: PlannedCase, step: str, present: list[str]) -> dict[str, Any]:
+def build_vote_result_payload(office: DemoOffice, case: PlannedCase, step: str, present: list[str]) -> dict[str, Any]:
     """Return the commission's votes and proposal for the case. `present` lists the attending members' accounts, chair first."""
     if case.scenario.outcomes.get(step) == "refused":
         return {"votes": "against", "reasons": case.scenario.reasons[case.resident.language]}

@@ -10,10 +10,10 @@ from time import monotonic
 from typing import Literal
 
 from reglament.client.client import Client
-from reglament.demo.filling.cases import plan_cases
+from reglament.demo.filling.cases import plan_sample_cases
 from reglament.demo.filling.dispute_sender import ExampleOfficeActionSender
 from reglament.demo.filling.example_office import (
-    choose_example_office_cases_and_calls,
+    choose_sample_cases_and_competitions,
     load_example_office,
     plan_example_office,
 )
@@ -64,7 +64,7 @@ class OfficeFillingStatus:
         return bool(
             checkpoint.example_office_time
             or (
-                choose_example_office_cases_and_calls(checkpoint.cases)
+                choose_sample_cases_and_competitions(checkpoint.cases)
                 and not _has_filling_of_main_office_started(checkpoint)
             )
         )
@@ -93,7 +93,7 @@ class OfficeFiller:
     def _is_filling(self) -> bool:
         return self._task is not None and not self._task.done()
 
-    def require_not_filling(self) -> None:
+    def require_no_sample_case_job_running(self) -> None:
         if self._is_filling:
             raise FillingUnderWay
 
@@ -126,7 +126,7 @@ class OfficeFiller:
             self._wants_example_office = wants_example_office
             if checkpoint.office_time:
                 await self._save_demo_clock_time_in_checkpoint(checkpoint)
-                await self._move_clock_to_chosen_office_period(checkpoint)
+                await self._move_demo_clock_to_dates_of_chosen_office(checkpoint)
                 return OfficeFillingStatus(checkpoint, "ended", None)
             if not (filling and filling.state == "filling"):
                 await save_filling_checkpoint(self.clock.pool, checkpoint)
@@ -155,7 +155,7 @@ class OfficeFiller:
             return
         await save_filling_checkpoint(self.clock.pool, checkpoint)
 
-    async def _move_clock_to_chosen_office_period(self, checkpoint: FillingCheckpoint) -> None:
+    async def _move_demo_clock_to_dates_of_chosen_office(self, checkpoint: FillingCheckpoint) -> None:
         office, at = load_demo_office(), checkpoint.office_time
         if self._wants_example_office and checkpoint.example_office_time:
             office, at = load_example_office().office, checkpoint.example_office_time
@@ -184,12 +184,12 @@ class OfficeFiller:
         office, logins = load_demo_office(), LoggedInDemoClients(operator)
         if not (checkpoint.example_office_time or _has_filling_of_main_office_started(checkpoint)):
             await self._fill_example_office(checkpoint, logins)
-        schedule = build_schedule(office, await asyncio.to_thread(plan_cases, office, checkpoint.cases))
+        schedule = build_schedule(office, await asyncio.to_thread(plan_sample_cases, office, checkpoint.cases))
         await self._send_scheduled_actions_day_by_day(
             checkpoint, ActionSender(office, logins, checkpoint.abandoned), schedule
         )
         checkpoint.office_time = office.end_time
-        await self._move_clock_to_chosen_office_period(checkpoint)
+        await self._move_demo_clock_to_dates_of_chosen_office(checkpoint)
         await save_filling_checkpoint(self.clock.pool, checkpoint)
 
     async def _fill_example_office(self, checkpoint: FillingCheckpoint, logins: LoggedInDemoClients) -> None:

@@ -51,7 +51,7 @@ def list_case_actions(office: DemoOffice, case: PlannedCase) -> list[Action]:
         )
         for code, day in case.timeline.step_days.items()
     ]
-    return steps + [Action(at, kind, kind, (case,)) for kind, at in _iter_non_step_actions(office, case)]
+    return steps + [Action(at, kind, kind, (case,)) for kind, at in _iter_actions_outside_procedure_steps(office, case)]
 
 
 def group_by_day(office: DemoOffice, actions: Iterable[Action]) -> list[list[Action]]:
@@ -75,7 +75,7 @@ def _iter_payment_actions(office: DemoOffice) -> Iterator[Action]:
         yield Action(office.to_instant(day, PAY_LIST_CREATION_TIME_OF_DAY), "pay", "pay", ())
 
 
-def _iter_non_step_actions(office: DemoOffice, case: PlannedCase) -> Iterator[tuple[str, datetime]]:
+def _iter_actions_outside_procedure_steps(office: DemoOffice, case: PlannedCase) -> Iterator[tuple[str, datetime]]:
     scenario, timeline, last_day = case.scenario, case.timeline, len(office.working_days) - 1
     yield "register", timeline.registered_at
     yield "assign", office.to_instant(timeline.first_day, EXECUTOR_ASSIGNMENT_TIME)

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from reglament.demo.filling.example_office import choose_example_office_cases_and_calls, load_example_office
+from reglament.demo.filling.example_office import choose_sample_cases_and_competitions, load_example_office
 from reglament.demo.filling.office import DemoOffice, load_demo_office
 from reglament.demo.filling.runner import FillingState, OfficeFillingStatus
 from shared.procedure.display_names import get_display_names
@@ -89,7 +89,7 @@ class DemoOfficeResponse(BaseModel):
     def from_filling(cls, filling: OfficeFillingStatus | None, language: Language) -> "DemoOfficeResponse":
         cases = filling.checkpoint.cases if filling else DEFAULT_SAMPLE_CASE_COUNT
         has_example_office = (
-            filling.has_example_office if filling else bool(choose_example_office_cases_and_calls(cases))
+            filling.has_example_office if filling else bool(choose_sample_cases_and_competitions(cases))
         )
         example_office = ExampleOfficeResponse(**_describe_office(load_example_office().office, language))
         return cls(

@@ -14,7 +14,7 @@ from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.staff import LoggedInDemoClients
 from reglament.demo.seed_data import ensure_commission_or_council_exists
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
 from shared.procedure.format import Procedure
 from shared.telemetry.log import log
@@ -26,7 +26,7 @@ SCANNED_DOCUMENTS_PER_OPEN_CASE = 2
 ALREADY_DONE_ERROR_CODES = ("already-done", "item-decided", "roll-call-held", "signed-already")
 """Error codes which mean that the step is already done, either before an interruption or by a user of the demo."""
 ACTION_KINDS_WITHOUT_TIME_FIELD = ("answer", "note", "pay", "announce", "satisfy")
-CASE_CHANGED_HTTP_STATUSES = (403, 409, 422)
+HTTP_STATUSES_MEANING_USER_CHANGED_CASE = (403, 409, 422)
 """The HTTP statuses which mean that a user has changed the case, so that its planned command no longer applies."""
 
 
@@ -68,7 +68,7 @@ class ActionSender:
 
     async def set_up_office(self, cases: int) -> None:
         """Enter the office's contact details, and raise the year's budget if it is too small for this many cases."""
-        office, head = self.office, await self.logins.get_official_client(self.office.find_official(Role.HEAD))
+        office, head = self.office, await self.logins.get_official_client(self.office.find_official_username(Role.HEAD))
         await head.command(f"{INTAKE_PATH}/offices/{office.provider}/details", office.details, method="PUT")
         path, needed = (
             f"{COMMISSION_PATH}/budgets/{office.provider}/{office.last_day.year}",
@@ -81,7 +81,7 @@ class ActionSender:
         """Look up the commission, and the cases and sittings that an interrupted run has already created."""
         office = self.office
         self._body = await ensure_commission_exists(office, self.logins, office.edition.procedure)
-        head = await self.logins.get_official_client(office.find_official(Role.HEAD))
+        head = await self.logins.get_official_client(office.find_official_username(Role.HEAD))
         async for page in head.pages(f"{INTAKE_PATH}/applications", procedure=office.procedure, limit=200):
             self._ids_by_receipt |= {datetime.fromisoformat(row["received_at"]): row["id"] for row in page["items"]}
         async for page in head.pages(f"{COMMISSION_PATH}/sittings", body=self._body, limit=200):
@@ -101,7 +101,10 @@ class ActionSender:
         try:
             yield
         except Answered as refusal:
-            if refusal.status not in CASE_CHANGED_HTTP_STATUSES or refusal.problem.get("code") == "not-open-yet":
+            if (
+                refusal.status not in HTTP_STATUSES_MEANING_USER_CHANGED_CASE
+                or refusal.problem.get("code") == "not-open-yet"
+            ):
                 raise
             log("filling-command-refused", code=refusal.problem.get("code"), cases=len(indexes))
             self.abandoned += indexes
@@ -126,22 +129,28 @@ class ActionSender:
         """Send the API command that completes one procedure step of a sample case, as the responsible official."""
         case, step = action.cases[0], self.office.edition.procedure.steps[action.step][1]
         if step.office:
-            handle = self._find_local_official(case, step.role, None if step.office == "receiver" else str(step.office))
+            handle = self._find_local_official_username(
+                case, step.role, None if step.office == "receiver" else str(step.office)
+            )
         else:
-            handle = self._find_executor(case) if step.role == Role.EXECUTOR else self.office.find_official(step.role)
+            handle = (
+                self._find_executor_username(case)
+                if step.role == Role.EXECUTOR
+                else self.office.find_official_username(step.role)
+            )
         await self._send(action, handle, f"/api/{service}/v1/{route.format(self._get_application_id(case))}", body)
 
-    def _find_local_official(self, case: PlannedCase, role: Role, office_code: str | None = None) -> str:
+    def _find_local_official_username(self, case: PlannedCase, role: Role, office_code: str | None = None) -> str:
         """Return the username of the official with this role in the applicant's settlement.
 
         The official works at the office `office_code`, by default at the office that received the application.
         """
         code = office_code or case.scenario.outcomes.get("register")
-        return self.office.find_official(
+        return self.office.find_official_username(
             role, code and self.office.edition.act.get_role_scope_for_office(code, case.resident.unit)
         )
 
-    def _find_executor(self, case: PlannedCase) -> str:
+    def _find_executor_username(self, case: PlannedCase) -> str:
         return self.office.settlements[case.resident.unit].executor
 
     def _get_application_id(self, case: PlannedCase) -> str:
@@ -157,21 +166,23 @@ class ActionSender:
         case, scans = action.cases[0], {}
         if case.received_at in self._ids_by_receipt:
             return
-        handle, number = self._find_local_official(case, Role.CHANCELLERY), case.resident.person.number
+        handle, number = self._find_local_official_username(case, Role.CHANCELLERY), case.resident.person.number
         for code in self.office.documents[:SCANNED_DOCUMENTS_PER_OPEN_CASE] if case.scenario.is_case_left_open else ():
-            file = {"file": ("scan.pdf", make_scan_pdf(f"{case.index} {code}"), "application/pdf")}
+            file = {"file": ("scan.pdf", make_sample_scan_pdf(f"{case.index} {code}"), "application/pdf")}
             clerk = await self.logins.get_official_client(handle)
             scans[code] = (await clerk.command(f"{INTAKE_PATH}/documents", data={"number": number}, files=file))["id"]
-        body = payloads.build_registration(self.office, case, scans)
+        body = payloads.build_case_registration_payload(self.office, case, scans)
         self._ids_by_receipt[case.received_at] = await self._send(action, handle, f"{INTAKE_PATH}/applications", body)
 
     async def assign(self, action: Action) -> None:
         """Assign the case to the executor who is responsible for the applicant's settlement."""
-        body = {"executor": await self.logins.get_account_id(self._find_executor(action.cases[0]))}
-        await self._send(action, self.office.find_official(Role.HEAD), f"{self._get_case_path(action)}/executor", body)
+        body = {"executor": await self.logins.get_account_id(self._find_executor_username(action.cases[0]))}
+        await self._send(
+            action, self.office.find_official_username(Role.HEAD), f"{self._get_case_path(action)}/executor", body
+        )
 
     async def withdraw(self, action: Action) -> None:
-        clerk = self.office.find_official(Role.CHANCELLERY)
+        clerk = self.office.find_official_username(Role.CHANCELLERY)
         await self._send(action, clerk, f"{self._get_case_path(action)}/withdrawal", {})
 
     async def ask(self, action: Action) -> None:
@@ -185,13 +196,17 @@ class ActionSender:
         """Send the executor's answer to the applicant's question."""
         case = action.cases[0]
         text = payloads.choose_applicant_question(self.office, case).answer[case.resident.language]
-        await self._send(action, self._find_executor(case), f"{self._get_case_path(action)}/messages", {"text": text})
+        await self._send(
+            action, self._find_executor_username(case), f"{self._get_case_path(action)}/messages", {"text": text}
+        )
 
     async def note(self, action: Action) -> None:
         """Add the executor's note to the case."""
         case = action.cases[0]
         text = case.scenario.note[case.resident.language]
-        await self._send(action, self._find_executor(case), f"{self._get_case_path(action)}/notes", {"text": text})
+        await self._send(
+            action, self._find_executor_username(case), f"{self._get_case_path(action)}/notes", {"text": text}
+        )
 
     # -- expertise
 
@@ -214,7 +229,7 @@ class ActionSender:
         await self._send_procedure_step_command(action, "expertise", "applications/{}/inquiries", body)
 
     async def compute_income(self, action: Action) -> None:
-        body = payloads.build_income_report(self.office, action.cases[0], action.step)
+        body = payloads.build_household_income_payload(self.office, action.cases[0], action.step)
         await self._send_procedure_step_command(action, "expertise", "applications/{}/income", body)
 
     # -- commission
@@ -228,7 +243,7 @@ class ActionSender:
         starts_at = self.office.to_instant(action.cases[0].timeline.step_days[code], self.office.steps[code].at)
         sitting = {"body": self._body, "starts_at": starts_at.isoformat(), "place": self.office.sitting_place}
         for case in action.cases:
-            executor, application = self._find_executor(case), self._get_application_id(case)
+            executor, application = self._find_executor_username(case), self._get_application_id(case)
             async with self._abandon_cases_if_command_rejected(case.index):
                 if convened := self._sittings_by_day.get(starts_at.date()):
                     path = f"{COMMISSION_PATH}/sittings/{convened}/items"
@@ -264,7 +279,7 @@ class ActionSender:
         if items := [
             {
                 "application": self._get_application_id(case),
-                **payloads.build_vote_result(self.office, case, action.step, present),
+                **payloads.build_vote_result_payload(self.office, case, action.step, present),
             }
             for case in action.cases
             if self._get_application_id(case) in undecided
@@ -285,19 +300,19 @@ class ActionSender:
         """Record the official's decision to grant or refuse the application."""
         if action.cases[0].scenario.ground:
             await self._send_procedure_step_command(
-                action, "commission", "determinations/{}/refusal", await self._build_refusal(action)
+                action, "commission", "determinations/{}/refusal", await self._build_refusal_payload(action)
             )
         else:
             await self._send_procedure_step_command(action, "commission", "determinations/{}/grant", {})
 
-    async def _build_refusal(self, action: Action) -> dict[str, Any]:
+    async def _build_refusal_payload(self, action: Action) -> dict[str, Any]:
         case = action.cases[0]
         return {"ground": case.scenario.ground, "reasons": case.scenario.reasons[case.resident.language]}
 
     async def pay(self, action: Action) -> None:
         """Send the bank a list of all payments that are due. The API refuses the command if none is due."""
         path = f"{COMMISSION_PATH}/payments/{self.office.provider}/pay-lists"
-        await self._send(action, self.office.find_official(Role.EXECUTOR), path, {})
+        await self._send(action, self.office.find_official_username(Role.EXECUTOR), path, {})
 
     # -- notification
 

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Mapping
 from decimal import Decimal
 
 from services.commission.award.calls import record_granted_sums_in_call_budgets
-from services.commission.award.shares import load_grant_shares
+from services.commission.award.shares import load_sums_taken_from_budget_by_case
 from services.commission.entitlement.budget import ZERO_GRANT_SHARE, GrantShare, YearlyBudget
 from services.commission.entitlement.updates import save_budget
 from shared.case.award import is_money_grant_in_force
@@ -32,7 +32,7 @@ async def record_grants_in_budgets(work: UnitOfWork, cases: Iterable[Case]) -> N
     changes nothing. Raises CallMoneyExceeded, InsufficientBudget, SumAboveCeiling, ReferenceAmountNotSet,
     LessThanBefore or RefusalAfterOwnComplaint.
     """
-    shares = await load_grant_shares(work, cases)
+    shares = await load_sums_taken_from_budget_by_case(work, cases)
     for case, share in shares.items():
         if not any(done.step.kind in PROTOCOL_STEP_KINDS for done in case.progress.done):
             require_vote_grants_no_less_than_cancelled_decision(case)
@@ -47,7 +47,7 @@ async def release_money_if_no_longer_granted(work: UnitOfWork, case: Case) -> No
     For an ended case, this raises no refusal.
     """
     if not is_money_grant_in_force(case):
-        await _record_granted_sums_in_budgets(work, await load_grant_shares(work, [case]))
+        await _record_granted_sums_in_budgets(work, await load_sums_taken_from_budget_by_case(work, [case]))
 
 
 async def _record_granted_sums_in_budgets(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:

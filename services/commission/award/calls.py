@@ -12,7 +12,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from services.commission.award.call_budget import CallBudget
-from services.commission.award.shares import find_applications_with_reserved_sums, load_grant_shares
+from services.commission.award.shares import find_applications_with_reserved_sums, load_sums_taken_from_budget_by_case
 from services.commission.entitlement.budget import GrantShare
 from shared.case.case import Case
 from shared.case.competition import find_call_for_applications
@@ -84,7 +84,7 @@ async def load_latest_call_definition(work: UnitOfWork, key: CallForApplications
     return current
 
 
-async def load_cases_of_call(work: UnitOfWork, current: LatestCallDefinition) -> list[Case]:
+async def load_cases_of_call_for_applications(work: UnitOfWork, current: LatestCallDefinition) -> list[Case]:
     """Return every case filed in this call for applications, including ended cases and their successors."""
     rows = await work.store.pool.fetch(APPLICATIONS_FILED_IN_PERIOD_SQL, current.key.procedure, *current.period)
     subjects = [row["subject"] for row in rows]
@@ -105,14 +105,16 @@ async def load_call_budget(
         return stored
     budget = CallBudget(*current.key, current.edition.procedure.provider.code)
     if current.has_budget and not current.edition.procedure.scores:
-        shares = await load_grant_shares(work, await load_cases_of_call(work, current))
+        shares = await load_sums_taken_from_budget_by_case(
+            work, await load_cases_of_call_for_applications(work, current)
+        )
         budget.set_granted_sums(
             {c.application: share for c, share in shares.items() if c.application not in changing}, None
         )
     return budget
 
 
-def calculate_call_money_left(
+def calculate_remaining_call_budget(
     current: LatestCallDefinition, budget: CallBudget, without: Iterable[UUID] = ()
 ) -> Decimal | None:
     """Return how much money a call for applications can still grant, or None if the call has no money limit.

@@ -15,7 +15,7 @@ from shared.case.successors import get_contract_sum, is_closed_after_successful_
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def load_grant_shares(work: UnitOfWork, cases: Iterable[Case]) -> dict[Case, GrantShare]:
+async def load_sums_taken_from_budget_by_case(work: UnitOfWork, cases: Iterable[Case]) -> dict[Case, GrantShare]:
     """Return how much budget money each case takes. The result also covers the cancelled cases that they replace.
 
     When a complaint cancels a decision, the case is closed and a successor case decides again. The closed case keeps
@@ -25,12 +25,16 @@ async def load_grant_shares(work: UnitOfWork, cases: Iterable[Case]) -> dict[Cas
     for case in cases:
         if is_closed_after_successful_complaint(case):
             continue
-        shares[case] = share = _build_budget_share_of_case(case) if is_money_grant_in_force(case) else ZERO_GRANT_SHARE
+        shares[case] = share = (
+            _get_sum_that_case_takes_from_budget(case) if is_money_grant_in_force(case) else ZERO_GRANT_SHARE
+        )
         if case.registered.held and (earlier_id := case.registered.anew_of):
             earlier = await load_case(work, earlier_id)
             if is_closed_after_successful_complaint(earlier):
                 shares[earlier] = (
-                    ZERO_GRANT_SHARE if share.sum or case.progress.ended else _build_budget_share_of_case(earlier)
+                    ZERO_GRANT_SHARE
+                    if share.sum or case.progress.ended
+                    else _get_sum_that_case_takes_from_budget(earlier)
                 )
     return shares
 
@@ -41,7 +45,7 @@ def find_applications_with_reserved_sums(shares: Mapping[Case, GrantShare]) -> s
     These are cases that were closed after a successful complaint, and their successor cases if they take no larger sum.
     """
     kept = {
-        case.application: _build_budget_share_of_case(case).sum
+        case.application: _get_sum_that_case_takes_from_budget(case).sum
         for case in shares
         if is_closed_after_successful_complaint(case)
     }
@@ -52,7 +56,7 @@ def find_applications_with_reserved_sums(shares: Mapping[Case, GrantShare]) -> s
     }
 
 
-def _build_budget_share_of_case(case: Case) -> GrantShare:
+def _get_sum_that_case_takes_from_budget(case: Case) -> GrantShare:
     return (
         GrantShare(Decimal(get_contract_sum(case)), is_sitting_protocol_final(case))
         if case.awarded

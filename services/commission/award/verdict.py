@@ -47,7 +47,7 @@ async def _describe_benefit_voted_for(
     work: UnitOfWork, case: Case, gives: BenefitRules, proposed: Proposed, language: Language
 ) -> dict[str, str | None]:
     definition = gives.get_benefit(proposed.what)
-    benefit = await _find_benefit_in_tenge(work, case, gives, proposed)
+    benefit = await _find_benefit_with_calculated_sums(work, case, gives, proposed)
     if benefit is None or not benefit.payments or definition.valid:
         texts = describe_benefit_proposal(
             definition.title.text_by_language, get_benefit_amount_unit(definition), proposed.count
@@ -62,7 +62,7 @@ async def _describe_benefit_voted_for(
     }
 
 
-async def _find_benefit_in_tenge(
+async def _find_benefit_with_calculated_sums(
     work: UnitOfWork, case: Case, gives: BenefitRules, proposed: Proposed
 ) -> Giving | None:
     """Return the benefit with its sums in tenge, or None if the year's monthly calculation index (MCI) is unknown.

@@ -15,7 +15,7 @@ from services.commission.body.refusals import (
     RemovalDateBeforeAppointment,
     WrongDecidingBodyForApplication,
 )
-from shared.calendar.period import DayPeriod
+from shared.calendar.period import DateRangeMixin
 from shared.contracts.personal import Personal
 from shared.contracts.schema_names import published_as
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
@@ -52,7 +52,7 @@ class DecidingBodyMembership(BaseModel):
     secretary: UUID | None = None
 
 
-class CommissionMembershipPeriod(BaseModel, DayPeriod):
+class CommissionMembershipPeriod(BaseModel, DateRangeMixin):
     """The period in which a person holds a position in a commission or council.
 
     `until` is the first day after that period.

@@ -18,7 +18,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
-async def add_member_without_account_to_body(
+async def appoint_commission_member_without_account(
     work: UnitOfWork, acting: ActorContext, body: DecidingBody, command: AppointMemberWithoutAccount
 ) -> UUID:
     """Appoint a person who has no account to a commission or council, and return the member's id.
@@ -47,7 +47,7 @@ async def add_member_without_account_to_body(
     return member
 
 
-async def require_not_member_without_account(
+async def require_not_already_appointed_by_name(
     work: UnitOfWork, body: DecidingBody, account: UUID, name: str, since: date
 ) -> None:
     """Raise MemberSeatedByName if this user was already appointed to the commission by name, without an account.

@@ -18,4 +18,4 @@ def record_membership_change_in_security_log(event: DomainEvent, body: DecidingB
             kind = SecurityEntryKind.SEAT_REVOKED
         case _:
             return
-    work.record_security_entry(kind, subject=account, seat=seat, provider=body.provider, body=body.body, day=day)
+    work.record_security_log_entry(kind, subject=account, seat=seat, provider=body.provider, body=body.body, day=day)

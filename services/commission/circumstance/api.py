@@ -21,7 +21,7 @@ from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
-from shared.web.table_uploads import ConfirmedIins, build_cell_errors_response, parse_confirmed_iins
+from shared.web.table_uploads import IinsConfirmedDespiteNameMismatch, build_cell_errors_response, parse_confirmed_iins
 
 MAX_SPREADSHEET_MEGABYTES = 60
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
@@ -52,7 +52,7 @@ async def import_benefit_stop_reason_table(
     language: RequestLanguage,
     ground: Annotated[str, Form(max_length=64)],
     table: Annotated[UploadFile, File()],
-    same_people: ConfirmedIins = "",
+    same_people: IinsConfirmedDespiteNameMismatch = "",
 ) -> RegistryImportResponse:
     registry_upload = upload.BenefitStopTableUpload(by, provider, ground, parse_confirmed_iins(same_people))
     try:

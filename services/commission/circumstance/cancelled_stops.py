@@ -28,7 +28,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
-ERRORS_PREVENTING_RESUMPTION = (InsufficientBudget, MonthsAlreadyCoveredByLaterGrant, OverpaymentAlreadyRepaid)
+ERRORS_PREVENTING_BENEFIT_RESUMPTION = (InsufficientBudget, MonthsAlreadyCoveredByLaterGrant, OverpaymentAlreadyRepaid)
 """The errors that prevent resuming a benefit automatically.
 
 The case then shows that an executor must resume the benefit. The executor sees the error when they send that command.
@@ -50,10 +50,10 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
     if not (stop and author and is_benefit_resumption_awaited(case, complaint)):
         return
     command = ResumePayments(ground=stop.ground, reason=complaint.number)
-    resume = partial(_resume, application=case.application, command=command, by=author)
+    resume = partial(_load_and_resume_benefit, application=case.application, command=command, by=author)
     try:
         await run_command_without_commit(work, resume)  # a refusal comes halfway, and must leave nothing behind
-    except ERRORS_PREVENTING_RESUMPTION:
+    except ERRORS_PREVENTING_BENEFIT_RESUMPTION:
         return
     if await is_confirmation_required(work, case.registered.provider):
         _, entitlement = await load_entitlement_with_case(work, case.application)
@@ -64,6 +64,6 @@ async def when_stop_is_cancelled_then_resume_benefit(work: UnitOfWork, row: Even
         await resume(work)
 
 
-async def _resume(work: UnitOfWork, application: UUID, command: ResumePayments, by: UUID) -> str:
+async def _load_and_resume_benefit(work: UnitOfWork, application: UUID, command: ResumePayments, by: UUID) -> str:
     await resume_stopped_benefit(work, *await load_entitlement_with_case(work, application), command, by)
     return str(application)

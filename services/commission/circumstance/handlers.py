@@ -28,7 +28,7 @@ from services.commission.entitlement.updates import (
     is_benefit_stopped_by_reason,
     load_benefit_recipients,
     save_entitlement_and_budget_on_exit,
-    save_reasons_to_stop_benefits,
+    save_recipient_with_changed_stop_reasons,
 )
 from services.commission.people.shares import load_listed_person_entitlement, stop_benefit_for_recorded_reasons
 from shared.case.case import Case
@@ -90,7 +90,7 @@ async def stop_all_entitlements(
     """
     has_stopped = False
     if recipient.record_reason_to_stop_benefits(circumstance, work.now, name_words):
-        await save_reasons_to_stop_benefits(work, recipient)
+        await save_recipient_with_changed_stop_reasons(work, recipient)
         async for case, entitlement in iter_entitlements(work, recipient):
             has_stopped |= is_benefit_stopped_by_reason(case, entitlement, circumstance)
             await stop_benefit_for_recorded_reasons(work, case, entitlement, [circumstance])
@@ -139,7 +139,7 @@ async def cancel_reason_to_stop_benefits(
         raise GroundIsPermanent
     recipient = (await load_benefit_recipients(work, provider, [mark]))[mark]
     lifted = recipient.cancel_reason_to_stop_benefits(command.ground, mistaken, acting.account, work.now)
-    await save_reasons_to_stop_benefits(work, recipient)
+    await save_recipient_with_changed_stop_reasons(work, recipient)
     if mistaken:
         await resume_all_entitlements(work, recipient, lifted._replace(by=acting.account), command.reason)
     return provider

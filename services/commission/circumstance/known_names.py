@@ -24,7 +24,7 @@ APPLICATIONS_BY_PSEUDONYM_SQL = (
     "select subject, data::jsonb #>> '{applicant,mark}' as mark from events"
     " where type = 'ApplicationRegistered' and data::jsonb #>> '{applicant,mark}' = any($1::text[])"
 )
-RECIPIENT_BATCHES_WITHOUT_GRANT_SQL = """
+UNGRANTED_RECIPIENT_LIST_BATCHES_SQL = """
 select subject from events listed where type = 'PeopleListed'
   and not exists(select from events where subject = listed.subject and type = 'PeopleGranted')"""
 
@@ -43,7 +43,7 @@ class KnownRecipientNameLookup:
 
         No index finds a person on such a list, so the caller must load every batch with `load_recipient_list_batch`.
         """
-        subjects = [row["subject"] for row in await work.store.pool.fetch(RECIPIENT_BATCHES_WITHOUT_GRANT_SQL)]
+        subjects = [row["subject"] for row in await work.store.pool.fetch(UNGRANTED_RECIPIENT_LIST_BATCHES_SQL)]
         lists = {subject.partition(":")[0] for subject in subjects}
         pending = {list_id for list_id in lists if await self._load_pending_case(work, list_id)}
         return [subject for subject in subjects if subject.partition(":")[0] in pending]

@@ -20,7 +20,7 @@ from services.commission.entitlement.updates import (
     get_payee_pseudonym,
     load_benefit_recipients,
     save_entitlement_and_budget_on_exit,
-    save_reasons_to_stop_benefits,
+    save_recipient_with_changed_stop_reasons,
 )
 from shared.case.case import Case
 from shared.case.refusals import UnknownRefusalGround
@@ -36,7 +36,7 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     Raises UnknownRefusalGround, BenefitStopDateInFuture or DateTooLongBeforeApplication.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        if not (case.procedure.gives and case.procedure.gives.find_reason_to_stop_benefit(command.ground)):
+        if not (case.procedure.gives and case.procedure.gives.find_benefit_stop_reason_by_code(command.ground)):
             raise UnknownRefusalGround
         if command.since > case.calendar.to_local_date(work.now):
             raise BenefitStopDateInFuture
@@ -79,7 +79,7 @@ async def resume_stopped_benefit(
         recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground)
     ):
         recipient.retract_mistaken_benefit_stop_reason(mistaken_stop.ground, mistaken_stop.arose, by, work.now)
-        await save_reasons_to_stop_benefits(work, recipient)
+        await save_recipient_with_changed_stop_reasons(work, recipient)
         mistake = ReasonToStopBenefits(mistaken_stop.ground, mistaken_stop.arose, by)
         await resume_all_entitlements(work, recipient, mistake, command.reason)
 
@@ -92,7 +92,7 @@ async def _load_recipient_if_stop_is_permanent(
     Otherwise return None, because the reason may concern only this one benefit.
     """
     stop_ground, mark = (
-        case.procedure.gives and case.procedure.gives.find_reason_to_stop_benefit(ground),
+        case.procedure.gives and case.procedure.gives.find_benefit_stop_reason_by_code(ground),
         get_payee_pseudonym(case, entitlement),
     )
     if not (stop_ground and stop_ground.for_good and mark):

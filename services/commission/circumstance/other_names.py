@@ -7,10 +7,10 @@ belongs to the IIN.
 
 from typing import NamedTuple
 
-from services.commission.entitlement.erasures import forget_stop_reasons_of_erased_recipients
+from services.commission.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
 from services.commission.entitlement.payee import get_applicant_name
 from services.commission.entitlement.recipient import BenefitRecipient
-from services.commission.people.granting import get_people_removed_from_list
+from services.commission.people.granting import get_people_removed_from_recipient_list
 from shared.case.case import Case
 from shared.case.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.contracts.people import ListedPerson, PeopleProposed, part_of
@@ -19,7 +19,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
 MAX_PEOPLE_IN_NAME_MISMATCH_WARNING = 50
-LISTED_PEOPLE_WITH_STOP_REASON_SQL = """
+RECIPIENTS_WITH_BENEFIT_STOP_REASON_SQL = """
 select (person ->> 'person')::uuid as id, person::text
   from events listed, jsonb_array_elements(listed.data::jsonb -> 'people') with ordinality p(person, place)
   where listed.subject = any($1::text[]) and listed.type = 'PeopleListed'
@@ -33,7 +33,7 @@ class _PersonInCase(NamedTuple):
     number: str
 
 
-async def describe_people_reported_under_other_names(
+async def build_iin_name_mismatch_warnings(
     work: UnitOfWork, secret: bytes, case: Case, language: Language
 ) -> tuple[str, ...]:
     """Return a warning for each person in the case whose IIN was reported, for example as dead, under a different name.
@@ -41,9 +41,9 @@ async def describe_people_reported_under_other_names(
     A line gives the person's name and IIN, and the reported reason. Lines beyond the limit are replaced by their count.
     """
     people = (
-        await _load_listed_people_with_stop_reason(work, case)
+        await _load_recipients_with_benefit_stop_reason(work, case)
         if case.procedure.people
-        else _list_applicant_if_identified(case)
+        else _list_applicant_if_pseudonym_is_known(case)
     )
     streams = [BenefitRecipient.create_id(case.registered.provider, person.mark) for person in people]
     await work.prefetch_events((), streams)
@@ -53,7 +53,7 @@ async def describe_people_reported_under_other_names(
         words = hash_name_words_for_same_person_check(secret, person.mark, person.name)
         if recipient and (reasons := recipient.list_stop_reasons_under_other_names(words)):
             doubted.append((person, recipient, reasons))
-    await forget_stop_reasons_of_erased_recipients(work, [recipient for _, recipient, _ in doubted])
+    await hide_benefit_stop_reasons_of_erased_people(work, [recipient for _, recipient, _ in doubted])
     titles = get_titles_of_reasons_to_stop_benefit(case, language)
     lines = [
         f"{person.name} ({person.number}): {titles[reason.ground]} ({reason.since:%d.%m.%Y})"
@@ -65,14 +65,14 @@ async def describe_people_reported_under_other_names(
     return (*lines[:MAX_PEOPLE_IN_NAME_MISMATCH_WARNING], f"… (+{rest})") if rest > 0 else tuple(lines)
 
 
-def _list_applicant_if_identified(case: Case) -> list[_PersonInCase]:
+def _list_applicant_if_pseudonym_is_known(case: Case) -> list[_PersonInCase]:
     applicant = case.registered.applicant
     return (
         [_PersonInCase(applicant.mark, get_applicant_name(case), applicant.number.text or "")] if applicant.mark else []
     )
 
 
-async def _load_listed_people_with_stop_reason(work: UnitOfWork, case: Case) -> list[_PersonInCase]:
+async def _load_recipients_with_benefit_stop_reason(work: UnitOfWork, case: Case) -> list[_PersonInCase]:
     """Return the people on the case's list of recipients for whom a reason to stop benefits was ever recorded.
 
     The query filters them before decryption, because decrypting a whole list is slow.
@@ -80,8 +80,8 @@ async def _load_listed_people_with_stop_reason(work: UnitOfWork, case: Case) -> 
     listed = case.get_latest_event(PeopleProposed)
     subjects = [part_of(case.application, part) for part in range(1, listed.parts + 1)] if listed else []
     prefix = BenefitRecipient.create_id(case.registered.provider, "")
-    rows = await work.store.pool.fetch(LISTED_PEOPLE_WITH_STOP_REASON_SQL, subjects, prefix)
-    removed = get_people_removed_from_list(case)
+    rows = await work.store.pool.fetch(RECIPIENTS_WITH_BENEFIT_STOP_REASON_SQL, subjects, prefix)
+    removed = get_people_removed_from_recipient_list(case)
     keys = await work.vault.load_keys({row["id"] for row in rows} - removed)
     people = (ListedPerson.model_validate_json(row["person"], context=keys) for row in rows if row["id"] not in removed)
     return [_PersonInCase(person.mark, person.name.text or "", person.number.text or "") for person in people]

@@ -36,7 +36,7 @@ from shared.tables.people import reject_names_differing_from_stored
 from shared.texts.languages import Language
 from shared.web.command_execution import execute_command, get_service_node
 from shared.web.command_request import CommandRequest, log_data_access
-from shared.web.table_uploads import build_remarks_on_ignored_columns, save_upload
+from shared.web.table_uploads import build_remarks_on_ignored_columns, save_upload_and_compute_sha256
 
 TABLE_ROWS_PER_COMMAND = 100
 
@@ -64,7 +64,7 @@ class BenefitStopTableUpload:
         is_retry = await find_previous_command_result(get_service_node(self.by.request).store, self.by.idempotency_key)
         with TemporaryDirectory(prefix="reglament-registry-") as folder:
             file, rows = Path(folder) / "table", Path(folder) / "rows"
-            await asyncio.to_thread(save_upload, upload.file, file)
+            await asyncio.to_thread(save_upload_and_compute_sha256, upload.file, file)
             headings = get_date_headings_of_other_stop_reasons(payer, self.ground)
             checked = await validate_table_in_subprocess(
                 partial(validate_benefit_stop_table, file, payer.today, headings, rows)

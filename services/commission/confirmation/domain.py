@@ -27,7 +27,7 @@ ConfirmationKind = Literal[
     "list-payment",
 ]
 ConfirmationState = Literal["waiting", "confirmed", "rejected", "replaced"]
-COMMAND_KINDS_DEDUPLICATED_BY_BODY = ("repayment", "lifting")
+COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD = ("repayment", "lifting")
 """The kinds of queued command that count as duplicates only if their request bodies are equal too.
 
 One recipient may have several of these waiting. They share one `target`, because the target is stored unencrypted and
@@ -115,9 +115,9 @@ class ConfirmationRequest(Aggregate):
 
     def is_duplicate_of(self, older: "ConfirmationRequest") -> bool:
         """Return whether this queued command duplicates `older`, and so replaces it. Both must have the same target."""
-        return self.proposal.kind not in COMMAND_KINDS_DEDUPLICATED_BY_BODY or self.command == older.command
+        return self.proposal.kind not in COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD or self.command == older.command
 
-    def require_waiting(self) -> None:
+    def require_awaiting_confirmation(self) -> None:
         """Raise ConfirmationAlreadyClosed if the command was already confirmed, rejected or replaced."""
         if self.state != "waiting":
             raise ConfirmationAlreadyClosed
@@ -127,7 +127,7 @@ class ConfirmationRequest(Aggregate):
 
         Raises ConfirmationAlreadyClosed, or SecondOfficialNeeded for its author.
         """
-        self.require_waiting()
+        self.require_awaiting_confirmation()
         if official == self.requested_by:
             raise SecondOfficialNeeded
 

@@ -34,10 +34,10 @@ def is_contract_visible(case: Case, contract: GrantContract, *, to_applicant: bo
     step = case.get_current_step(SIGN_CONTRACT_STEP)
     if contract.signatures or contract.end_state or case.progress.get_open_step(step.code):
         return True
-    return not to_applicant and should_case_get_contract(case) and _does_step_wait_only_for_notification(case, step)
+    return not to_applicant and should_case_get_contract(case) and _does_step_wait_only_for_applicant_notice(case, step)
 
 
-def _does_step_wait_only_for_notification(case: Case, step: ProcedureStep) -> bool:
+def _does_step_wait_only_for_applicant_notice(case: Case, step: ProcedureStep) -> bool:
     notices = {o.step.code for o in case.progress.open_steps if o.step.kind == "notify"}
     awaited = {a.step for a in step.after if not case.progress.get_step_completion_or_skip(a.step)}
     return bool(awaited) and awaited <= notices

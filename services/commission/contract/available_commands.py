@@ -17,7 +17,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.texts.languages import Language
-from shared.web.available_commands.offer import CandidateCommand, forbid_backdating_for_applicant
+from shared.web.available_commands.offer import CandidateCommand, preset_fields_to_stop_applicant_backdating
 
 PAPER_SIGNATURE_SCHEMA: dict[str, dict[str, Any]] = {
     "scan": {"format": "file", "more": "more_scans", **SCAN_LIMITS_SCHEMA},
@@ -62,7 +62,7 @@ async def offer_to_enter_missing_contract_details(
 
 def offer_contract_commands(case: Case, contract: GrantContract, caller: Caller) -> Iterator[CandidateCommand]:
     path_params, digest = {"application": contract.terms.application}, {"digest": contract.digest}
-    time_fields = forbid_backdating_for_applicant(caller)
+    time_fields = preset_fields_to_stop_applicant_backdating(caller)
     if contract.in_force or contract.end_state:
         return
     terms, document = (

@@ -151,7 +151,7 @@ def _prepare_contract_document(
     case, signers, additions = (
         requisites.case,
         dict.fromkeys(requisites.parties),
-        requisites.build_extra_party_details(),
+        requisites.build_party_details_not_in_settings(),
     )
     document = build_contract_document(
         case, requisites.settings, signers, amount, protocol_number, at, (), issuer.specimens, additions=additions

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from services.commission.contract.commands import PartyRequisitesInput
 from services.commission.contract.refusals import ContractHasBlanks, NotAContractParty
-from services.commission.duties import require_may_pay
+from services.commission.duties import require_not_barred_from_paying_case
 from shared.case.address import get_applicant_address
 from shared.case.case import Case
 from shared.case.payment_details import get_payment_details
@@ -61,7 +61,7 @@ class ContractPartyDetails:
             p for p in self.parties if set(self.list_missing_details_of_party(p)) - set(self.entered.get(p, {}))
         )
 
-    def build_extra_party_details(self) -> ContractDetailsByParty:
+    def build_party_details_not_in_settings(self) -> ContractDetailsByParty:
         """Return the contract parties' details, such as bank accounts, that do not come from the operator's settings.
 
         They were entered by hand, come from the application, or are placeholders in a demo.
@@ -136,7 +136,7 @@ async def require_may_enter_applicant_bank_account(
     This applies only under the policy `separate-duties`.
     """
     if (details := typed.get(APPLICANT_PARTY_CODE)) and details.account is not None:
-        await require_may_pay(work, case, typist)
+        await require_not_barred_from_paying_case(work, case, typist)
 
 
 def build_missing_party_details_error(case: Case, incomplete: Iterable[str]) -> ContractHasBlanks:

@@ -37,12 +37,12 @@ from shared.web.command_request import (
     command_request_for_roles,
     log_data_access,
 )
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
 from shared.web.hearing_routes import AnnounceRefusal
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
 OfficialCommandRequest = Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)]
-DecisionReaderCaller = Annotated[
+CallerAllowedToReadDecisions = Annotated[
     Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.DECISION], Role.APPLICANT))
 ]
 
@@ -100,7 +100,7 @@ async def replace_decision_with_refusal(
 
 
 @router.get("/paper", name="paper", summary="The decision or refusal as a PDF", **PDF_ROUTE_OPTIONS)
-async def download_decision(application: UUID, request: Request, caller: DecisionReaderCaller) -> Response:
+async def download_decision(application: UUID, request: Request, caller: CallerAllowedToReadDecisions) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
@@ -110,7 +110,7 @@ async def download_decision(application: UUID, request: Request, caller: Decisio
         raise NotFound
     location = build_document_location("determination", application, version=len(list_official_decisions(case)))
     document = await build_printable_decision(work, case, is_demo_installation(request))
-    return await issue_and_serve_pdf(request, document, location)
+    return await serve_pdf_with_verification_code(request, document, location)
 
 
 def is_decision_visible_to_applicant(case: Case) -> bool:

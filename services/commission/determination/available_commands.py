@@ -25,14 +25,14 @@ from services.commission.entitlement.renewal import RenewableNonCashBenefit, fin
 from services.commission.entitlement.updates import load_benefit_recipients
 from services.commission.people.granting import get_benefit_occasion_date
 from shared.case.benefit_texts import (
+    build_benefit_dropdown_label,
     describe_benefit,
-    describe_benefit_option,
     describe_benefit_proposal,
     get_benefit_amount_unit,
 )
 from shared.case.case import Case
 from shared.case.payment_status import get_titles_of_reasons_to_stop_benefit
-from shared.case.refusal_grounds import get_refusal_ground_titles
+from shared.case.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.contracts.commission import ApplicationDetermined, Proposed
 from shared.contracts.intake import ApplicationAdmitted
@@ -68,7 +68,7 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
     form = _build_benefit_fields_of_grant_form(case.procedure, language)
     form["preset_fields"] |= {"total": summary.get("total")}
     rights = await find_renewable_non_cash_benefits(work, case)
-    grounds = {"ground": get_refusal_ground_titles(case, language, work.now)}
+    grounds = {"ground": get_applicable_refusal_ground_titles(case, language, work.now)}
     if correctable:
         grant = CandidateCommand(
             "grant-instead", api.replace_decision_with_grant, path_params, summary_values=summary, **form
@@ -163,7 +163,7 @@ def _build_benefit_fields_of_grant_form(procedure: Procedure, language: Language
         }
     return {
         "preset_fields": preset_fields if any(up_to) else {"count": None, **preset_fields},
-        "choices": {"what": {what.code: describe_benefit_option(what)[language] for what in gives.what}},
+        "choices": {"what": {what.code: build_benefit_dropdown_label(what)[language] for what in gives.what}},
         "schema": _build_required_field_schemas("what", "count")
         if all(up_to)
         else _build_required_field_schemas("what"),

@@ -24,7 +24,7 @@ from services.commission.determination.corrections import (
 )
 from services.commission.determination.domain import OfficialDecision
 from services.commission.determination.refusals import BenefitAmountChanged, BenefitToRenewNotSpecified
-from services.commission.duties import require_may_decide
+from services.commission.duties import require_not_barred_from_deciding_case
 from services.commission.entitlement.calculation import validate_benefit_proposal
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.handlers import grant_benefit, revoke_benefit
@@ -40,8 +40,8 @@ from services.commission.people.granting import grant_benefit_to_recipient_list
 from services.commission.sitting.access import load_sitting
 from shared.case.carry_out import should_escalate_late_payment
 from shared.case.case import Case
-from shared.case.hearing_guard import check_whether_hearing_required, require_applicant_heard
-from shared.case.held_grant import require_no_earlier_grant
+from shared.case.hearing_guard import load_policies_and_check_if_hearing_required, require_applicant_heard
+from shared.case.held_grant import forbid_refusal_if_granted_before_complaint
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
 from shared.case.refusal_grounds import require_applicable_refusal_ground
@@ -109,10 +109,10 @@ async def refuse_application(
 ) -> str:
     """Refuse an application and store the signed refusal. Raises UnknownRefusalGround."""
     at, case, official = await _begin_official_decision(work, acting, application, command)
-    require_no_earlier_grant(case)
+    forbid_refusal_if_granted_before_complaint(case)
     require_applicable_refusal_ground(case, command.ground, at)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
-    is_required = await check_whether_hearing_required(work, case, at)
+    is_required = await load_policies_and_check_if_hearing_required(work, case, at)
     answers = require_applicant_heard(case, step.code, command.ground, at, command.answers, is_required=is_required)
     document = build_refusal_document(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
@@ -145,7 +145,7 @@ async def _begin_official_decision(
         step.code, acting.caller, at, work.now
     )
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
-    await require_may_decide(work, case, acting.account)
+    await require_not_barred_from_deciding_case(work, case, acting.account)
     if mistaken:
         case.require_step_time_not_too_early(mistaken.happened_at, at, case.get_step_action(step.code))
         if mistaken.gives and case.procedure.gives:

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from services.commission.determination.corrections import get_correctable_official_decision, list_official_decisions
 from services.commission.determination.handlers import OFFICIAL_DECISION_STEP_KIND
-from services.commission.duties import require_may_decide
+from services.commission.duties import require_not_barred_from_deciding_case
 from shared.case.loading import load_case
 from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -27,5 +27,5 @@ async def announce_refusal(
     else:
         case.require_open_step(step.code, acting.caller, work.now, work.now)
     await acting.set_event_actor_for_procedure_step(work, case, step, work.now)
-    await require_may_decide(work, case, acting.account)
+    await require_not_barred_from_deciding_case(work, case, acting.account)
     return await announce_refusal_in_step(work, case, step.code, command, issuer)

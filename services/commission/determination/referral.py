@@ -10,8 +10,8 @@ from services.commission.award.budget import release_money_if_no_longer_granted
 from services.commission.determination.commands import SendApplicationBack
 from services.commission.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from services.commission.determination.refusals import NoConclusionToSendBack
-from services.commission.duties import require_may_decide
-from services.commission.projections import get_scheduled_sitting
+from services.commission.duties import require_not_barred_from_deciding_case
+from services.commission.projections import get_scheduled_sitting_id
 from services.commission.sitting.access import load_sitting
 from services.commission.steps import require_no_later_step_done
 from shared.case.case import Case
@@ -27,7 +27,7 @@ async def send_application_back(
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     case.require_open_step(step.code, acting.caller, work.now, work.now)
     await acting.set_event_actor_for_procedure_step(work, case, step, work.now)
-    await require_may_decide(work, case, acting.account)
+    await require_not_barred_from_deciding_case(work, case, acting.account)
     if (sitting_id := find_advisory_commission_sitting(case)) is None:
         raise NoConclusionToSendBack
     require_no_later_step_done(case, "convene")
@@ -45,4 +45,4 @@ def find_advisory_commission_sitting(case: Case) -> UUID | None:
     """
     earlier = case.procedure.preceding_steps[case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code]
     is_advised = any(done.step.kind == "decide" and done.step.code in earlier for done in case.progress.done)
-    return get_scheduled_sitting(case) if is_advised else None
+    return get_scheduled_sitting_id(case) if is_advised else None

@@ -69,7 +69,7 @@ class EntitlementBalance:
         return sum(self.repayments, Decimal(0))
 
     @property
-    def paid_sums(self) -> dict[date, Decimal]:
+    def paid_sum_by_month(self) -> dict[date, Decimal]:
         """The sum paid to the benefit's recipient for each month, not counting payments that the bank returned."""
         sums: dict[date, Decimal] = {}
         for payment in self.unreturned_payments:
@@ -78,22 +78,22 @@ class EntitlementBalance:
 
     @property
     def paid_months(self) -> tuple[date, ...]:
-        return tuple(self.paid_sums)
+        return tuple(self.paid_sum_by_month)
 
     @property
-    def unpaid_sums(self) -> dict[date, Decimal]:
+    def unpaid_sum_by_month(self) -> dict[date, Decimal]:
         """The sum that is still unpaid for each month. Months after a stop of the benefit are included."""
-        each, paid, earlier = Decimal(self.gives.sum), self.paid_sums, self.earlier_sums
+        each, paid, earlier = Decimal(self.gives.sum), self.paid_sum_by_month, self.earlier_sums
         rests = {month: each - paid.get(month, 0) - earlier.get(month, 0) for month in self.months}
         return {} if self.replaced_by else {month: rest for month, rest in rests.items() if rest > 0}
 
     @property
-    def received_sums(self) -> dict[date, Decimal]:
+    def net_received_sum_by_month(self) -> dict[date, Decimal]:
         """The sum that the benefit's recipient has received for each month, minus the recipient's repayments.
 
         Payments under earlier, cancelled decisions on the same application are included.
         """
-        paid, repaid, sums = self.paid_sums, self.repaid_amount, {}
+        paid, repaid, sums = self.paid_sum_by_month, self.repaid_amount, {}
         for month in reversed(self.months):
             repaid -= (taken := min(repaid, paid.get(month, Decimal(0))))
             sums[month] = paid.get(month, 0) + self.earlier_sums.get(month, 0) - taken
@@ -104,19 +104,19 @@ class EntitlementBalance:
 
         If payments were stopped, only months before the stop count.
         """
-        unpaid = (month for month in self.unpaid_sums if month <= until)
+        unpaid = (month for month in self.unpaid_sum_by_month if month <= until)
         return tuple(
             month for month in unpaid if self.benefit_stopped_since is None or month < self.benefit_stopped_since
         )
 
-    def list_unreturned_payments(self, ordinal: int) -> tuple[SentPayment, ...]:
+    def list_unreturned_monthly_parts_of_payment(self, ordinal: int) -> tuple[SentPayment, ...]:
         """Return the parts of the payment with the sequence number `ordinal` that the bank has not returned.
 
         A payment has one part for each month that it pays.
         """
         return tuple(payment for payment in self.unreturned_payments if payment.ordinal == ordinal)
 
-    def find_unreturned_payment(self, month: date, ordinal: int | None = None) -> SentPayment | None:
+    def find_payment_not_returned_by_bank(self, month: date, ordinal: int | None = None) -> SentPayment | None:
         """Return the latest payment for this month that the bank has not returned. If `ordinal` is given, it must match."""
         candidates = (payment for payment in reversed(self.unreturned_payments) if payment.month == month)
         return next((payment for payment in candidates if ordinal in (None, payment.ordinal)), None)
@@ -137,9 +137,9 @@ class EntitlementBalance:
         """The overpayment: the amount paid for months in which the benefit was already stopped, minus the recipient's
         repayments.
         """
-        return self._calculate_sum_paid_despite_stops(self.stops) - self.repaid_amount
+        return self._calculate_sum_paid_for_stopped_months(self.stops) - self.repaid_amount
 
-    def _calculate_sum_paid_despite_stops(self, stops: Collection[PaymentStop]) -> Decimal:
+    def _calculate_sum_paid_for_stopped_months(self, stops: Collection[PaymentStop]) -> Decimal:
         return sum((p.sum for p in self.unreturned_payments if self._is_overpayment(p, stops)), Decimal(0))
 
     def _is_overpayment(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
@@ -148,7 +148,7 @@ class EntitlementBalance:
 
     def calculate_unpaid_sum_for_months(self, months: Collection[date]) -> Decimal:
         """Return the sum of the benefit that is still to be paid for these months."""
-        return sum((rest for month, rest in self.unpaid_sums.items() if month in months), Decimal(0))
+        return sum((rest for month, rest in self.unpaid_sum_by_month.items() if month in months), Decimal(0))
 
     @property
     def last_benefit_date(self) -> date:
@@ -165,7 +165,7 @@ class EntitlementBalance:
     @property
     def cost_to_budget(self) -> Decimal:
         """The entitlement's cost to the budget: everything paid and not repaid, plus all future payments."""
-        received = sum((*self.paid_sums.values(), *self.earlier_sums.values()), Decimal(0)) - self.repaid_amount
+        received = sum((*self.paid_sum_by_month.values(), *self.earlier_sums.values()), Decimal(0)) - self.repaid_amount
         return received + self.calculate_unpaid_sum_for_months(self.get_months_due_for_payment(date.max))
 
     @property
@@ -200,9 +200,11 @@ class EntitlementBalance:
         Such a benefit can be paid in several parts if it replaces the benefit of a cancelled decision.
         """
         paid_by_then = self._list_payments_made_up_to_day(day, zone)
-        return bool(paid_by_then) and len(paid_by_then) == len(self.unreturned_payments) and not self.unpaid_sums
+        return (
+            bool(paid_by_then) and len(paid_by_then) == len(self.unreturned_payments) and not self.unpaid_sum_by_month
+        )
 
-    def _list_payments_kept_despite_stop(self, arose: date, zone: tzinfo) -> tuple[int, ...]:
+    def _list_payment_ordinals_recipient_may_keep(self, arose: date, zone: tzinfo) -> tuple[int, ...]:
         """Return the ordinals of the payments that the recipient keeps when a partly paid one-time benefit is stopped.
 
         These are the payments made by the day on which the reason for the stop (such as death) arose.

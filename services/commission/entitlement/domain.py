@@ -262,7 +262,7 @@ class Entitlement(EntitlementBalance, Aggregate):
 
         Raises NoPaymentMadeForMonth, or RepaymentExceedsDebt if the recipient has already repaid it.
         """
-        if (sent := self.find_unreturned_payment(month, ordinal)) is None:
+        if (sent := self.find_payment_not_returned_by_bank(month, ordinal)) is None:
             raise NoPaymentMadeForMonth
         if self._is_overpayment(sent, self.stops) and sent.sum > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
@@ -280,7 +280,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         if first > self.last_benefit_date:
             raise BenefitEndsBeforeStopDate
         self._record_benefit_stopped(
-            PaymentStop(first, ground, since), by, at, self._list_payments_kept_despite_stop(since, zone)
+            PaymentStop(first, ground, since), by, at, self._list_payment_ordinals_recipient_may_keep(since, zone)
         )
 
     def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
@@ -291,7 +291,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         if stop is None:
             raise BenefitStopReasonNotRecorded
-        if self.repaid_amount > self._calculate_sum_paid_despite_stops(
+        if self.repaid_amount > self._calculate_sum_paid_for_stopped_months(
             [other for other in self.stops if other != stop]
         ):
             raise OverpaymentAlreadyRepaid
@@ -362,7 +362,7 @@ class Entitlement(EntitlementBalance, Aggregate):
     @event(BenefitPaid)
     def _record_benefit_paid(self, months: tuple[date, ...], by: UUID, at: datetime, to: PaymentDetails | None) -> None:
         ordinal = self.sent_payments[-1].ordinal + 1 if self.sent_payments else 1
-        unpaid, to = self.unpaid_sums, to or self.payment_details
+        unpaid, to = self.unpaid_sum_by_month, to or self.payment_details
         payments = [SentPayment(month, at, to, unpaid.get(month, Decimal(0)), ordinal) for month in months]
         self.sent_payments += payments
         self.unreturned_payments += payments
@@ -374,7 +374,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self, month: date, reason: Personal, by: UUID, at: datetime, details_changed: bool, ordinal: int | None
     ) -> None:
         self.has_returned_payment |= not details_changed
-        sent = self.find_unreturned_payment(month, ordinal)  # None after an erasure
+        sent = self.find_payment_not_returned_by_bank(month, ordinal)  # None after an erasure
         sent_to, self.last_returned_sum = (sent.to, sent.sum) if sent else (None, Decimal(0))
         if sent_to or not details_changed:
             self.returned_accounts.append(ReturnedAccount(sent_to, at))

@@ -44,7 +44,7 @@ def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition) -> li
     return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
 
 
-async def load_active_yearly_claims(
+async def load_once_a_year_benefit_grant_records(
     work: UnitOfWork, case: Case, definition: BenefitDefinition, years: Iterable[int]
 ) -> list[YearlyBenefitClaim]:
     """Return the records (claims) which show that the case's beneficiaries got this once-a-year benefit in `years`.
@@ -91,7 +91,9 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitD
         for recipient in recipients_by_mark
         for key in recipient.applications | (recipient.households if definition.family else set())
     }
-    application_ids |= await _find_recent_benefit_applications(work, case, definition) if definition.every else set()
+    application_ids |= (
+        await _find_recently_granted_application_ids(work, case, definition) if definition.every else set()
+    )
     entitlements = [
         await load_entitlement_with_case(work, key)
         for key in sorted(application_ids - get_ids_of_case_and_predecessors(case))
@@ -109,7 +111,9 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitD
     ]
 
 
-async def _find_recent_benefit_applications(work: UnitOfWork, case: Case, definition: BenefitDefinition) -> set[UUID]:
+async def _find_recently_granted_application_ids(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition
+) -> set[UUID]:
     """Return the ids of recent applications through which the same people already got this once-a-year benefit.
 
     Older versions of the software did not link an application to the applicant's relatives. They stored only the claim.
@@ -117,7 +121,7 @@ async def _find_recent_benefit_applications(work: UnitOfWork, case: Case, defini
     """
     application_year, current_year = (case.calendar.to_local_date(at).year for at in (case.applied_at, work.now))
     years = range(application_year - 1, current_year + 1)
-    return {claim.application for claim in await load_active_yearly_claims(work, case, definition, years)}
+    return {claim.application for claim in await load_once_a_year_benefit_grant_records(work, case, definition, years)}
 
 
 async def calculate_benefit_of_case(

@@ -17,7 +17,7 @@ APPLICANTS_BY_PSEUDONYM_SQL = (
 )
 
 
-async def forget_stop_reasons_of_erased_recipients(work: UnitOfWork, recipients: Sequence[BenefitRecipient]) -> None:
+async def hide_benefit_stop_reasons_of_erased_people(work: UnitOfWork, recipients: Sequence[BenefitRecipient]) -> None:
     """Hide why benefits were stopped (such as death) for each recipient whose personal data was erased.
 
     Only reasons recorded before the erasure are removed, and only from the objects in memory.

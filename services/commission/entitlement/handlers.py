@@ -15,7 +15,7 @@ from services.commission.entitlement.earlier_grants import (
     calculate_benefit_of_case,
     find_earlier_grants,
     link_application_to_beneficiaries,
-    load_active_yearly_claims,
+    load_once_a_year_benefit_grant_records,
 )
 from services.commission.entitlement.refusals import BenefitAlreadyGrantedThisYear, NoBudgetForYear
 from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
@@ -118,7 +118,7 @@ async def _reserve_and_save_entitlement(
     year = case.calendar.to_local_date(at).year
     if earlier := await find_earlier_entitlement(work, case):
         await _find_yearly_budget(work, case, gives, year)
-        if received := sum(earlier[1].received_sums.values()):
+        if received := sum(earlier[1].net_received_sum_by_month.values()):
             benefit = benefit.model_copy(update={"paid_before": f"{received:.2f}"})
         entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year)
         await replace_earlier_entitlement(work, case, entitlement, *earlier, at)
@@ -151,7 +151,7 @@ async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: 
             entitlement.annul_grant()
     if gives.once_a_year:
         definition, year = gives.get_benefit(entitlement.gives.what), get_year_that_grant_counts_for(case, at)
-        for claim in await load_active_yearly_claims(work, case, definition, [year]):
+        for claim in await load_once_a_year_benefit_grant_records(work, case, definition, [year]):
             claim.release_benefit_claim()
             work.save_aggregate(claim)
 
@@ -223,7 +223,7 @@ async def _require_benefit_unclaimed_in_year(
     """Raise BenefitAlreadyGrantedThisYear if an earlier release recorded a `YearlyBenefitClaim` on the benefit for `year`."""
     definition = gives.get_benefit(benefit.what)
     assert gives.once_a_year
-    if claims := await load_active_yearly_claims(work, case, definition, [year]):
+    if claims := await load_once_a_year_benefit_grant_records(work, case, definition, [year]):
         raise BenefitAlreadyGrantedThisYear(
             number=claims[0].number, what=definition.title, paragraph=gives.once_a_year.paragraph
         )

@@ -6,7 +6,7 @@ from datetime import date
 from uuid import UUID
 
 from services.commission.confirmation.handlers import get_confirming_official
-from services.commission.duties import require_may_pay
+from services.commission.duties import require_not_barred_from_paying_case
 from services.commission.entitlement.commands import (
     CancelLastRepayment,
     ChooseCashPayment,
@@ -48,7 +48,7 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
     Raises NoPaymentDue, PaymentCameBackFromAccount, or ApplicantNotNotifiedYet if the applicant has not been notified.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        await require_may_pay(work, case, acting.account)
+        await require_not_barred_from_paying_case(work, case, acting.account)
         today = case.calendar.to_local_date(work.now)
         if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):
             raise ApplicantNotNotifiedYet
@@ -67,7 +67,7 @@ async def set_payment_details(
     Raises InvalidBankAccountNumber if the IBAN is invalid, or BenefitReplaced.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        await require_may_pay(work, case, acting.account)
+        await require_not_barred_from_paying_case(work, case, acting.account)
         if replacement := find_grant_replaced_event(case):
             raise BenefitReplaced(number=replacement.number)
         payee, details = get_payee(case, entitlement), PaymentDetails(cash=True)
@@ -92,7 +92,7 @@ async def record_payment_returned_by_bank(
 ) -> str:
     """Record that the bank returned one month's benefit payment, so that the month is due again.
 
-    Raises PaymentSentInEarlierCase, ReturnAlreadyRecorded, or an error of `make_months_due_again`.
+    Raises PaymentSentInEarlierCase, ReturnAlreadyRecorded, or an error of `make_returned_monthly_payments_due_again`.
     """
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
     if command.sent_on:
@@ -102,11 +102,13 @@ async def record_payment_returned_by_bank(
     if sent and sent not in entitlement.unreturned_payments:
         raise ReturnAlreadyRecorded(sent=case.calendar.to_local_date(sent.at))
     ordinal = sent.ordinal if sent else None
-    await make_months_due_again(work, case, entitlement, [month], command.reason, acting.account, ordinal)
+    await make_returned_monthly_payments_due_again(
+        work, case, entitlement, [month], command.reason, acting.account, ordinal
+    )
     return str(key)
 
 
-async def make_months_due_again(
+async def make_returned_monthly_payments_due_again(
     work: UnitOfWork,
     case: Case,
     entitlement: Entitlement,

@@ -17,7 +17,7 @@ from shared.contracts.people import part_of
 from shared.contracts.successors import EarlierPaymentsCounted, GrantReinstated, GrantReplaced
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.general_law import find_complaint_rule
+from shared.procedure.general_law import find_complaint_time_limits
 
 
 def entitlement_event_to_integration_events(
@@ -65,7 +65,7 @@ def _mark_if_stop_notice_explains_complaint(stopped: GrantStopped, case: Case) -
 
     The recipient's notice explains how to complain whenever the complaint rules for that day are known.
     """
-    rule = find_complaint_rule(case.calendar.to_local_date(stopped.happened_at))
+    rule = find_complaint_time_limits(case.calendar.to_local_date(stopped.happened_at))
     return stopped.model_copy(update={"explains_complaint": rule is not None})
 
 

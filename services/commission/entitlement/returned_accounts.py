@@ -40,7 +40,7 @@ async def query_entitlements_with_returned_payment(work: UnitOfWork, provider: s
     return {row["mark"]: row["keys"] for row in rows if row["mark"]}
 
 
-async def was_payment_returned_from_account(work: UnitOfWork, account: str, keys: Iterable[UUID]) -> bool:
+async def has_bank_account_bounced_payment(work: UnitOfWork, account: str, keys: Iterable[UUID]) -> bool:
     """Return whether the bank returned a payment from this account under any of one person's entitlements (`keys`).
 
     A return is ignored if an official has entered the same account again since then.

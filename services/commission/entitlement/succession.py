@@ -84,7 +84,7 @@ async def replace_earlier_entitlement(
     difference is reserved in the budget. Raises InsufficientBudget.
     """
     reserved = earlier.reservations
-    entitlement.take_over(reserved, earlier.received_sums, at)
+    entitlement.take_over(reserved, earlier.net_received_sum_by_month, at)
     earlier.hand_over(case.application, case.registered.number, at)
     assert work.actor.account  # only an official grants
     for stop in earlier.stops:

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.erasures import forget_stop_reasons_of_erased_recipients
+from services.commission.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
 from services.commission.entitlement.payee import find_reason_payment_cannot_be_sent
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from shared.case.case import Case
@@ -28,14 +28,14 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
     yield
     await adjust_money_reserved_in_budgets(work, entitlement.application, reserved, entitlement.reservations)
     if entitlement.share:
-        await work.prepare_to_record_events(part_of(entitlement.application, entitlement.share.part))
+        await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
     work.save_aggregate(entitlement)
     if entitlement.replaced_by:
         case = await load_case(work, entitlement.replaced_by)
         successor = await work.load_aggregate(Entitlement, Entitlement.create_id(entitlement.replaced_by))
         counted = successor.earlier_sums
         async with save_entitlement_and_budget_on_exit(work, successor):
-            successor.recount_earlier_payments(entitlement.received_sums, work.now)
+            successor.recount_earlier_payments(entitlement.net_received_sum_by_month, work.now)
         if successor.earlier_sums != counted:
             await reapply_reasons_to_stop_benefit(work, case, successor)
 
@@ -66,7 +66,7 @@ async def save_budget(work: UnitOfWork, budget: YearlyBudget) -> None:
     work.save_aggregate(budget)
 
 
-async def save_reasons_to_stop_benefits(work: UnitOfWork, recipient: BenefitRecipient) -> None:
+async def save_recipient_with_changed_stop_reasons(work: UnitOfWork, recipient: BenefitRecipient) -> None:
     """Save a recipient whose reasons to stop benefits have changed.
 
     If the person has ever applied, the reasons are encrypted with their own key, so that erasing their data destroys
@@ -89,7 +89,7 @@ async def load_benefit_recipients(work: UnitOfWork, provider: str, marks: Sequen
         mark: await work.find_aggregate(BenefitRecipient, stream) or BenefitRecipient(provider, mark)
         for mark, stream in streams.items()
     }
-    await forget_stop_reasons_of_erased_recipients(work, list(recipients.values()))
+    await hide_benefit_stop_reasons_of_erased_people(work, list(recipients.values()))
     return recipients
 
 
@@ -131,7 +131,7 @@ def is_benefit_stopped_by_reason(case: Case, entitlement: Entitlement, circumsta
     - The benefit ended earlier, or is already stopped for this reason and day.
     """
     (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
-    if gives is None or (stop_ground := gives.find_reason_to_stop_benefit(ground)) is None:
+    if gives is None or (stop_ground := gives.find_benefit_stop_reason_by_code(ground)) is None:
         return False
     if not (stop_ground.for_good or entitlement.share) and since < case.calendar.to_local_date(case.applied_at):
         return False

@@ -18,9 +18,9 @@ from services.commission.order.commands import ReportOutcomes
 from services.commission.order.contracts import load_payment_order_for_contract
 from services.commission.order.domain import PaymentOutcomes
 from services.commission.order.lines import (
-    OrderLine,
-    OrderLoader,
     PaymentOrder,
+    PaymentOrderLine,
+    PaymentOrderLoader,
     find_lines_with_returned_payment,
     load_reported_payment_outcomes,
 )
@@ -51,21 +51,23 @@ PayerCaller = Annotated[Caller, Depends(allow_roles(Role.PAYER))]
 PayerCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.PAYER)]
 
 
-async def get_order_loader_for_contract(application: UUID) -> OrderLoader:
+async def get_contract_payment_order_loader(application: UUID) -> PaymentOrderLoader:
     return partial(load_payment_order_for_contract, application)
 
 
-async def get_order_loader_for_pay_list(
+async def get_pay_list_payment_order_loader(
     provider: Annotated[str, Path(pattern=r"^[\w-]+$")], number: int
-) -> OrderLoader:
+) -> PaymentOrderLoader:
     return partial(load_payment_order_for_pay_list, provider, number)
 
 
-async def get_order_loader_for_recipient_list(application: UUID) -> OrderLoader:
+async def get_recipient_list_payment_order_loader(application: UUID) -> PaymentOrderLoader:
     return partial(load_payment_order_for_recipient_list, application)
 
 
-def build_payment_order_router(path: str, kind: str, select_order: Callable[..., Awaitable[OrderLoader]]) -> APIRouter:
+def build_payment_order_router(
+    path: str, kind: str, select_order: Callable[..., Awaitable[PaymentOrderLoader]]
+) -> APIRouter:
     """Build the routes that read a payment order, report its outcomes and list its outcomes, for one kind of order.
 
     `select_order` is a FastAPI dependency that turns the parameters in `path` into a function that loads the order.
@@ -76,7 +78,7 @@ def build_payment_order_router(path: str, kind: str, select_order: Callable[...,
     async def read_order(
         request: Request,
         caller: PayerCaller,
-        load: OrderLoader = selected,
+        load: PaymentOrderLoader = selected,
         cursor: Cursor = None,
         limit: PageSize = 100,
     ) -> Page[schemas.OrderLineResponse]:
@@ -84,7 +86,7 @@ def build_payment_order_router(path: str, kind: str, select_order: Callable[...,
 
     @router.post("/outcomes", status_code=201, summary=f"Report which payments of {kind} were paid or returned")
     async def report_outcomes(
-        by: PayerCommandRequest, command: ReportOutcomes, load: OrderLoader = selected
+        by: PayerCommandRequest, command: ReportOutcomes, load: PaymentOrderLoader = selected
     ) -> CommandAcceptedResponse:
         return await by.execute(handlers.report_outcomes, load, command)
 
@@ -92,7 +94,7 @@ def build_payment_order_router(path: str, kind: str, select_order: Callable[...,
     async def list_outcomes(
         request: Request,
         caller: OfficialOrAuditorCaller,
-        load: OrderLoader = selected,
+        load: PaymentOrderLoader = selected,
         cursor: Cursor = None,
         limit: PageSize = 50,
     ) -> schemas.OrderOutcomesResponse:
@@ -102,12 +104,12 @@ def build_payment_order_router(path: str, kind: str, select_order: Callable[...,
 
 
 async def _build_payment_order_page(
-    request: Request, caller: Caller, load_order: OrderLoader, cursor: str | None, limit: int
+    request: Request, caller: Caller, load_order: PaymentOrderLoader, cursor: str | None, limit: int
 ) -> Page[schemas.OrderLineResponse]:
     """Return a page of the payment order's lines that the calling agency may see, and record whose data it was given."""
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, handlers.get_calling_payer_agency(caller).procedures)
-    lines, next_cursor = await _load_page_of_order_lines(order, cursor, limit)
+    lines, next_cursor = await _load_page_of_payment_order_lines(order, cursor, limit)
     outcomes, sent_back = (
         await load_reported_payment_outcomes(work, lines),
         await find_lines_with_returned_payment(order, lines),
@@ -122,17 +124,19 @@ async def _build_payment_order_page(
             handlers.record_payment_order_read, caller=caller, route=request.scope["route"].path, people=payees
         )
         await get_service_node(request).execute_command(record, SYSTEM_ACTOR)
-    items = [schemas.build_order_line_response(order.path, line, outcomes[line.line], sent_back) for line in lines]
+    items = [
+        schemas.build_payment_order_line_response(order.path, line, outcomes[line.line], sent_back) for line in lines
+    ]
     return Page(items=items, next=next_cursor)
 
 
 async def _build_page_of_payment_outcomes(
-    request: Request, caller: Caller, load_order: OrderLoader, cursor: str | None, limit: int
+    request: Request, caller: Caller, load_order: PaymentOrderLoader, cursor: str | None, limit: int
 ) -> schemas.OrderOutcomesResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     order = await load_order(work, None)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(order.provider))
-    lines, next_cursor = await _load_page_of_order_lines(order, cursor, limit)
+    lines, next_cursor = await _load_page_of_payment_order_lines(order, cursor, limit)
     outcomes, sent_back = (
         await load_reported_payment_outcomes(work, lines),
         await find_lines_with_returned_payment(order, lines),
@@ -144,7 +148,8 @@ async def _build_page_of_payment_outcomes(
     await log_data_access(request, caller, {line.case.application for line in lines})
     return schemas.OrderOutcomesResponse(
         items=[
-            schemas.build_line_outcomes_response(order.path, line, outcomes[line.line], sent_back) for line in lines
+            schemas.build_payment_line_with_outcomes_response(order.path, line, outcomes[line.line], sent_back)
+            for line in lines
         ],
         next=next_cursor,
         provider=order.provider,
@@ -155,9 +160,9 @@ async def _build_page_of_payment_outcomes(
     )
 
 
-async def _load_page_of_order_lines(
+async def _load_page_of_payment_order_lines(
     order: PaymentOrder, cursor: str | None, limit: int
-) -> tuple[list[OrderLine], str | None]:
+) -> tuple[list[PaymentOrderLine], str | None]:
     """Return one page of a payment order's lines, and the next page's cursor. A cursor holds the last line number read."""
     start = bisect_right(order.line_numbers, decode_cursor(cursor, tuple[int])[0]) if cursor else 0
     numbers = order.line_numbers[start : start + limit]
@@ -183,7 +188,9 @@ async def list_entitlement_outcomes(
 
 ROUTERS = (
     entitlement_router,
-    build_payment_order_router("/contracts/{application}", "a contract in force", get_order_loader_for_contract),
-    build_payment_order_router("/pay-lists/{provider}/{number}", "a pay list", get_order_loader_for_pay_list),
-    build_payment_order_router("/lists/{application}", "a paid list of people", get_order_loader_for_recipient_list),
+    build_payment_order_router("/contracts/{application}", "a contract in force", get_contract_payment_order_loader),
+    build_payment_order_router("/pay-lists/{provider}/{number}", "a pay list", get_pay_list_payment_order_loader),
+    build_payment_order_router(
+        "/lists/{application}", "a paid list of people", get_recipient_list_payment_order_loader
+    ),
 )

@@ -6,7 +6,7 @@ from pydantic import Field
 
 from shared.web.commands import Command, PlausibleDate, ShortInputLine
 
-MAX_ORDER_LINES_PER_REPORT = 1000
+MAX_PAYMENT_OUTCOMES_PER_REQUEST = 1000
 """The maximum number of payment order lines in one report by a treasury. A report is written in one commit."""
 
 PaymentOutcome = Literal["paid", "returned"]
@@ -27,4 +27,4 @@ class LineOutcome(Command):
 class ReportOutcomes(Command):
     """Reports whether some lines of a payment order were paid or returned. If one line is refused, none is recorded."""
 
-    lines: list[LineOutcome] = Field(min_length=1, max_length=MAX_ORDER_LINES_PER_REPORT)
+    lines: list[LineOutcome] = Field(min_length=1, max_length=MAX_PAYMENT_OUTCOMES_PER_REQUEST)

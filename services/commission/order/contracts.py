@@ -7,7 +7,7 @@ from uuid import UUID
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.contract.requisites import get_applicant_bank_account
 from services.commission.entitlement.payee import Payee, get_applicant_name, get_personal_text_or_empty
-from services.commission.order.lines import BenefitPaymentReference, OrderLine, PaymentOrder
+from services.commission.order.lines import BenefitPaymentReference, PaymentOrder, PaymentOrderLine
 from shared.case.loading import load_case
 from shared.case.payment_status import ZERO_TENGE
 from shared.contracts.payment_details import PaymentDetails
@@ -19,12 +19,12 @@ from shared.refusal import NotFound
 
 @dataclass(frozen=True, slots=True)
 class ContractOrderLineSource:
-    line: OrderLine
+    line: PaymentOrderLine
 
-    async def load_lines(self, numbers: Sequence[int]) -> list[OrderLine]:
+    async def load_lines(self, numbers: Sequence[int]) -> list[PaymentOrderLine]:
         return [self.line for _ in numbers]
 
-    async def load_benefits(self, _: Sequence[OrderLine], /) -> dict[int, BenefitPaymentReference]:
+    async def load_benefits(self, _: Sequence[PaymentOrderLine], /) -> dict[int, BenefitPaymentReference]:
         return {}
 
 
@@ -41,7 +41,7 @@ async def load_payment_order_for_contract(
     details = PaymentDetails(iban=Personal(person=case.person, text=account)) if account else None
     number = get_personal_text_or_empty(case.registered.applicant.number)
     payee = Payee(case.person, number, get_applicant_name(case), details, "")
-    line = OrderLine(1, case, application, payee, contract.terms.amount)
+    line = PaymentOrderLine(1, case, application, payee, contract.terms.amount)
     signed_at = max(contract.signed_at.values())
     return PaymentOrder(
         build_contract_order_path(application), case.registered.provider, signed_at, [1], ContractOrderLineSource(line)

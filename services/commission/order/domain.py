@@ -15,7 +15,7 @@ from shared.contracts.sensitive import DataOwner
 from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
 
 
-class RecordedOutcome(NamedTuple):
+class RecordedPaymentOutcome(NamedTuple):
     """A treasury's report that one line of a payment order was paid or returned.
 
     `reference` and `reason` are None if the treasury gave none, or if the payee's data was erased.
@@ -59,16 +59,16 @@ class PaymentOutcomes(Aggregate):
     @event(OutcomesOpened)
     def __init__(self, key: UUID, person: UUID) -> None:
         self.person = person
-        self.outcomes: list[RecordedOutcome] = []
+        self.outcomes: list[RecordedPaymentOutcome] = []
 
     def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner:
         return DataOwner(self.person)
 
-    def list_outcomes(self, order: str) -> list[RecordedOutcome]:
+    def list_outcomes(self, order: str) -> list[RecordedPaymentOutcome]:
         """Return the treasury's reports (paid or returned) on this payee's payment in one order, oldest first."""
         return [recorded for recorded in self.outcomes if recorded.order == order]
 
-    def is_duplicate_report(self, order: str, report: LineOutcome) -> bool:
+    def is_payment_outcome_already_recorded(self, order: str, report: LineOutcome) -> bool:
         """Return whether a treasury's report is a duplicate: it repeats the line's current outcome, or an older report."""
         earlier = self.list_outcomes(order)
         return any(
@@ -99,7 +99,7 @@ class PaymentOutcomes(Aggregate):
         at: datetime,
     ) -> None:
         reference_text, reason_text = (value.text if value else None for value in (reference, reason))
-        self.outcomes.append(RecordedOutcome(order, line, outcome, on, reference_text, reason_text, agency))
+        self.outcomes.append(RecordedPaymentOutcome(order, line, outcome, on, reference_text, reason_text, agency))
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {

@@ -9,7 +9,7 @@ from uuid import uuid4
 from services.commission.confirmation.handlers import close_duplicate_confirmation_requests
 from services.commission.entitlement.commands import RecordPaymentReturnedByBank
 from services.commission.entitlement.four_eyes import build_entitlement_confirmation_request
-from services.commission.entitlement.payment_handlers import make_months_due_again
+from services.commission.entitlement.payment_handlers import make_returned_monthly_payments_due_again
 from services.commission.entitlement.recipient import BenefitRecipient
 from services.commission.entitlement.refusals import RepaymentExceedsDebt
 from services.commission.entitlement.updates import get_payee_pseudonym
@@ -18,9 +18,9 @@ from services.commission.order.commands import LineOutcome, ReportOutcomes
 from services.commission.order.domain import PaymentOutcomes
 from services.commission.order.lines import (
     BenefitPaymentReference,
-    OrderLine,
-    OrderLoader,
     PaymentOrder,
+    PaymentOrderLine,
+    PaymentOrderLoader,
     load_reported_payment_outcomes,
 )
 from shared.contracts.disclosures import DisclosedPerson, PaymentOrderRead
@@ -31,20 +31,20 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused, raise_combined_request_errors
-from shared.web.agency_readings import record_names_disclosed_event
+from shared.web.agency_readings import record_names_disclosed_to_agency
 from shared.web.commands import ActorContext
 
 MAX_LINE_ERRORS_IN_RESPONSE = 20
 
 
-class ReportedOrderLine(NamedTuple):
+class PaymentOutcomeToRecord(NamedTuple):
     """A treasury's report on one payment, together with the data that is needed to record the report.
 
     `outcomes` holds the earlier reports. `benefit` is the benefit that was paid, or None if the line pays a contract.
     """
 
     report: LineOutcome
-    line: OrderLine
+    line: PaymentOrderLine
     outcomes: PaymentOutcomes
     benefit: BenefitPaymentReference | None
 
@@ -73,11 +73,11 @@ async def record_payment_order_read(
         people=tuple(people),
     )
     work.record_integration_event(f"reading:{uuid4()}", read)
-    return await record_names_disclosed_event(work, agency.name, people)
+    return await record_names_disclosed_to_agency(work, agency.name, people)
 
 
 async def report_outcomes(
-    work: UnitOfWork, acting: ActorContext, load_order: OrderLoader, command: ReportOutcomes
+    work: UnitOfWork, acting: ActorContext, load_order: PaymentOrderLoader, command: ReportOutcomes
 ) -> str:
     """Record which lines of a payment order were paid or returned, and return the order's URL path.
 
@@ -89,14 +89,14 @@ async def report_outcomes(
     lines = await order.source.load_lines(list(places))
     outcomes, benefits = await load_reported_payment_outcomes(work, lines), await order.source.load_benefits(lines)
     returned = [line for line in lines if command.lines[places[line.line]].outcome == "returned"]
-    await _prefetch_stop_reasons_of_payees(work, order, returned, benefits)
+    await _prefetch_reasons_to_stop_benefits(work, order, returned, benefits)
     refused: list[Refused] = []
     for line in lines:
         await asyncio.sleep(0)  # yield to other tasks
         place = places[line.line]
-        reported = ReportedOrderLine(command.lines[place], line, outcomes[line.line], benefits.get(line.line))
+        reported = PaymentOutcomeToRecord(command.lines[place], line, outcomes[line.line], benefits.get(line.line))
         try:
-            await _record_order_line_outcome(work, acting, order, reported)
+            await _record_payment_as_paid_or_returned(work, acting, order, reported)
         except (refusals.OutcomeDateInFuture, refusals.OutcomeDateTooEarly) as refusal:
             refused.append(refusal.attach_to_field(f"/lines/{place}/on"))
         except (refusals.PaymentAlreadyReturned, refusals.ReturnedPaymentWasRepaid) as refusal:
@@ -105,8 +105,11 @@ async def report_outcomes(
     return order.path
 
 
-async def _prefetch_stop_reasons_of_payees(
-    work: UnitOfWork, order: PaymentOrder, lines: Sequence[OrderLine], benefits: Mapping[int, BenefitPaymentReference]
+async def _prefetch_reasons_to_stop_benefits(
+    work: UnitOfWork,
+    order: PaymentOrder,
+    lines: Sequence[PaymentOrderLine],
+    benefits: Mapping[int, BenefitPaymentReference],
 ) -> None:
     """Prefetch, in one query, the recorded reasons (such as death) to stop these payees' benefits.
 
@@ -129,8 +132,8 @@ def _map_line_numbers_to_request_indexes(order: PaymentOrder, reports: Sequence[
     return places
 
 
-async def _record_order_line_outcome(
-    work: UnitOfWork, acting: ActorContext, order: PaymentOrder, reported: ReportedOrderLine
+async def _record_payment_as_paid_or_returned(
+    work: UnitOfWork, acting: ActorContext, order: PaymentOrder, reported: PaymentOutcomeToRecord
 ) -> None:
     """Record that one line of a payment order was paid or returned, unless that is already recorded.
 
@@ -138,11 +141,11 @@ async def _record_order_line_outcome(
     that would refuse the other people's lines too.
     """
     report, line, outcomes, benefit = reported
-    _require_plausible_outcome_date(work, order, line, report)
+    _require_plausible_payment_outcome_date(work, order, line, report)
     is_erased = line.payee.is_personal_data_erased
     if is_erased:
         report = report.model_copy(update={"reference": None, "reason": None})
-    if outcomes.is_duplicate_report(order.path, report):
+    if outcomes.is_payment_outcome_already_recorded(order.path, report):
         return
     if benefit and report.outcome == "paid" and benefit.was_returned_by_bank(line):
         raise refusals.PaymentAlreadyReturned(line=line.line)
@@ -160,8 +163,8 @@ async def _record_order_line_outcome(
         work.record_integration_event(line.case.subject, returned)
 
 
-def _require_plausible_outcome_date(
-    work: UnitOfWork, order: PaymentOrder, line: OrderLine, report: LineOutcome
+def _require_plausible_payment_outcome_date(
+    work: UnitOfWork, order: PaymentOrder, line: PaymentOrderLine, report: LineOutcome
 ) -> None:
     """Raise an error if a payment's reported date is in the future, or before the payment order was issued.
 
@@ -175,7 +178,7 @@ def _require_plausible_outcome_date(
         raise refusals.OutcomeDateTooEarly(line=line.line, earliest=earliest)
 
 
-def _emit_payment_confirmed_event(work: UnitOfWork, order: PaymentOrder, reported: ReportedOrderLine) -> None:
+def _emit_payment_confirmed_event(work: UnitOfWork, order: PaymentOrder, reported: PaymentOutcomeToRecord) -> None:
     report, line, _, benefit = reported
     fields = {"happened_at": work.now, "order": order.path, "line": line.line, "on": report.on, "sum": line.sum}
     if benefit and (share := benefit.entitlement.share):
@@ -188,7 +191,7 @@ def _emit_payment_confirmed_event(work: UnitOfWork, order: PaymentOrder, reporte
 
 
 async def _record_returned_benefit_payment(
-    work: UnitOfWork, acting: ActorContext, line: OrderLine, benefit: BenefitPaymentReference, reason: str
+    work: UnitOfWork, acting: ActorContext, line: PaymentOrderLine, benefit: BenefitPaymentReference, reason: str
 ) -> None:
     """Make a benefit's months due again after the treasury reports their payment as returned.
 
@@ -200,7 +203,9 @@ async def _record_returned_benefit_payment(
     if not months:
         return
     try:
-        await make_months_due_again(work, line.case, entitlement, months, reason, acting.account, benefit.ordinal)
+        await make_returned_monthly_payments_due_again(
+            work, line.case, entitlement, months, reason, acting.account, benefit.ordinal
+        )
     except RepaymentExceedsDebt:
         raise refusals.ReturnedPaymentWasRepaid(line=line.line) from None
     for month in months:

@@ -18,7 +18,7 @@ from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-class OrderLine(NamedTuple):
+class PaymentOrderLine(NamedTuple):
     """One payment in a payment order. `key` is the key of the payee's entitlement or, for a contract, the application id."""
 
     line: int
@@ -37,26 +37,28 @@ class BenefitPaymentReference(NamedTuple):
     @property
     def months(self) -> tuple[date, ...]:
         """The months that this payment covered, without those that the bank returned."""
-        return tuple(payment.month for payment in self.entitlement.list_unreturned_payments(self.ordinal))
+        return tuple(
+            payment.month for payment in self.entitlement.list_unreturned_monthly_parts_of_payment(self.ordinal)
+        )
 
-    def was_returned_by_bank(self, line: OrderLine) -> bool:
+    def was_returned_by_bank(self, line: PaymentOrderLine) -> bool:
         """Return whether the bank has returned all or part of the line's payment. It is False if the payee's data was
         erased.
         """
         if line.payee.is_personal_data_erased:
             return False
-        return sum(payment.sum for payment in self.entitlement.list_unreturned_payments(self.ordinal)) != Decimal(
-            line.sum
-        )
+        return sum(
+            payment.sum for payment in self.entitlement.list_unreturned_monthly_parts_of_payment(self.ordinal)
+        ) != Decimal(line.sum)
 
 
 class PaymentOrderLineSource(Protocol):
     """Loads the lines of one payment order from the contract or list that the order is built from."""
 
-    async def load_lines(self, numbers: Sequence[int]) -> list[OrderLine]:
+    async def load_lines(self, numbers: Sequence[int]) -> list[PaymentOrderLine]:
         """Return the lines with these numbers, in the same order."""
 
-    async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, BenefitPaymentReference]:
+    async def load_benefits(self, lines: Sequence[PaymentOrderLine]) -> dict[int, BenefitPaymentReference]:
         """Return the benefit that each of these lines paid, by line number. The result is empty for a contract's order."""
 
 
@@ -71,14 +73,16 @@ class PaymentOrder:
     source: PaymentOrderLineSource
 
 
-OrderLoader = Callable[[UnitOfWork, Collection[str] | None], Awaitable[PaymentOrder]]
+PaymentOrderLoader = Callable[[UnitOfWork, Collection[str] | None], Awaitable[PaymentOrder]]
 """A function that loads a payment order, limited to the lines of the given procedures (None means all procedures).
 
 It raises NotFound if the order has no such line.
 """
 
 
-async def load_reported_payment_outcomes(work: UnitOfWork, lines: Sequence[OrderLine]) -> dict[int, PaymentOutcomes]:
+async def load_reported_payment_outcomes(
+    work: UnitOfWork, lines: Sequence[PaymentOrderLine]
+) -> dict[int, PaymentOutcomes]:
     """Return the treasury's reports on the grant or benefit that each line pays, by line number."""
     await work.prefetch_events((), [PaymentOutcomes.create_id(line.key) for line in lines])
     return {
@@ -88,7 +92,7 @@ async def load_reported_payment_outcomes(work: UnitOfWork, lines: Sequence[Order
     }
 
 
-async def find_lines_with_returned_payment(order: PaymentOrder, lines: Sequence[OrderLine]) -> set[int]:
+async def find_lines_with_returned_payment(order: PaymentOrder, lines: Sequence[PaymentOrderLine]) -> set[int]:
     """Return the numbers of the lines whose payment was returned wholly or in part, as recorded by a treasury or an
     executor.
     """

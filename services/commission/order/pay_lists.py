@@ -7,7 +7,7 @@ from uuid import uuid5
 
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import Payee, get_personal_text_or_empty
-from services.commission.order.lines import BenefitPaymentReference, OrderLine, PaymentOrder
+from services.commission.order.lines import BenefitPaymentReference, PaymentOrder, PaymentOrderLine
 from services.commission.payment.domain import IssuedPayList, PayListLine
 from services.commission.payment.handlers import load_entitlements_with_cases, load_pay_list_register
 from shared.case.loading import load_case
@@ -36,32 +36,32 @@ class PayListOrderLineSource:
     work: UnitOfWork
     pay_list: IssuedPayList
 
-    async def load_lines(self, numbers: Sequence[int]) -> list[OrderLine]:
+    async def load_lines(self, numbers: Sequence[int]) -> list[PaymentOrderLine]:
         stored = {number: self.pay_list.lines[number - 1] for number in numbers}
         await self.work.prefetch_events({str(line.application) for line in stored.values()})
         return [await self._build_payment_order_line(number, line) for number, line in stored.items()]
 
-    async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, BenefitPaymentReference]:
+    async def load_benefits(self, lines: Sequence[PaymentOrderLine]) -> dict[int, BenefitPaymentReference]:
         streams = [Entitlement.create_id(line.key) for line in lines]
         found = await self.work.store.pool.fetch(PAYMENT_ORDINALS_ON_PAY_LIST_SQL, streams, self.pay_list.id)
         ordinals, parts = ({row["stream"]: row[name] for row in found} for name in ("ordinal", "part"))
         # A listed person's batch is read before their entitlement, so that any change in between is a conflict.
         for line, stream in zip(lines, streams, strict=True):
             if part := parts[stream]:
-                await self.work.prepare_to_record_events(part_of(line.case.application, part))
+                await self.work.load_stream_version_before_append(part_of(line.case.application, part))
         loaded = await load_entitlements_with_cases(self.work, [line.key for line in lines])
         return {
             line.line: BenefitPaymentReference(entitlement, ordinals[entitlement.id])
             for line, (_, entitlement) in zip(lines, loaded, strict=True)
         }
 
-    async def _build_payment_order_line(self, number: int, line: PayListLine) -> OrderLine:
+    async def _build_payment_order_line(self, number: int, line: PayListLine) -> PaymentOrderLine:
         await asyncio.sleep(0)  # yield to other tasks: loading a thousand cases takes seconds
         case, person = await load_case(self.work, line.application), line.number.person
         iin, name, address = map(get_personal_text_or_empty, (line.number, line.name, line.address))
         payee = Payee(person, iin, name, PaymentDetails(iban=line.account, cash=line.cash), address)
         key = uuid5(line.application, str(person)) if case.procedure.people else line.application
-        return OrderLine(number, case, key, payee, line.sum)
+        return PaymentOrderLine(number, case, key, payee, line.sum)
 
 
 async def load_payment_order_for_pay_list(

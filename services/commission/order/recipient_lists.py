@@ -11,7 +11,7 @@ from uuid import UUID
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import Payee, get_personal_text_or_empty
 from services.commission.entitlement.values import RecipientListPersonEntry, make_entitlement_key
-from services.commission.order.lines import BenefitPaymentReference, OrderLine, PaymentOrder
+from services.commission.order.lines import BenefitPaymentReference, PaymentOrder, PaymentOrderLine
 from services.commission.people.domain import RecipientListPayment
 from services.commission.people.shares import find_or_build_listed_person_entitlement
 from services.commission.people.unbanked import find_unbanked_people, load_payable_people
@@ -44,7 +44,7 @@ class RecipientListOrderLineSource:
     last_lines: list[int]
     entries: dict[int, RecipientListPersonEntry] = field(default_factory=dict)
 
-    async def load_lines(self, numbers: Sequence[int]) -> list[OrderLine]:
+    async def load_lines(self, numbers: Sequence[int]) -> list[PaymentOrderLine]:
         for part in sorted({bisect_left(self.last_lines, number) + 1 for number in numbers}):
             await asyncio.sleep(0)  # yield to other tasks
             people = [p for p in await load_payable_people(self.work, self.case, part) if not self.payment.is_held(p)]
@@ -52,7 +52,7 @@ class RecipientListOrderLineSource:
                 self.entries[number] = self._build_recipient_list_entry(part, person)
         return [self._build_payment_order_line(number, self.entries[number]) for number in numbers]
 
-    async def load_benefits(self, lines: Sequence[OrderLine]) -> dict[int, BenefitPaymentReference]:
+    async def load_benefits(self, lines: Sequence[PaymentOrderLine]) -> dict[int, BenefitPaymentReference]:
         await self.work.prefetch_events((), [Entitlement.create_id(line.key) for line in lines])
         benefits = {}
         for line in lines:
@@ -65,10 +65,10 @@ class RecipientListOrderLineSource:
         is_cash = self.payment.unbanked == "cash"
         return RecipientListPersonEntry(part=part, of=person, paid_at=self.payment.paid_at, cash=is_cash)
 
-    def _build_payment_order_line(self, number: int, entry: RecipientListPersonEntry) -> OrderLine:
+    def _build_payment_order_line(self, number: int, entry: RecipientListPersonEntry) -> PaymentOrderLine:
         iin, name, address = map(get_personal_text_or_empty, (entry.of.number, entry.of.name, entry.of.address))
         payee = Payee(entry.of.person, iin, name, entry.payment_details, address)
-        return OrderLine(number, self.case, make_entitlement_key(self.case.application, entry), payee, self.each)
+        return PaymentOrderLine(number, self.case, make_entitlement_key(self.case.application, entry), payee, self.each)
 
 
 async def load_payment_order_for_recipient_list(

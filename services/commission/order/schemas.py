@@ -8,8 +8,8 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.order.commands import PaymentOutcome
-from services.commission.order.domain import PaymentOutcomes, RecordedOutcome
-from services.commission.order.lines import OrderLine
+from services.commission.order.domain import PaymentOutcomes, RecordedPaymentOutcome
+from services.commission.order.lines import PaymentOrderLine
 from shared.pagination import Page
 
 
@@ -69,8 +69,8 @@ class OrderOutcomesResponse(Page[LineOutcomesResponse]):
     returned: int
 
 
-def build_order_line_response(
-    order: str, line: OrderLine, outcomes: PaymentOutcomes, sent_back: Container[int]
+def build_payment_order_line_response(
+    order: str, line: PaymentOrderLine, outcomes: PaymentOutcomes, sent_back: Container[int]
 ) -> OrderLineResponse:
     payee, reported = line.payee, outcomes.list_outcomes(order)
     fields: dict[str, Any] = {"line": line.line, "application": line.case.application}
@@ -83,8 +83,8 @@ def build_order_line_response(
     return OrderLineResponse(number=payee.number, name=payee.name, iban=payee.account or None, sum=line.sum, **fields)
 
 
-def build_line_outcomes_response(
-    order: str, line: OrderLine, outcomes: PaymentOutcomes, sent_back: Container[int]
+def build_payment_line_with_outcomes_response(
+    order: str, line: PaymentOrderLine, outcomes: PaymentOutcomes, sent_back: Container[int]
 ) -> LineOutcomesResponse:
     is_erased = line.payee.is_personal_data_erased
     return LineOutcomesResponse(
@@ -98,5 +98,5 @@ def build_line_outcomes_response(
     )
 
 
-def build_payment_outcome_responses(outcomes: Sequence[RecordedOutcome]) -> list[ReportedOutcomeResponse]:
+def build_payment_outcome_responses(outcomes: Sequence[RecordedPaymentOutcome]) -> list[ReportedOutcomeResponse]:
     return [ReportedOutcomeResponse(**recorded._asdict()) for recorded in outcomes]

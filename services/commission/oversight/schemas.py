@@ -13,7 +13,7 @@ from services.commission.payment.confirmation_values import format_payment_detai
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.payment_details import get_registered_payment_details
+from shared.case.payment_details import get_payment_details_filed_with_application
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -117,7 +117,9 @@ async def _build_changed_account_finding(
     case = await load_case(work, application)
     entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(key))
     was = (
-        entitlement.share.payment_details if entitlement and entitlement.share else get_registered_payment_details(case)
+        entitlement.share.payment_details
+        if entitlement and entitlement.share
+        else get_payment_details_filed_with_application(case)
     )
     changes = []
     for change in list_payment_details_changes(case, entitlement):

@@ -13,7 +13,7 @@ from services.commission.entitlement.payer import load_payer
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payment.available_commands import offer_provider_payment_commands
-from services.commission.payment.confirmation_api import AccountReaderCaller
+from services.commission.payment.confirmation_api import BankAccountReaderCaller
 from services.commission.payment.confirmation_commands import (
     add_confirmation_commands,
     offer_confirm_and_reject_commands,
@@ -69,7 +69,7 @@ async def list_entitlement_commands(
 
 @router.get("/confirmations/{confirmation}/commands", summary="Commands available to me for this queued command")
 async def list_confirmation_commands(
-    confirmation: UUID, request: Request, caller: AccountReaderCaller, language: RequestLanguage
+    confirmation: UUID, request: Request, caller: BankAccountReaderCaller, language: RequestLanguage
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     queued = await load_confirmation_request(work, confirmation)

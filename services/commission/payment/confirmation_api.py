@@ -32,15 +32,15 @@ from shared.web.language import RequestLanguage
 MAX_LISTED_CONFIRMATION_REQUESTS = 200
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["confirmations"])
-AccountReaderCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.BANK_ACCOUNTS]))]
-SecondOfficialRequest = Annotated[
+BankAccountReaderCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.BANK_ACCOUNTS]))]
+SecondOfficialCommandRequest = Annotated[
     CommandRequest, command_request_for_roles(*confirming.ROLES_THAT_CONFIRM_QUEUED_COMMANDS)
 ]
 
 
 @router.get("/payments/{provider}/confirmations", summary="The commands that wait for a second official")
 async def list_confirmation_requests(
-    provider: str, request: Request, caller: AccountReaderCaller, language: RequestLanguage
+    provider: str, request: Request, caller: BankAccountReaderCaller, language: RequestLanguage
 ) -> ConfirmationQueueResponse:
     require_may_read_case_part(caller, CasePart.BANK_ACCOUNTS, CaseAccessScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
@@ -63,7 +63,7 @@ async def list_confirmation_requests(
 async def get_confirmation_request(
     confirmation: UUID,
     request: Request,
-    caller: AccountReaderCaller,
+    caller: BankAccountReaderCaller,
     language: RequestLanguage,
     page: Annotated[int, Query(ge=1)] = 1,
 ) -> ConfirmationResponse:
@@ -80,7 +80,7 @@ async def get_confirmation_request(
     "/confirmations/{confirmation}/approval", status_code=201, summary="Confirm another official's command about money"
 )
 async def confirm_request(
-    confirmation: UUID, by: SecondOfficialRequest, command: ConfirmRequest
+    confirmation: UUID, by: SecondOfficialCommandRequest, command: ConfirmRequest
 ) -> CommandAcceptedResponse:
     """Runs the queued command, and returns the response that the command gives when it needs no confirmation."""
     return await by.execute(confirming.confirm_request, confirmation, command)
@@ -88,6 +88,6 @@ async def confirm_request(
 
 @router.post("/confirmations/{confirmation}/rejection", status_code=201, summary="Reject or withdraw a queued command")
 async def reject_request(
-    confirmation: UUID, by: SecondOfficialRequest, command: RejectRequest
+    confirmation: UUID, by: SecondOfficialCommandRequest, command: RejectRequest
 ) -> CommandAcceptedResponse:
     return await by.execute(confirming.reject_request, confirmation, command)

@@ -111,7 +111,10 @@ async def build_confirmation_response(
         drawn = await load_queued_pay_list_payments(
             work, request, keys[(page - 1) * PAYEES_PER_PAGE : page * PAYEES_PER_PAGE]
         )
-        lines, pages = [_build_pay_list_line(payment, language) for payment in drawn], -(-len(keys) // PAYEES_PER_PAGE)
+        lines, pages = (
+            [_build_payee_line_for_pay_list(payment, language) for payment in drawn],
+            -(-len(keys) // PAYEES_PER_PAGE),
+        )
     elif request.state == "waiting" and proposal.kind == "list-payment" and proposal.application:
         lines, pages = await _build_payee_lines_for_recipient_list(work, proposal.application, page, language)
     item = await build_confirmation_list_item(work, request, (await load_payer(work, proposal.provider)).zone, language)
@@ -121,7 +124,7 @@ async def build_confirmation_response(
     return ConfirmationResponse(**dict(item), says=says, lines=lines, page=page, pages=pages)
 
 
-def _build_pay_list_line(payment: DuePayment, language: Language) -> ConfirmationLineResponse:
+def _build_payee_line_for_pay_list(payment: DuePayment, language: Language) -> ConfirmationLineResponse:
     case, entitlement, months = payment
     payee, sent = get_payee(case, entitlement), entitlement.sent_payments
     return ConfirmationLineResponse(

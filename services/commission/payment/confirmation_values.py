@@ -8,7 +8,7 @@ from services.commission.entitlement.payee import get_payee, get_personal_text_o
 from services.commission.entitlement.payer import load_payer
 from services.commission.payment.confirming import parse_queued_command
 from services.commission.payment.handlers import find_cases_whose_account_bounced_payment, load_queued_pay_list_payments
-from services.commission.people.bank_table import get_cash_label
+from services.commission.people.bank_table import get_paid_in_cash_label
 from services.commission.people.handlers import calculate_recipient_list_payment
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -28,7 +28,7 @@ QueuedCommandDetails = dict[str, object]
 def format_payment_details(details: PaymentDetails | None, language: Language) -> str:
     """Format payment details for display: the full IBAN, the word for cash, or a dash if there is neither."""
     if details and details.cash:
-        return get_cash_label(language)
+        return get_paid_in_cash_label(language)
     return get_personal_text_or_empty(details.iban if details else None) or UNKNOWN_NAME_PLACEHOLDER
 
 
@@ -91,7 +91,7 @@ async def _describe_fields_of_queued_command(
 ) -> QueuedCommandDetails:
     fields, values = dict(parse_queued_command(request)), QueuedCommandDetails()
     if request.proposal.kind in ("account", "cash"):
-        values["new_account"] = parse_iban(fields["iban"]) if fields else get_cash_label(language)
+        values["new_account"] = parse_iban(fields["iban"]) if fields else get_paid_in_cash_label(language)
     if "month" in fields:
         values["month"] = f"{fields['month']:%m.%Y}"
     if fields.get("sent_on"):
@@ -123,7 +123,11 @@ async def _describe_affected_sum_and_account(
         month, day = command.month.replace(day=1), command.sent_on
         sent_to = [payment.to for payment in entitlement.sent_payments if payment.month == month]
         zone = case.calendar.zone
-        sent = entitlement.find_payment_sent_on(month, day, zone) if day else entitlement.find_unreturned_payment(month)
+        sent = (
+            entitlement.find_payment_sent_on(month, day, zone)
+            if day
+            else entitlement.find_payment_not_returned_by_bank(month)
+        )
         return {
             "total": f"{sent.sum:.2f}" if sent else entitlement.gives.sum,
             "sent_to": tuple(format_payment_details(to, language) for to in sent_to),

@@ -81,7 +81,7 @@ async def confirm_request(work: UnitOfWork, acting: ActorContext, request_id: UU
 async def reject_request(work: UnitOfWork, acting: ActorContext, request_id: UUID, command: RejectRequest) -> str:
     """Remove a queued command from the queue without running it. Raises ConfirmationAlreadyClosed."""
     request = await _load_queued_command_for_official(work, acting, request_id)
-    request.require_waiting()
+    request.require_awaiting_confirmation()
     await close_confirmation_request(
         work, request, "rejected", await _wrap_note_as_personal_data(work, request, command.reason), acting.account
     )

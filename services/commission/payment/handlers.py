@@ -14,15 +14,15 @@ from uuid import UUID, uuid4
 
 from services.commission.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.confirmation.handlers import is_confirmation_required, queue_for_confirmation
-from services.commission.duties import require_may_pay
+from services.commission.duties import require_not_barred_from_paying_case
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
 from services.commission.entitlement.payer import load_payer
 from services.commission.entitlement.payment_handlers import authorize_caller_as_executor, load_entitlement_with_case
 from services.commission.entitlement.refusals import NobodyCanBePaid, NoPaymentDue
 from services.commission.entitlement.returned_accounts import (
+    has_bank_account_bounced_payment,
     query_entitlements_with_returned_payment,
-    was_payment_returned_from_account,
 )
 from services.commission.entitlement.updates import (
     notify_recipient_if_payment_is_on_hold,
@@ -145,7 +145,7 @@ async def _emit_pay_list_drawn_event(
         lines={procedure: len(amounts) for procedure, amounts in sums.items()},
         sums={procedure: f"{sum(amounts):.2f}" for procedure, amounts in sums.items()},
     )
-    await work.prepare_to_record_events(subject := IssuedPayList.create_id(provider, number))
+    await work.load_stream_version_before_append(subject := IssuedPayList.create_id(provider, number))
     work.record_integration_event(subject, drawn)
 
 
@@ -166,7 +166,7 @@ async def _load_entitlements_to_pay(
         for case, entitlement in await load_entitlements_with_cases(work, keys):
             try:
                 await require_caller_not_party_to_case(work, acting.identity, case)
-                await require_may_pay(work, case, acting.account)
+                await require_not_barred_from_paying_case(work, case, acting.account)
                 payable.append((case, entitlement))
             except OfficialBarredFromCase as bar:
                 bars.append(bar)
@@ -200,7 +200,7 @@ async def find_cases_whose_account_bounced_payment(work: UnitOfWork, provider: s
     ).items():
         if returned[mark] != [key]:
             case, entitlement = await load_entitlement_with_case(work, key)
-            if await was_payment_returned_from_account(
+            if await has_bank_account_bounced_payment(
                 work, get_payee(case, entitlement).account, {key, *returned[mark]}
             ):
                 numbers.add(case.registered.number)

@@ -14,7 +14,7 @@ from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.payment_details import get_payment_details
 from shared.case.payment_status import (
     calculate_payment_status,
-    calculate_unpaid_sums,
+    calculate_unpaid_sums_by_month,
     get_granted_benefit,
     get_latest_payment_change_per_recipient,
     is_granted_in_kind,
@@ -53,7 +53,7 @@ HAS_RETURNED_PAYMENT_SQL = (
 It is the equivalent of `Entitlement.has_returned_payment`. Like `HAS_PAYMENT_DETAILS_SQL`, it reads the event store,
 because earlier releases published no integration event when a bank account was entered.
 """
-TRANSFER_STATE_SQL = f"""case
+BANK_TRANSFER_READINESS_SQL = f"""case
   when months = 0 or goods then null
   when not {HAS_PAYMENT_DETAILS_SQL} then 'unbanked'
   when {HAS_RETURNED_PAYMENT_SQL} then 'returned'
@@ -74,7 +74,7 @@ FROM_PROVIDER_ENTITLEMENTS_SQL = (
     "from views.entitlements, lateral"
     " (select count(*) as months, sum(unpaid) as sum from unnest(due, sums) as month(day, unpaid) where day <= $2) by_today,"
     # Without `offset 0`, PostgreSQL would repeat the state's lookups wherever a query uses the column.
-    f" lateral (select {TRANSFER_STATE_SQL} as transfer_state offset 0) transfer"
+    f" lateral (select {BANK_TRANSFER_READINESS_SQL} as transfer_state offset 0) transfer"
     " where provider = $1"
 )
 BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL = (
@@ -123,7 +123,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
                 "person": case.person,
                 "is_disputed": is_overpayment_debt_disputed(case),
             }
-            status, unpaid = calculate_payment_status(case, gives), calculate_unpaid_sums(case, gives)
+            status, unpaid = calculate_payment_status(case, gives), calculate_unpaid_sums_by_month(case, gives)
             status_columns = _build_payment_status_columns(
                 status,
                 max(event.at for event in case.events.values()),

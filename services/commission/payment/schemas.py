@@ -14,7 +14,7 @@ from services.commission.entitlement.schemas import YearlyBudgetResponse, build_
 from services.commission.payment import projections
 from services.commission.payment.handlers import load_pay_list_register
 from shared.case.benefit_texts import describe_benefit
-from shared.case.carry_out import PaymentDueResponse, describe_payment_deadline
+from shared.case.carry_out import PaymentDueResponse, build_payment_deadline_response_fields
 from shared.case.case import Case
 from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.payment_details import PaymentHoldReason
@@ -159,7 +159,9 @@ def build_entitlement_response(
     )
     shows_account = can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_case(case))
     benefit_texts = {} if payee.is_personal_data_erased else describe_benefit(case.procedure, entitlement.gives)
-    pay_by = describe_payment_deadline(case, lambda reasons: [r.render(language, case.calendar.zone) for r in reasons])
+    pay_by = build_payment_deadline_response_fields(
+        case, lambda reasons: [r.render(language, case.calendar.zone) for r in reasons]
+    )
     return EntitlementResponse(
         id=entitlement.key,
         provider=case.registered.provider,
@@ -182,5 +184,5 @@ def build_entitlement_response(
         since=status.since,
         next=min(status.due, default=None),
         disputed=is_overpayment_debt_disputed(case),
-        **calculate_overpayment_debt(status, entitlement.paid_sums),
+        **calculate_overpayment_debt(status, entitlement.paid_sum_by_month),
     )

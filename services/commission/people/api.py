@@ -11,7 +11,7 @@ from services.commission.people import handlers
 from services.commission.people.bank_table import build_bank_spreadsheet_response
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.pay_list import load_payments_of_recipient_list
-from services.commission.people.progress import GrantingProgressResponse, load_progress_of_granting_to_list
+from services.commission.people.progress import GrantingProgressResponse, load_recipient_list_granting_progress
 from services.commission.people.schemas import UnbankedPeopleResponse, build_unbanked_people_response
 from shared.case.loading import load_case
 from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part
@@ -76,7 +76,7 @@ async def get_granting_progress(
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(case.registered.provider))
-    return await load_progress_of_granting_to_list(work, case)
+    return await load_recipient_list_granting_progress(work, case)
 
 
 @router.get("/unbanked", summary="The people for whom the list gives no bank account")

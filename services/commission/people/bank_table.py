@@ -19,7 +19,7 @@ from starlette.responses import StreamingResponse
 from services.commission.people.banks import Bank, BeneficiaryCode, PaymentPurposeCode, load_bank_directory
 from shared.identity.number import is_bin
 from shared.tables.xlsx import XLSX_MEDIA_TYPE, new_workbook, set_column_widths, write_row
-from shared.tables.xlsx_stream import AMOUNT_FORMAT, StreamedCellValue, WorkbookStream
+from shared.tables.xlsx_stream import AMOUNT_FORMAT, StreamedCellValue, StreamingXlsxWriter
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
@@ -48,7 +48,7 @@ class BankSpreadsheetRow(NamedTuple):
     address: str
 
 
-def get_cash_label(language: Language) -> str:
+def get_paid_in_cash_label(language: Language) -> str:
     """Return the text that stands in place of the account of a person who is paid in cash."""
     return get_display_name_for_code("pay-list", "cash", language)
 
@@ -66,7 +66,7 @@ async def stream_bank_spreadsheet(
 ) -> AsyncIterator[bytes]:
     """Yield the bytes of the XLSX spreadsheet for the bank. The event loop can serve other requests between batches."""
     table = _BankWorkbookBuilder(language)
-    with closing(WorkbookStream(table.book)) as stream:
+    with closing(StreamingXlsxWriter(table.book)) as stream:
         async for lines in batches:
             yield stream.append_rows(map(table.add_payment, lines))
             await asyncio.sleep(0)
@@ -103,7 +103,7 @@ class _BankWorkbookBuilder:
         if not line.number:
             group = "erased"
         elif line.cash:
-            group, account = "cash", get_cash_label(self._language)
+            group, account = "cash", get_paid_in_cash_label(self._language)
         elif not account:
             group = "no-account"
         elif bank := self._directory.find_bank(account):

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from pydantic import BeforeValidator, Field
 
-from shared.operator_files import read_operator_file
+from shared.operator_files import load_operator_yaml_file
 from shared.procedure.basics import BIC_PATTERN, NonEmptyText, RegulationModel
 from shared.procedure.validation_messages import describe_regulation_error
 
@@ -76,8 +76,8 @@ def load_bank_directory() -> BankDirectory:
 
 @cache
 def _load_merged_bank_directory(operator_file: str) -> BankDirectory:
-    built_in = read_operator_file(Path(__file__).with_suffix(".yaml"), BankDirectory)
+    built_in = load_operator_yaml_file(Path(__file__).with_suffix(".yaml"), BankDirectory)
     if not operator_file:
         return built_in
-    own = read_operator_file(Path(operator_file), BankDirectoryAdditions, describe_regulation_error)
+    own = load_operator_yaml_file(Path(operator_file), BankDirectoryAdditions, describe_regulation_error)
     return BankDirectory(kbe=own.kbe or built_in.kbe, knp=own.knp or built_in.knp, banks=built_in.banks | own.banks)

@@ -187,12 +187,12 @@ def _count_recipient_batches(case: Case, benefit: Giving) -> int:
     one.
     """
     listed = case.get_latest_event(PeopleProposed)
-    if listed is None or listed.people - len(get_people_removed_from_list(case)) != benefit.people:
+    if listed is None or listed.people - len(get_people_removed_from_recipient_list(case)) != benefit.people:
         raise EventDependencyMissing(case.subject)
     return listed.parts
 
 
-def get_people_removed_from_list(case: Case) -> set[UUID]:
+def get_people_removed_from_recipient_list(case: Case) -> set[UUID]:
     return {event.body.person for event in case.events.values() if isinstance(event.body, PersonStruck)}
 
 
@@ -202,7 +202,7 @@ async def _load_people_in_batch(work: UnitOfWork, case: Case, part: int) -> list
     rows = [row for row in await work.load_events(subject) if row.type == PeopleListed.name()]
     if not rows:
         raise EventDependencyMissing(subject)
-    struck = get_people_removed_from_list(case)
+    struck = get_people_removed_from_recipient_list(case)
     return [
         listed_person
         for listed_person in work.parse_event(PeopleListed, rows[0]).people

@@ -15,7 +15,7 @@ from services.commission.confirmation.handlers import (
     queue_for_confirmation,
     run_command_without_commit,
 )
-from services.commission.duties import require_may_pay
+from services.commission.duties import require_not_barred_from_paying_case
 from services.commission.entitlement.commands import RecordPaymentReturnedByBank
 from services.commission.entitlement.four_eyes import build_entitlement_confirmation_request
 from services.commission.entitlement.payee import get_payee
@@ -103,7 +103,7 @@ async def pay_approved_recipient_list(
     else:
         case.require_open_step(step.code, acting.caller, at, work.now)
         await acting.set_event_actor_for_procedure_step(work, case, step, at)
-    await require_may_pay(work, case, acting.account)
+    await require_not_barred_from_paying_case(work, case, acting.account)
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         raise RecipientListStillBeingProcessed
     rule, payment = (

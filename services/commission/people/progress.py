@@ -23,7 +23,7 @@ class GrantingProgressResponse(BaseModel):
     )
 
 
-async def load_progress_of_granting_to_list(work: UnitOfWork, case: Case) -> GrantingProgressResponse:
+async def load_recipient_list_granting_progress(work: UnitOfWork, case: Case) -> GrantingProgressResponse:
     listed, determined = case.get_latest_event(PeopleProposed), case.get_latest_event(ApplicationDetermined)
     if not (listed and determined and determined.gives and determined.gives.people):
         return GrantingProgressResponse(is_under_way=False, people=0, granted=0)

@@ -8,11 +8,11 @@ from uuid import UUID
 
 from services.commission.entitlement.payee import get_personal_text_or_empty
 from services.commission.entitlement.returned_accounts import (
+    has_bank_account_bounced_payment,
     query_entitlements_with_returned_payment,
-    was_payment_returned_from_account,
 )
 from services.commission.entitlement.updates import load_benefit_recipients, notify_recipient_if_payment_is_on_hold
-from services.commission.people.granting import get_people_removed_from_list
+from services.commission.people.granting import get_people_removed_from_recipient_list
 from services.commission.people.shares import find_or_build_listed_person_entitlement, load_recipient_list_payment
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -45,7 +45,7 @@ async def find_unbanked_people(work: UnitOfWork, case: Case) -> dict[UUID, int]:
     """
     listed = case.get_latest_event(PeopleProposed)
     subjects = [part_of(case.application, part) for part in range(1, listed.parts + 1)] if listed else []
-    excluded = get_people_removed_from_list(case) | (await load_recipient_list_payment(work, case)).withheld
+    excluded = get_people_removed_from_recipient_list(case) | (await load_recipient_list_payment(work, case)).withheld
     rows = await work.store.pool.fetch(UNBANKED_PEOPLE_SQL, subjects)
     return {person: row["part"] for row in rows for person in row["people"] if person not in excluded}
 
@@ -62,7 +62,7 @@ async def find_people_whose_account_bounced_payment(work: UnitOfWork, case: Case
         (part, person)
         for part in sorted({entry.part for entry in memberships if entry.application == case.application})
         for person in await load_payable_people(work, case, part)
-        if await was_payment_returned_from_account(
+        if await has_bank_account_bounced_payment(
             work, get_personal_text_or_empty(person.account), returned.get(person.mark, ())
         )
     ]

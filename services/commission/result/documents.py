@@ -18,7 +18,7 @@ from shared.case.case import Case
 from shared.case.complaint_period import DOCUMENT_KINDS_THAT_STATE_DECISION
 from shared.case.refusal_grounds import find_refusal_ground
 from shared.case.remedies import describe_how_to_complain_in_document, describe_remedies_against_refusal, find_refusal
-from shared.documents.hearing import add_stored_objection_answers
+from shared.documents.hearing import attach_objection_answers
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
 from shared.documents.published import LegalActDocumentSettings, load_act_document_settings
 from shared.documents.rendering import PdfDocument
@@ -70,7 +70,7 @@ async def store_result_documents(
     version_number: int,
 ) -> dict[str, StoredDocument]:
     """Render and store the result documents that are to be signed, and return them by kind."""
-    case, additions, stored = requisites.case, requisites.build_extra_party_details(), {}
+    case, additions, stored = requisites.case, requisites.build_party_details_not_in_settings(), {}
     for kind in terms.papers:
         document = _build_result_document_of_kind(
             case, requisites.settings, kind, terms, reasons, at, issuer.specimens, additions=additions
@@ -161,7 +161,7 @@ def _build_result_document_of_kind(
         "signed": signed,
     }
     document = PdfDocument(kind, case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
-    return add_stored_objection_answers(document, case) if kind in DOCUMENT_KINDS_THAT_STATE_DECISION else document
+    return attach_objection_answers(document, case) if kind in DOCUMENT_KINDS_THAT_STATE_DECISION else document
 
 
 def _describe_refusal_ground_and_remedies(case: Case, at: datetime) -> dict[str, Any]:

@@ -34,7 +34,7 @@ async def load_sitting(
         acting.require_current_version(sitting)
     cases = [item.application for item in sitting.active_agenda_items if only is None or item.application in only]
     await work.prefetch_events(map(str, (sitting_id, *cases)), [DecidingBody.create_id(sitting.body)])
-    await work.prepare_to_record_events(str(sitting_id))
+    await work.load_stream_version_before_append(str(sitting_id))
     await load_cases(work, cases)
     return sitting
 

@@ -51,13 +51,13 @@ async def offer_command_to_convene_sitting(
     bodies = {stream.removeprefix("body:"): getattr(body.title, language) for stream in streams}
     rules, summary = get_sitting_rules(case), build_case_summary(case)
     agenda = {case.subject: format_case_label_for_agenda_choice(summary, language)}
-    agenda |= await _list_cases_awaiting_sitting(
+    agenda |= await _load_choices_of_cases_awaiting_sitting(
         work, caller, provider, make_agenda_compatibility_key(body.kind, rules), language
     )
     preset_fields, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
     place = get_request_body_schema(api.convene_sitting)["properties"]["place"]
     schema = {
-        "place": place | await _get_default_sitting_place(work, bodies),
+        "place": place | await _load_last_sitting_place_as_form_default(work, bodies),
         "agenda": {"type": "array", "minItems": 1, "default": list(agenda)[:MAX_AGENDA_ITEMS]},
     }
     offer = CandidateCommand(
@@ -74,7 +74,7 @@ async def offer_command_to_convene_sitting(
     return [offer] if bodies else []
 
 
-async def _get_default_sitting_place(work: UnitOfWork, bodies: Iterable[str]) -> dict[str, str]:
+async def _load_last_sitting_place_as_form_default(work: UnitOfWork, bodies: Iterable[str]) -> dict[str, str]:
     """Return the place of these commissions' latest sitting, to prefill the form that convenes the next one.
 
     The result is a JSON Schema fragment with `default`. It is empty if there is no sitting yet.
@@ -129,7 +129,7 @@ async def offer_agenda_commands(
         offers.append(CandidateCommand("cancel-sitting", api.cancel_sitting, path_params))
     if sitting.roll is None or sitting.accepts_new_agenda_items_after_start:
         terms = make_agenda_compatibility_key(body.kind, sitting.terms)
-        if waiting := await _list_cases_awaiting_sitting(work, caller, body.provider, terms, language):
+        if waiting := await _load_choices_of_cases_awaiting_sitting(work, caller, body.provider, terms, language):
             offers.append(
                 CandidateCommand("add-item", api.add_agenda_item, path_params, choices={"application": waiting})
             )
@@ -143,7 +143,7 @@ async def _offer_to_move_or_remove_agenda_items(
     offers = []
     for item in [item for item in items if item.vote_count is None]:
         item_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
-        if others := await _list_other_upcoming_sittings(work, sitting, language):
+        if others := await _load_choices_of_other_upcoming_sittings(work, sitting, language):
             offers.append(
                 CandidateCommand(
                     "move-item",
@@ -157,7 +157,7 @@ async def _offer_to_move_or_remove_agenda_items(
     return offers
 
 
-async def _list_cases_awaiting_sitting(
+async def _load_choices_of_cases_awaiting_sitting(
     work: UnitOfWork, caller: Caller, provider: str, terms: str, language: Language
 ) -> ChoiceLabelsByValue:
     """Return the cases that wait for a sitting with these rules (`terms`) and that the caller may put on an agenda."""
@@ -176,7 +176,9 @@ async def _list_cases_awaiting_sitting(
     }
 
 
-async def _list_other_upcoming_sittings(work: UnitOfWork, sitting: Sitting, language: Language) -> ChoiceLabelsByValue:
+async def _load_choices_of_other_upcoming_sittings(
+    work: UnitOfWork, sitting: Sitting, language: Language
+) -> ChoiceLabelsByValue:
     """Return, as form choices, the other sittings of the same commission or council that have not begun."""
     rows = await query_sittings(
         work.store.pool, bodies=[sitting.body], after=None, limit=MAX_SITTINGS_OFFERED_TO_MOVE_ITEM_TO

@@ -23,7 +23,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
         yield from _offer_voting_commands(sitting, item, account)
     if protocol := sitting.protocol:
         path_params, digest = {"sitting": sitting.sitting}, {"digest": protocol.digest}
-        answer, documents = protocol.answers.get(account), list(iter_protocol_documents(sitting))
+        answer, documents = protocol.answers.get(account), list(iter_protocol_and_annex_links(sitting))
         if account in protocol.signers and not (answer and answer.signed):
             step = None if answer else "sign-protocol"  # a member recorded as not signing may still sign
             yield CandidateCommand(
@@ -45,7 +45,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
             )
 
 
-def iter_protocol_documents(sitting: Sitting) -> Iterator[tuple[str, str]]:
+def iter_protocol_and_annex_links(sitting: Sitting) -> Iterator[tuple[str, str]]:
     """Yield the kind and URL of each document that is signed: the protocol and one annex per application."""
     sitting_url = f"{COMMISSION_API_PREFIX}/sittings/{sitting.sitting}"
     yield "protocol", f"{sitting_url}/protocol/paper"
@@ -211,7 +211,7 @@ def _offer_discuss_and_close_vote_commands(
             example={"silent": list(silent)} if ask_for_silent else {},
             item=item_id,
             schema={"silent": {**STRING_LIST_SCHEMA, "minItems": len(silent)}} if ask_for_silent else {},
-            summary_values=_list_voters_by_vote_cast(item, names),
+            summary_values=_group_voter_names_by_vote(item, names),
         )
 
 
@@ -240,7 +240,7 @@ def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: Nam
             choices={"member": voters},
             example=example,
             item=item_id,
-            summary_values=_list_voters_by_vote_cast(item, names),
+            summary_values=_group_voter_names_by_vote(item, names),
         )
         yield CandidateCommand("vote-again", protocol_api.reopen_vote, path_params, item=item_id)
     if item.vote_count:
@@ -250,5 +250,5 @@ def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: Nam
         )
 
 
-def _list_voters_by_vote_cast(item: AgendaItem, names: NamesById) -> dict[str, tuple[str, ...]]:
+def _group_voter_names_by_vote(item: AgendaItem, names: NamesById) -> dict[str, tuple[str, ...]]:
     return {c: voted for c in MemberVoteChoice if (voted := tuple(names[m] for m, v in item.votes.items() if v == c))}

@@ -23,7 +23,7 @@ from services.commission.sitting.commands import (
     MoveAgendaItem,
     PostponeSitting,
 )
-from services.commission.sitting.competition.contest import find_inherited_score
+from services.commission.sitting.competition.contest import find_score_inherited_from_earlier_case
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.conflicts import (
     check_commission_may_decide_cases,
@@ -58,7 +58,7 @@ async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: Conve
     entries = tuple([await _build_agenda_entry(work, case) for case in cases])
     sitting = Sitting(sitting_id, body.body, command.starts_at, command.place, terms, entries, composition, at)
     await check_commission_may_decide_cases(work, sitting, composition, cases)
-    await work.prepare_to_record_events(str(sitting_id))
+    await work.load_stream_version_before_append(str(sitting_id))
     _save_sitting_and_deciding_body(work, sitting, body)
     return str(sitting_id)
 
@@ -171,7 +171,7 @@ async def _build_agenda_entry(work: UnitOfWork, case: Case) -> AgendaEntry:
         application=case.application,
         person=case.person,
         conclusion=get_latest_expert_conclusion_digest(case),
-        kept=await find_inherited_score(work, case),
+        kept=await find_score_inherited_from_earlier_case(work, case),
     )
 
 

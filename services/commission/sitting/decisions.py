@@ -10,7 +10,7 @@ from services.commission.award.budget import record_grants_in_budgets
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.grounds import is_refusal_ground_missing
-from services.commission.sitting.hearing import announce_refusals
+from services.commission.sitting.hearing import issue_preliminary_refusal_decisions
 from services.commission.sitting.refusals import RefusalGroundRequired
 from shared.case.case import Case
 from shared.case.refusal_grounds import require_applicable_refusal_ground
@@ -38,7 +38,7 @@ async def check_decisions_and_apply_their_effects(
     """
     cases = await load_cases(work, applications)
     await check_refusal_grounds_and_update_budgets(work, sitting, cases, at, takes_grounds=takes_grounds)
-    await announce_refusals(work, issuer, sitting, cases, at)
+    await issue_preliminary_refusal_decisions(work, issuer, sitting, cases, at)
 
 
 async def check_refusal_grounds_and_update_budgets(

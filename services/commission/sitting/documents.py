@@ -8,12 +8,15 @@ from uuid import UUID
 
 from services.commission.body.domain import DecidingBody, DecidingBodySeat
 from services.commission.sitting.access import load_cases
-from services.commission.sitting.competition.documents import describe_points_by_member, describe_ranking
+from services.commission.sitting.competition.documents import (
+    build_member_points_table_for_annex,
+    build_ranking_table_for_protocol,
+)
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.grounds import does_commission_make_final_decision
 from services.commission.sitting.protocol_text import PROTOCOL_FILE_KEY
 from services.commission.sitting.state import AgendaItem, ProtocolSignatureOrRefusal, SittingProtocol
-from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
+from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
 from shared.case.benefit_texts import describe_benefit_proposal, get_benefit_amount_unit, get_benefit_definition
 from shared.case.case import Case
 from shared.case.refusal_grounds import find_refusal_ground
@@ -43,7 +46,7 @@ async def store_protocol_documents(
     """
     cases, version = await load_cases(work, sitting.items.keys()), len(sitting.protocol_drafted_at) + 1
     acts = [case.edition.act.code for case in cases if case.procedure.gives]
-    index_by_act = await load_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
+    index_by_act = await load_monthly_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
     documents = {
         PROTOCOL_FILE_KEY: DocumentToStore(
             derive_provider_encryption_key_id(body.provider),
@@ -83,7 +86,7 @@ def build_protocol_document(
         "items": [
             {"number": numbers[item.application], **_describe_decision(item)} for item in sitting.active_agenda_items
         ],
-        "ranking": describe_ranking(sitting, cases),
+        "ranking": build_ranking_table_for_protocol(sitting, cases),
         "taken_off": [
             numbers[i.application] for i in sitting.items.values() if i.removal_reason and i.application in numbers
         ],
@@ -122,7 +125,7 @@ def build_annex_document(
             *({"name": _get_member_name(body, m), "choice": choice.value} for m, choice in item.votes.items()),
             *({"name": _get_member_name(body, m), "choice": "recused"} for m in item.recused),
         ],
-        "scoring": describe_points_by_member(sitting, case, partial(_get_member_name, body)),
+        "scoring": build_member_points_table_for_annex(sitting, case, partial(_get_member_name, body)),
         **({"ground": to_bilingual_text(ground.title)} if ground else {}),
         "reasons": item.reasons and item.reasons.text,
         **_describe_decision(item),

@@ -10,9 +10,9 @@ from services.commission.sitting.state import AgendaItem
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.policies import Policy, load_policies
-from shared.case.refusal_grounds import get_refusal_ground_titles
+from shared.case.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.general_law import find_complaint_rule
+from shared.procedure.general_law import find_complaint_time_limits
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -38,7 +38,7 @@ def list_refusal_ground_choices(case: Case, language: Language, at: datetime) ->
         for ground in case.procedure.refusal_grounds
         if ground.shown_by and ground.shown_by.step == vote and ground.shown_by.outcome != "granted"
     }
-    return shown_by_vote | get_refusal_ground_titles(case, language, at)
+    return shown_by_vote | get_applicable_refusal_ground_titles(case, language, at)
 
 
 def is_refusal_ground_required(case: Case, day: date) -> bool:
@@ -46,7 +46,7 @@ def is_refusal_ground_required(case: Case, day: date) -> bool:
 
     The portal's forms always enforce this. The API enforces it only under the policy `hearing`.
     """
-    return does_commission_make_final_decision(case) and find_complaint_rule(day) is not None
+    return does_commission_make_final_decision(case) and find_complaint_time_limits(day) is not None
 
 
 async def is_refusal_ground_missing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:

@@ -10,7 +10,7 @@ from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBody
 from services.commission.body.members_without_account import wrap_member_texts_as_personal_data
 from services.commission.contract.handlers import draft_contracts_if_granted
-from services.commission.duties import require_may_decide
+from services.commission.duties import require_not_barred_from_deciding_case
 from services.commission.sitting import documents
 from services.commission.sitting.access import (
     load_cases,
@@ -43,7 +43,7 @@ from services.commission.sitting.decisions import check_decisions_and_apply_thei
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.hearing import is_protocol_final_once_drafted, require_refusal_hearings_completed
 from services.commission.sitting.proposal import set_proposed_benefit_or_sum_on_item
-from services.commission.sitting.protocol_text import build_protocol_text
+from services.commission.sitting.protocol_text import build_protocol_json_to_sign
 from shared.case.loading import load_case
 from shared.case.parties import require_caller_not_party_to_case
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS, answer_withdrawal_requests
@@ -134,7 +134,7 @@ async def vote_on_agenda_item(
         work, sitting_id, acting, *SITTING_PARTICIPANT_ROLES, only=[application]
     )
     await require_benefit_proposal(work, sitting, application)
-    await require_may_decide(work, await load_case(work, application), acting.account)
+    await require_not_barred_from_deciding_case(work, await load_case(work, application), acting.account)
     sitting.cast_vote(application, acting.account, command.choice)
     await require_still_voting_member(work, sitting, acting.account)
     work.save_aggregate(sitting)
@@ -226,7 +226,7 @@ async def approve_protocol(
     )
     sitting.approve_protocol(acting.account, command.digest, at)
     for case in await load_cases(work, [item.application for item in sitting.active_agenda_items]):
-        await require_may_decide(work, case, acting.account)
+        await require_not_barred_from_deciding_case(work, case, acting.account)
     await _record_digital_signature(work, issuer, sitting, command.signature)
     await check_cases_and_save_sitting(work, sitting, "approve-protocol", at)
     await draft_contracts_if_protocol_is_final(work, issuer, sitting, at)
@@ -244,7 +244,7 @@ async def _record_digital_signature(
     if sitting.pending_events and issuer.pen.requires_certificate_signature(signature):
         office = derive_provider_encryption_key_id((await load_deciding_body(work, sitting.body)).provider)
         await issuer.pen.verify_and_store_signature(
-            work, signature, office, build_protocol_text(sitting, sitting.drafted_protocol), dissent=dissent
+            work, signature, office, build_protocol_json_to_sign(sitting, sitting.drafted_protocol), dissent=dissent
         )
 
 

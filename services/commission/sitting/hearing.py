@@ -22,12 +22,12 @@ from services.commission.sitting.state import AgendaItem
 from shared.case.award import is_sitting_protocol_final
 from shared.case.case import Case
 from shared.case.hearing import Hearing, find_latest_hearing
-from shared.case.hearing_guard import build_intended_refusal_event, check_whether_hearing_required
+from shared.case.hearing_guard import build_intended_refusal_event, load_policies_and_check_if_hearing_required
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.hearing import ObjectionAnswer
 from shared.documents.hearing import (
-    build_location_of_preliminary_decision,
     build_preliminary_decision,
+    build_preliminary_decision_storage_path,
     record_refusal_announcement,
 )
 from shared.documents.issuing import DocumentIssuer, DocumentToStore
@@ -52,7 +52,7 @@ class RefusalThatBlocksProtocol:
     until: datetime | None = None
 
 
-async def announce_refusals(
+async def issue_preliminary_refusal_decisions(
     work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, cases: Iterable[Case], at: datetime
 ) -> None:
     """Issue a preliminary decision to each applicant whom the commission voted to refuse, so that they can object.
@@ -65,27 +65,29 @@ async def announce_refusals(
         item = sitting.items[case.application]
         if (
             item.ground
-            and await does_item_need_hearing(work, item, case, at)
+            and await is_hearing_required_before_refusal(work, item, case, at)
             and find_open_hearing_for_current_vote(case) is None
         ):
             step, reasons = case.get_current_step("decide").code, (item.reasons and item.reasons.text) or ""
             intent = build_intended_refusal_event(case, step, item.ground, reasons, work.now, sitting=sitting.sitting)
             document = build_preliminary_decision(case, intent, None, issuer.specimens)
             announcements.append((case, intent))
-            documents.append(DocumentToStore(case.person, document, build_location_of_preliminary_decision(case, step)))
+            documents.append(
+                DocumentToStore(case.person, document, build_preliminary_decision_storage_path(case, step))
+            )
     stored = await issuer.store_documents(work, documents) if documents else []
     for (case, intent), file in zip(announcements, stored, strict=True):
         record_refusal_announcement(work, case, intent, file)
 
 
-async def does_item_need_hearing(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
+async def is_hearing_required_before_refusal(work: UnitOfWork, item: AgendaItem, case: Case, at: datetime) -> bool:
     """Return whether the applicant must get a hearing (a chance to object) before this agenda item is finally refused.
 
     `at` is the time at which the refusal would become final. The result is False if the item was not refused.
     """
     if not (item.is_refused and does_commission_make_final_decision(case)):
         return False
-    return not is_sitting_protocol_final(case) and await check_whether_hearing_required(work, case, at)
+    return not is_sitting_protocol_final(case) and await load_policies_and_check_if_hearing_required(work, case, at)
 
 
 def is_protocol_final_once_drafted(case: Case) -> bool:
@@ -123,7 +125,7 @@ async def find_obstacle_to_final_refusal(
         and not is_sitting_protocol_final(case)
     ):
         return RefusalThatBlocksProtocol(number, "ground")
-    if not await does_item_need_hearing(work, item, case, at):
+    if not await is_hearing_required_before_refusal(work, item, case, at):
         return None
     if hearing is None:
         return RefusalThatBlocksProtocol(number, "announcement")

@@ -2,7 +2,7 @@
 
 from services.commission.sitting import hearing_api
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.hearing import does_item_need_hearing, find_open_hearing_for_current_vote
+from services.commission.sitting.hearing import find_open_hearing_for_current_vote, is_hearing_required_before_refusal
 from services.commission.sitting.state import AgendaItem
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -17,7 +17,7 @@ async def offer_refusal_hearing_commands(
     case = await load_case(work, item.application)
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     hearing, offers = find_open_hearing_for_current_vote(case), []
-    needs_hearing = await does_item_need_hearing(work, item, case, work.now)
+    needs_hearing = await is_hearing_required_before_refusal(work, item, case, work.now)
     if needs_hearing and item.ground and hearing is None:
         offers.append(CandidateCommand("announce-vote", hearing_api.announce_vote, path_params, item=item_id))
     if hearing and hearing.objections:

@@ -20,14 +20,14 @@ def build_case_details_for_commission(case: Case) -> dict[str, Any]:
         "applicant": case.corrected_fields.get("applicant.name", case.registered.applicant.name.text),
         "settlement": settlement.text_by_language if settlement else None,
         "findings": [
-            _describe_findings_of_case_report(case, step, report) for step, report in collect_reports(case).items()
+            _describe_findings_of_case_check(case, step, report) for step, report in collect_reports(case).items()
         ],
         "recommended": {version.digest: version.recommended for version in list_expert_conclusion_versions(case)},
         "referral_reason": referral.reason.text if referral else None,
     }
 
 
-def _describe_findings_of_case_report(case: Case, step: str, report: ReportHistory) -> dict[str, Any]:
+def _describe_findings_of_case_check(case: Case, step: str, report: ReportHistory) -> dict[str, Any]:
     income = report.latest.income
     return {
         "title": case.get_step_action(step).title.text_by_language,

@@ -5,7 +5,7 @@ from uuid import UUID
 from services.commission.award.budget import release_money_if_no_longer_granted
 from services.commission.sitting.access import load_sitting_as_secretary
 from services.commission.sitting.commands import AnswerObjections, DeferAgendaItem
-from services.commission.sitting.hearing import announce_refusals, does_item_need_hearing
+from services.commission.sitting.hearing import is_hearing_required_before_refusal, issue_preliminary_refusal_decisions
 from services.commission.sitting.refusals import ItemsWithoutGround
 from services.commission.steps import require_no_later_step_done
 from shared.case.hearing_guard import require_open_hearing
@@ -27,11 +27,11 @@ async def announce_vote(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     item, case = sitting.get_agenda_item(application), await load_case(work, application)
     case.require_case_not_ended()
-    if not await does_item_need_hearing(work, item, case, work.now):
+    if not await is_hearing_required_before_refusal(work, item, case, work.now):
         raise HearingNotRequired
     if not item.ground:
         raise ItemsWithoutGround(numbers=case.registered.number)
-    await announce_refusals(work, issuer, sitting, [case], work.now)
+    await issue_preliminary_refusal_decisions(work, issuer, sitting, [case], work.now)
     return str(sitting_id)
 
 

@@ -30,21 +30,21 @@ from shared.documents.issuing import build_document_location
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.general_law import find_hearing_rule
+from shared.procedure.general_law import find_hearing_time_limits
 from shared.refusal import NotFound
 from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf, serve_pdf
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf, serve_pdf_with_verification_code
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/applications/{application}/sittings/{sitting}", tags=["papers"])
-ProtocolPartReaderCaller = Annotated[
+ProtocolExtractReaderCaller = Annotated[
     Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.SITTINGS]))
 ]
 
 
 @router.get("/protocol/paper", summary="The part of the protocol about this application", **PDF_ROUTE_OPTIONS)
 async def download_protocol_part(
-    application: UUID, sitting: UUID, request: Request, caller: ProtocolPartReaderCaller
+    application: UUID, sitting: UUID, request: Request, caller: ProtocolExtractReaderCaller
 ) -> Response:
     """Return a PDF of the part of a sitting's protocol (minutes) that concerns this application.
 
@@ -59,7 +59,7 @@ async def download_protocol_part(
 
 @router.get("/annex/paper", summary="The protocol's annex about this application", **PDF_ROUTE_OPTIONS)
 async def download_own_annex(
-    application: UUID, sitting: UUID, request: Request, caller: ProtocolPartReaderCaller
+    application: UUID, sitting: UUID, request: Request, caller: ProtocolExtractReaderCaller
 ) -> Response:
     """Return a PDF of the protocol's annex with the discussion, votes and decision on this application.
 
@@ -69,7 +69,7 @@ async def download_own_annex(
     body = await load_deciding_body(work, loaded.body)
     location = build_document_location("protocol", sitting, application, version=len(loaded.protocol_drafted_at))
     document = await build_printable_protocol_or_annex(request, work, loaded, body, application)
-    return await issue_and_serve_pdf(request, document, location)
+    return await serve_pdf_with_verification_code(request, document, location)
 
 
 async def list_protocol_document_links_for_case(work: UnitOfWork, case: Case, caller: Caller) -> list[tuple[str, str]]:
@@ -105,7 +105,7 @@ async def _load_sittings_readable_by_caller(work: UnitOfWork, case: Case, caller
     A record is readable once the protocol is final, or once a refusal has been announced. Whether applicants have the
     right to read it depends on the law in force today, not on the day of the sitting.
     """
-    has_right = can_act_for_applicant(case, caller, work.now) and find_hearing_rule(
+    has_right = can_act_for_applicant(case, caller, work.now) and find_hearing_time_limits(
         case.calendar.to_local_date(work.now)
     )
     if not (has_right or can_read_case_part(caller, CasePart.SITTINGS, CaseAccessScope(case.registered.provider))):

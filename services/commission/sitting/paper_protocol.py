@@ -26,7 +26,7 @@ from shared.texts.texts import load_display_names
 from shared.web.commands import ActorContext
 
 
-def require_paper_signatures_accepted(issuer: DocumentIssuer) -> None:
+def require_paper_signatures_allowed(issuer: DocumentIssuer) -> None:
     """Raise PaperSignaturesNotAccepted if the operator requires an electronic signature of every official."""
     if issuer.pen.notary.trust.signatures == "eds":
         raise PaperSignaturesNotAccepted
@@ -47,7 +47,7 @@ async def record_paper_signatures(
     """
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
-    require_paper_signatures_accepted(issuer)
+    require_paper_signatures_allowed(issuer)
     signers = list(dict.fromkeys((*command.members, *command.dissenting)))
     await _require_members_may_sign_on_paper(work, sitting, signers, command.approved)
     files_by_digest = await check_and_hash_scans(files, "/scan")

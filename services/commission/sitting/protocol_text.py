@@ -15,7 +15,7 @@ from shared.contracts.common import instant
 from shared.contracts.personal import Personal
 
 
-def build_protocol_text(meeting: SittingMeeting, protocol: SittingProtocol) -> str:
+def build_protocol_json_to_sign(meeting: SittingMeeting, protocol: SittingProtocol) -> str:
     """Return the sitting's protocol as the canonical JSON that members sign. It has account ids instead of names."""
     return canonical(PROTOCOL_BUILDERS_BY_FORMAT[protocol.form](meeting, protocol))
 
@@ -105,12 +105,13 @@ def _build_protocol_content_v3(meeting: SittingMeeting, protocol: SittingProtoco
     """
     format_2 = _build_protocol_content_v2(meeting, protocol)
     decided = [
-        _strip_personal_texts(decision, protocol.files[decision["application"]]) for decision in format_2["decided"]
+        _replace_personal_texts_with_annex_digest(decision, protocol.files[decision["application"]])
+        for decision in format_2["decided"]
     ]
     return {**format_2, "decided": decided, "file": protocol.files[PROTOCOL_FILE_KEY]}
 
 
-def _strip_personal_texts(decision: dict[str, Any], annex: str) -> dict[str, Any]:
+def _replace_personal_texts_with_annex_digest(decision: dict[str, Any], annex: str) -> dict[str, Any]:
     remaining = {name: value for name, value in decision.items() if name not in ("note", "reasons")}
     return {**remaining, "recused": sorted(decision["recused"]), "annex": annex}
 
@@ -122,4 +123,4 @@ PROTOCOL_BUILDERS_BY_FORMAT: dict[int, Callable[[SittingMeeting, SittingProtocol
     2: _build_protocol_content_v2,
     3: _build_protocol_content_v3,
 }
-LATEST_PROTOCOL_FORMAT = max(PROTOCOL_BUILDERS_BY_FORMAT)
+LATEST_PROTOCOL_FORMAT_VERSION = max(PROTOCOL_BUILDERS_BY_FORMAT)

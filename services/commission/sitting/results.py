@@ -66,7 +66,7 @@ async def apply_results_table_to_sitting(
     if sitting.end_reason:
         raise SittingDidNotTakePlace
     if command.present is not None:
-        with _attach_refusals_to_request_field("/present"):
+        with _attach_errors_to_request_field("/present"):
             await take_roll_call(work, acting, sitting, body, command.present, at)
             if not (roll := sitting.roll_call).quorum:  # Only the roll call's own command may end the sitting.
                 raise NoQuorum(members=len(roll.composition.members), present=len(roll.present))
@@ -100,7 +100,7 @@ async def _apply_to_rows_and_collect_errors(
 
 
 @contextmanager
-def _attach_refusals_to_request_field(field: str) -> Iterator[None]:
+def _attach_errors_to_request_field(field: str) -> Iterator[None]:
     """Attach any refusal raised inside the block to this field of the request, unless the refusal already names a field."""
     try:
         yield
@@ -123,7 +123,7 @@ class _SittingResultsRecorder:
     at: datetime
 
     async def record_agenda_item_result(self, row: AgendaItemResult) -> None:
-        with _attach_refusals_to_request_field("/application"):
+        with _attach_errors_to_request_field("/application"):
             self.sitting.get_agenda_item(row.application)
             case = await load_case(self.work, row.application)
             case.require_case_not_ended()
@@ -133,13 +133,13 @@ class _SittingResultsRecorder:
             self.sitting.remove_agenda_item(row.application, "taken-off", self.work.now)
             return
         await self._record_recusals(row, case)
-        note = self.sitting.as_personal_data(row.application, row.note or self._get_default_protocol_text("note"))
+        note = self.sitting.as_personal_data(row.application, row.note or self._get_standard_protocol_phrase("note"))
         self.sitting.discuss_agenda_item(row.application, note, self.at, get_latest_expert_conclusion_digest(case))
-        with _attach_refusals_to_request_field("/what" if case.procedure.gives else "/sum"):
+        with _attach_errors_to_request_field("/what" if case.procedure.gives else "/sum"):
             await self._record_proposed_benefit_or_sum(row, case)
-        with _attach_refusals_to_request_field("/votes"):
+        with _attach_errors_to_request_field("/votes"):
             self._record_votes_and_close(row, case)
-        with _attach_refusals_to_request_field("/what"):
+        with _attach_errors_to_request_field("/what"):
             await require_benefit_proposed_for_granted_items(self.work, self.sitting, [row.application])
         self._require_reasons_unless_unanimous(row)
         for kind in ("sit", "decide"):
@@ -150,7 +150,7 @@ class _SittingResultsRecorder:
 
         Rows are checked in order, so earlier rows get the money first.
         """
-        with _attach_refusals_to_request_field("/sum"):
+        with _attach_errors_to_request_field("/sum"):
             await check_refusal_grounds_and_update_budgets(
                 self.work, self.sitting, [await load_case(self.work, row.application)], self.at
             )
@@ -158,11 +158,11 @@ class _SittingResultsRecorder:
     async def _record_recusals(self, row: AgendaItemResult, case: Case) -> None:
         conflicts = await find_conflicts_of_interest(self.work, self.sitting, [case])
         recuse_members_with_conflict_of_interest(self.sitting, conflicts, self.language)
-        standard = self._get_default_protocol_text("recusal")
+        standard = self._get_standard_protocol_phrase("recusal")
         reasons = row.recused if isinstance(row.recused, Mapping) else dict.fromkeys(row.recused, standard)
         body = await load_deciding_body(self.work, self.sitting.body)
         texts = await wrap_member_texts_as_personal_data(self.work, body, dict(reasons))
-        with _attach_refusals_to_request_field("/recused"):
+        with _attach_errors_to_request_field("/recused"):
             for member, reason in texts.items():
                 self.sitting.recuse_member(row.application, member, reason)
 
@@ -185,7 +185,7 @@ class _SittingResultsRecorder:
             elif choice is not MemberVoteChoice.ABSTAIN:
                 raise NotADecidingBodyMember
         reasons = self.sitting.as_personal_data(
-            row.application, row.reasons or self._get_default_protocol_text("unanimous")
+            row.application, row.reasons or self._get_standard_protocol_phrase("unanimous")
         )
         latest_conclusion = get_latest_expert_conclusion_digest(case)
         self.sitting.close_vote(
@@ -197,6 +197,6 @@ class _SittingResultsRecorder:
         if row.reasons is None and count and (count.against or count.abstained):
             raise DecisionReasonsRequired
 
-    def _get_default_protocol_text(self, code: str) -> str:
+    def _get_standard_protocol_phrase(self, code: str) -> str:
         """Return a default text for the protocol, in Russian or else Kazakh. A protocol is never written in English."""
         return get_display_name_for_code("sitting-record", code, choose_official_language(self.language))

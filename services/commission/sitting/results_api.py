@@ -9,7 +9,7 @@ from services.commission.access import COMMISSION_API_PREFIX, SecretaryCommandRe
 from services.commission.sitting import results
 from services.commission.sitting.access import load_sitting_as_secretary
 from services.commission.sitting.commands import RecordSittingResults
-from services.commission.sitting.table import SittingTableResponse, load_results_entry_table
+from services.commission.sitting.table import SittingTableResponse, load_table_for_entering_sitting_results
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -30,7 +30,7 @@ async def get_sitting_table(
     work = await begin_unit_of_work_for_reading(request, caller)
     loaded_sitting, _ = await load_sitting_as_secretary(work, sitting, ActorContext(caller))
     await log_data_access(request, caller, loaded_sitting.items)
-    return await load_results_entry_table(work, loaded_sitting, language)
+    return await load_table_for_entering_sitting_results(work, loaded_sitting, language)
 
 
 @router.post(
@@ -48,7 +48,7 @@ async def preview_sitting_results(
     work = await begin_unit_of_work_for_reading(request, caller)
     previewed = await results.apply_results_table_to_sitting(work, ActorContext(caller), sitting, command, language)
     await log_data_access(request, caller, previewed.items)
-    return await load_results_entry_table(work, previewed, language)
+    return await load_table_for_entering_sitting_results(work, previewed, language)
 
 
 @router.post("", summary="Record the results of several items, all or none")

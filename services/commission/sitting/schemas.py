@@ -11,9 +11,9 @@ from services.commission.body.domain import DecidingBody, DecidingBodyMembership
 from services.commission.projections import CommissionCaseEntry, query_commission_case_entries
 from services.commission.sitting.conclusions import list_expert_conclusion_versions
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_text
+from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_json_to_sign
 from services.commission.sitting.state import AgendaItem
-from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
+from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
 from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult
 from shared.case.benefit_texts import describe_benefit_proposal, describe_proposed_sum
 from shared.case.case import Case
@@ -226,7 +226,7 @@ async def load_sitting_response(
 ) -> SittingResponse:
     cases = await query_commission_case_entries(work.store, sitting.items)
     acts = [case.summary["act"] for case in cases.values() if case.summary["gives"]]
-    index_by_act = await load_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
+    index_by_act = await load_monthly_calculation_index_by_act(work, acts, sitting.to_local_date(sitting.starts_at))
     return build_sitting_response(sitting, body, cases, language, index_by_act)
 
 
@@ -298,7 +298,7 @@ def build_invitation_response(sitting: Sitting, member: UUID) -> SittingInvitati
 def build_protocol_response(sitting: Sitting, body: DecidingBody) -> SittingProtocolResponse:
     """Build the response for a sitting's protocol. Raises SittingProtocolNotDrafted if none is drafted."""
     protocol = sitting.drafted_protocol
-    signed_text = build_protocol_text(sitting, protocol)
+    signed_text = build_protocol_json_to_sign(sitting, protocol)
     return SittingProtocolResponse(
         sitting=sitting.sitting,
         number=protocol.number,

@@ -12,7 +12,7 @@ from eventsourcing.domain import event
 from pydantic import Field
 
 from services.commission.sitting.meeting import SittingMeeting
-from services.commission.sitting.protocol_text import LATEST_PROTOCOL_FORMAT, build_protocol_text
+from services.commission.sitting.protocol_text import LATEST_PROTOCOL_FORMAT_VERSION, build_protocol_json_to_sign
 from services.commission.sitting.refusals import (
     AgendaItemsStillUndecided,
     DecidingBodyHasNoChair,
@@ -99,7 +99,7 @@ class ProtocolSigning(SittingMeeting):
             raise NoAgendaItemDecided
         approver = self._get_approver(excluded.from_approving)
         signers = self._list_signers({approver, *excluded.from_signing})
-        return SittingProtocol(number, "", signers, approver, LATEST_PROTOCOL_FORMAT)
+        return SittingProtocol(number, "", signers, approver, LATEST_PROTOCOL_FORMAT_VERSION)
 
     def draft_protocol(
         self, number: str, files: Mapping[str, str], at: datetime, excluded: ProtocolExclusions = NO_EXCLUSIONS
@@ -110,9 +110,9 @@ class ProtocolSigning(SittingMeeting):
         """
         protocol = self.prepare_protocol(number, excluded)
         if self.protocol is None:
-            digest = digest_of(build_protocol_text(self, replace(protocol, files=files)))
+            digest = digest_of(build_protocol_json_to_sign(self, replace(protocol, files=files)))
             self._record_protocol_drafted(
-                number, digest, protocol.signers, protocol.approver, at, LATEST_PROTOCOL_FORMAT, dict(files)
+                number, digest, protocol.signers, protocol.approver, at, LATEST_PROTOCOL_FORMAT_VERSION, dict(files)
             )
 
     def sign_protocol(

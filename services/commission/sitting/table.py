@@ -21,7 +21,7 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.grounds import is_refusal_ground_required, list_refusal_ground_choices
 from services.commission.sitting.schemas import SittingResponse, load_sitting_response
 from services.commission.sitting.state import AgendaItem
-from services.commission.sitting.tenge import convert_to_tenge, load_calculation_index_by_act
+from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
 from shared.case.benefit_texts import get_benefit_amount_unit
 from shared.case.case import Case
 from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
@@ -72,11 +72,13 @@ class SittingTableResponse(BaseModel):
     budget_left: str | None = Field(description="What the year's budget has left after them; it may be negative")
 
 
-async def load_results_entry_table(work: UnitOfWork, sitting: Sitting, language: Language) -> SittingTableResponse:
+async def load_table_for_entering_sitting_results(
+    work: UnitOfWork, sitting: Sitting, language: Language
+) -> SittingTableResponse:
     body, day = await load_deciding_body(work, sitting.body), sitting.to_local_date(sitting.starts_at)
     cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
     acts = {case.edition.act.code for case in cases if case.procedure.gives}
-    index_by_act = await load_calculation_index_by_act(work, acts, day)
+    index_by_act = await load_monthly_calculation_index_by_act(work, acts, day)
     recipients = await load_benefit_recipients(
         work, body.provider, [mark for case in cases for mark in _list_household_pseudonyms(case)]
     )

@@ -55,7 +55,7 @@ def iter_pending_tasks(
             if sitting.is_awaiting_vote(item, account):
                 yield SittingTask("decide", Role.MEMBER, (item.application,), own_part, "vote")
         if is_secretary:
-            yield _get_secretary_task(sitting)
+            yield _get_next_secretary_task(sitting)
     elif account in sitting.protocol.pending_signers:
         yield SittingTask("sign-protocol", Role.MEMBER, applications, own_part, "sign-protocol")
     elif sitting.protocol.awaits_approval and account == sitting.protocol.approver:
@@ -66,7 +66,7 @@ def iter_pending_tasks(
         yield SittingTask("approve-protocol", Role.SECRETARY, applications, command="record-paper-approval")
 
 
-def _get_secretary_task(sitting: Sitting) -> SittingTask:
+def _get_next_secretary_task(sitting: Sitting) -> SittingTask:
     """Return the secretary's next task: record the remaining discussions, close the votes, or draft the protocol."""
     undecided = [item for item in sitting.active_agenda_items if item.vote_count is None]
     if undiscussed := [item for item in undecided if item.note is None]:

@@ -10,7 +10,7 @@ from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.figures import find_reference_amount, round_to_tiyn
 
 
-async def load_calculation_index_by_act(work: UnitOfWork, acts: Iterable[str], day: date) -> dict[str, Decimal]:
+async def load_monthly_calculation_index_by_act(work: UnitOfWork, acts: Iterable[str], day: date) -> dict[str, Decimal]:
     """Return the monthly calculation index (MCI) of this day for each legal act for which it is known."""
     indices = {
         act: find_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, day, await load_entered_reference_amounts(work, act))

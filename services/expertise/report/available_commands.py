@@ -21,10 +21,10 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
 
-REPORT_MEMBERS_FIELD_SCHEMA = {"type": "string", "maxLength": 8000, "send_blank": True}
+REPORT_PARTICIPANTS_FIELD_SCHEMA = {"type": "string", "maxLength": 8000, "send_blank": True}
 
 
-def list_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
+def list_commands_for_filing_reports(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     """Yield the caller's available commands for filing reports, at most one for each kind of procedure step.
 
     If the caller may perform several steps of one kind, the command's form lets them choose the step.
@@ -43,7 +43,7 @@ def list_report_commands(case: Case, caller: Caller, language: Language) -> Iter
             "pass-on",
             api.forward_documents,
             path_params,
-            *_build_step_field_options(step_titles),
+            *_build_step_field_preset_and_choices(step_titles),
             step_kind=FORWARD_DOCUMENTS_STEP_KIND,
         )
     yield from _list_inquiry_commands(case, caller, language)
@@ -75,7 +75,7 @@ def _list_report_correction_commands(case: Case, caller: Caller, language: Langu
             "correct-report",
             api.correct_report,
             path_params,
-            present_values=_build_report_form_values(case, filed),
+            present_values=_prefill_report_correction_form(case, filed),
             **_build_report_form(case, filed, language),
         )
     if computed := _filter_steps_allowed_for_caller(
@@ -85,12 +85,12 @@ def _list_report_correction_commands(case: Case, caller: Caller, language: Langu
             "correct-income",
             api.correct_household_income,
             path_params,
-            present_values=_build_report_form_values(case, computed),
+            present_values=_prefill_report_correction_form(case, computed),
             **_build_household_income_form(case),
         )
 
 
-def _build_report_form_values(case: Case, steps: Collection[str]) -> dict[str, Any]:
+def _prefill_report_correction_form(case: Case, steps: Collection[str]) -> dict[str, Any]:
     """Return the filed report's current values, to prefill the correction form.
 
     Return no values if `steps` has several steps, because the user then chooses which report to correct.
@@ -109,7 +109,7 @@ def _build_report_form(case: Case, step_titles: dict[str, str], language: Langua
 
     The form asks who took part only if the regulation's `words.yaml` has a `members` label for the step.
     """
-    step_preset, choices = _build_step_field_options(step_titles)
+    step_preset, choices = _build_step_field_preset_and_choices(step_titles)
     presets: dict[str, Any] = {**step_preset}
     schema, example = {"attachments": _build_attachments_field(case, language)}, dict[str, Any](attachments=[])
     labels = [label for step in step_titles if (label := get_custom_display_names(case.edition).members.get(step))]
@@ -117,7 +117,7 @@ def _build_report_form(case: Case, step_titles: dict[str, str], language: Langua
         texts = {"title": labels[0].title, "description": labels[0].hint}
         schema["members"] = {
             key: getattr(text, language) for key, text in texts.items() if text
-        } | REPORT_MEMBERS_FIELD_SCHEMA
+        } | REPORT_PARTICIPANTS_FIELD_SCHEMA
         schema["members"] |= {} if len(labels) == len(step_titles) else {"required": []}
         example["members"] = "A"
     else:
@@ -160,7 +160,9 @@ def _filter_steps_allowed_for_caller(
     }
 
 
-def _build_step_field_options(step_titles: dict[str, str]) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
+def _build_step_field_preset_and_choices(
+    step_titles: dict[str, str],
+) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
     """Return the prefilled values and the choices for a form's `step` field.
 
     If there is only one step, it is prefilled.

@@ -36,7 +36,7 @@ async def correct_report(
     step = next((step for step in case.get_steps_of_kind(REPORT_STEP_KIND) if step.code == command.step), None)
     if step is None:
         raise NoSuchStep
-    await _get_correctable_report(work, acting, case, step, command)
+    await _require_caller_may_correct_report(work, acting, case, step, command)
     return await _store_corrected_report(work, acting, case, step, command, command.outcome, None, issuer)
 
 
@@ -50,12 +50,12 @@ async def correct_income(
     """
     case = await load_case(work, application)
     step = case.get_current_step(COMPUTE_INCOME_STEP_KIND)
-    first = (await _get_correctable_report(work, acting, case, step, command)).versions[0]
+    first = (await _require_caller_may_correct_report(work, acting, case, step, command)).versions[0]
     outcome, income = await assess_household_income(work, case, command, first.happened_at)
     return await _store_corrected_report(work, acting, case, step, command, outcome, income, issuer)
 
 
-async def _get_correctable_report(
+async def _require_caller_may_correct_report(
     work: UnitOfWork, acting: ActorContext, case: Case, step: ProcedureStep, command: BackdatableCommand
 ) -> ReportHistory:
     """Return the report that was filed in this procedure step, after checking that the caller may still correct it.

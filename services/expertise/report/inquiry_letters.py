@@ -25,7 +25,7 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.web.commands import ActorContext
 
 INQUIRY_DOCUMENT_KIND = "inquiry"
-MAX_LETTERS_PER_CASE = 20
+MAX_INQUIRY_LETTERS_PER_CASE = 20
 
 
 async def write_inquiry_letter(
@@ -53,7 +53,7 @@ async def write_inquiry_letter(
     to, asked = (Personal(person=case.person, text=text) for text in (command.to, command.asked))
     inquiry.add_inquiry_letter(to, asked, acting.account, at)
     position = len(inquiry.letters)
-    document = await build_inquiry_letter(work, case, inquiry.letters[-1], position, issuer.specimens)
+    document = await build_inquiry_letter_pdf(work, case, inquiry.letters[-1], position, issuer.specimens)
     await issuer.store_document(work, case.person, document, build_inquiry_letter_location(case, position))
     work.save_aggregate(inquiry)
     return str(position)
@@ -74,8 +74,8 @@ def _require_another_letter_allowed(case: Case, inquiry: OfficialReport) -> None
     deciding_steps = case.get_steps_of_kind("determine") or case.get_steps_of_kind("decide")
     if inquiry.outcome != "asked" or any(case.progress.get_step_completion(step.code) for step in deciding_steps):
         raise InquiryClosed
-    if len(inquiry.letters) >= MAX_LETTERS_PER_CASE:
-        raise TooManyInquiryLetters(most=MAX_LETTERS_PER_CASE)
+    if len(inquiry.letters) >= MAX_INQUIRY_LETTERS_PER_CASE:
+        raise TooManyInquiryLetters(most=MAX_INQUIRY_LETTERS_PER_CASE)
 
 
 async def load_inquiry_letters(work: UnitOfWork, case: Case) -> list[InquiryLetter]:
@@ -93,7 +93,7 @@ def build_inquiry_letter_location(case: Case, position: int) -> str:
     return build_document_location(INQUIRY_DOCUMENT_KIND, case.application, position)
 
 
-async def build_inquiry_letter(
+async def build_inquiry_letter_pdf(
     work: UnitOfWork, case: Case, letter: InquiryLetter, position: int, specimen: bool
 ) -> PdfDocument:
     """Build the printable inquiry letter, which an official signs by hand.

@@ -23,7 +23,7 @@ async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID,
     validate_absence(executor, command.deputy, command.since, command.until)
     for account in (executor, command.deputy):
         (await load_account_by_id(work, account)).require_executor_role(command.provider)
-    await work.prepare_to_record_events(str(executor))
+    await work.load_stream_version_before_append(str(executor))
     absences = await work.find_aggregate(ExecutorAbsences, ExecutorAbsences.create_id(executor, command.provider))
     if absences is None:
         absences = ExecutorAbsences(executor, command.provider, command.deputy, command.since, command.until)
@@ -37,7 +37,7 @@ async def record_executor_return(
     work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordExecutorReturn
 ) -> str:
     work.actor = build_event_actor(acting.caller, Role.HEAD, provider=command.provider)
-    await work.prepare_to_record_events(str(executor))
+    await work.load_stream_version_before_append(str(executor))
     absences = await work.load_aggregate(ExecutorAbsences, ExecutorAbsences.create_id(executor, command.provider))
     absences.end_absence_early(command.day)
     work.save_aggregate(absences)

@@ -53,7 +53,7 @@ async def verify_signed_challenge(
 async def _verify_challenge_and_identify_signer(
     work: UnitOfWork, notary: SignatureVerifier, secret: bytes, command: LogInByCertificate
 ) -> tuple[str, str]:
-    nonce = _read_challenge_nonce(secret, command.text)
+    nonce = _validate_challenge_and_get_nonce(secret, command.text)
     signed = await notary.verify_signature(command.text, command.signature, work.now)
     holder = signed.certificate_holder
     number = command.number or await _choose_default_login_iin_or_bin(work, secret, holder)
@@ -81,7 +81,7 @@ def _format_certificate_holder_name(holder: CertificateHolder, number: str) -> s
     return holder.organisation or holder.name if number == holder.bin else holder.name.title()
 
 
-def _read_challenge_nonce(secret: bytes, text: str) -> str:
+def _validate_challenge_and_get_nonce(secret: bytes, text: str) -> str:
     """Return the challenge's nonce. Raise LoginChallengeNoLongerValid if the challenge is malformed, forged or expired."""
     try:
         payload: dict[str, Any] = json.loads(text)

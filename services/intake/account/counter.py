@@ -128,7 +128,7 @@ async def confirm_request(
 
     Raise CounterRequestNotOpen or SecondOfficialMustConfirm.
     """
-    case, account = await _load_case_and_account(work, acting, application, command)
+    case, account = await _load_case_and_account_for_second_official(work, acting, application, command)
     request = account.confirm_counter_request(command.request, application, acting.account, work.now)
     await save_account(work, account)
     if request.name is None:
@@ -140,7 +140,7 @@ async def decline_request(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: DecideCounterRequest
 ) -> str:
     """Close a clerk's request without changing the account. Raise CounterRequestNotOpen."""
-    case, account = await _load_case_and_account(work, acting, application, command)
+    case, account = await _load_case_and_account_for_second_official(work, acting, application, command)
     account.decline_counter_request(command.request, application, work.now)
     await save_account(work, account)
     return case.subject
@@ -168,7 +168,7 @@ def _build_request_to_change_account(work: UnitOfWork, acting: ActorContext, cas
     return CounterRequest(uuid4(), case.application, case.registered.provider, acting.account, until)
 
 
-async def _load_case_and_account(
+async def _load_case_and_account_for_second_official(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: DecideCounterRequest
 ) -> tuple[Case, Account]:
     case = await load_case(work, application)

@@ -263,7 +263,7 @@ class Account(Aggregate):
         """Cancel any one-time code from a clerk, and any password set with such a code, because the clerk may know them."""
         if self.credential and self.identified_by is IdentifiedBy.COUNTER:
             self._apply_counter_password_voided()
-        if self.password_code and self.password_code.is_from_counter:
+        if self.password_code and self.password_code.is_issued_at_office_counter:
             self._apply_password_code_cancelled()
 
     def cancel_password_code(self, code: UUID) -> None:
@@ -480,7 +480,7 @@ class Account(Aggregate):
 
         This is needed for `PasswordSet` events of earlier releases, which do not record it.
         """
-        follows_code = self.password_code is not None and self.password_code.is_from_counter
+        follows_code = self.password_code is not None and self.password_code.is_issued_at_office_counter
         follows_receipt = self.credential is None and bool(self.used_receipts)
         return (follows_code or follows_receipt) and not self.official_roles
 
@@ -489,7 +489,7 @@ class Account(Aggregate):
         if scope := self.counter_scope:
             self.counter_scope = CounterScope(offices=tuple(dict.fromkeys((*scope.offices, *offices))), key=scope.key)
         self.used_receipts += (application,) if application else ()
-        if self.password_code and self.password_code.is_from_counter:
+        if self.password_code and self.password_code.is_issued_at_office_counter:
             self.password_code = None  # no second official confirmed it, and the password is now shared
 
     @event(CounterPasswordVoided)

@@ -90,7 +90,7 @@ async def list_account_drafts(pool: DbPool, keys: KeyRing, account: UUID) -> lis
     return [_decrypt_row(keys, row) for row in await pool.fetch(DRAFTS_BY_ACCOUNT_SQL, account)]
 
 
-async def list_submitted_drafts(pool: DbPool) -> list[tuple[UUID, UUID]]:
+async def list_ids_of_submitted_unfiled_drafts(pool: DbPool) -> list[tuple[UUID, UUID]]:
     """Return the draft id and account id of each draft that was submitted but is not filed yet."""
     return [(row["id"], row["account"]) for row in await pool.fetch(SUBMITTED_DRAFTS_SQL)]
 

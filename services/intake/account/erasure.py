@@ -96,7 +96,7 @@ def _has_unsettled_payments(benefit_state: Standing) -> bool:
 async def delete_personal_data(work: UnitOfWork, account: UUID) -> None:
     """Delete the person's encryption key, then their documents, password hashes, sessions and drafts."""
     await work.vault.delete_key(account)
-    await documents.delete_documents(work.store.pool, account)
+    await documents.delete_all_documents_of_person(work.store.pool, account)
     await credentials.delete_account_password_hashes(work.store.pool, account)
     await sessions.delete_account_sessions(work.store.pool, account)
     await attempt_limiter.forget_login_ip_addresses(work.store.pool, account)

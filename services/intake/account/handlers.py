@@ -25,7 +25,7 @@ from services.intake.account.refusals import (
     NoAccountForIinOrBin,
     OldPasswordWrong,
 )
-from services.intake.account.strong_login.password_rule import reject_weak_password
+from services.intake.account.strong_login.password_rule import reject_weak_password_if_policy_applies
 from shared.contracts.counter_scope import CounterScope
 from shared.contracts.intake import Office, OfficialNamed
 from shared.contracts.personal import Personal
@@ -66,7 +66,7 @@ async def open_account(
     if password := command.password:
         can_keep_password = account.credential and account.identified_by is not IdentifiedBy.COUNTER and not is_dry_run
         if can_keep_password and await is_password_correct(work, account, password):
-            await reject_weak_password(work, account, password, "/password")
+            await reject_weak_password_if_policy_applies(work, account, password, "/password")
         else:
             await store_password(work, account, password, IdentifiedBy.OPERATOR)
     await emit_official_named_event_if_changed(work, account)
@@ -252,7 +252,7 @@ def require_counter_password_still_valid(account: Account, scope: CounterScope |
 async def _set_contact_details(
     work: UnitOfWork, account: Account, command: SetContactDetails, scope: CounterScope | None = None
 ) -> None:
-    await work.prepare_to_record_events(str(account.account))
+    await work.load_stream_version_before_append(str(account.account))
     account.set_contact(Personal(person=account.account, text=command.email), command.language, scope)
 
 
@@ -269,7 +269,7 @@ async def store_password(
     field: str = "/password",
 ) -> None:
     """Store the password hash, then record its id in the account. The hash takes effect when that event commits."""
-    await reject_weak_password(work, account, password, field)
+    await reject_weak_password_if_policy_applies(work, account, password, field)
     password_hash = await hash_password(password)
     account.set_password(
         await credentials.store_password_hash(work.store.pool, account.account, password_hash, account.credential),

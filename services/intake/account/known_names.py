@@ -81,7 +81,9 @@ class SubmittedNameChecker:
         return None
 
 
-async def require_names_match_records(work: UnitOfWork, secret: bytes, people: Sequence[tuple[str, str, str]]) -> None:
+async def require_names_match_those_stored_for_iins(
+    work: UnitOfWork, secret: bytes, people: Sequence[tuple[str, str, str]]
+) -> None:
     """Raise NameDiffersInForm for each person, given as (JSON pointer, IIN, name), who is known under another name."""
     comparison = SubmittedNameChecker(secret)
     await comparison.compare_with_accounts(work, {number: name for _, number, name in people if not is_bin(number)})

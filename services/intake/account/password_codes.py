@@ -38,7 +38,7 @@ class OneTimePasswordSetupCode(NamedTuple):
     offices: tuple[str, ...] = ()
 
     @property
-    def is_from_counter(self) -> bool:
+    def is_issued_at_office_counter(self) -> bool:
         return self.first or self.application is not None
 
 

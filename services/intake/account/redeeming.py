@@ -136,7 +136,7 @@ async def _redeem_issued_password_code(
     offices = code.offices
     if code.application and not offices:  # issued by an earlier release
         offices = ((await load_case(work, code.application)).registered.provider,)
-    if code.is_from_counter and account.credential and await is_password_correct(work, account, password):
+    if code.is_issued_at_office_counter and account.credential and await is_password_correct(work, account, password):
         account.cancel_password_code(code.id)
         if account.counter_scope and not set(offices) <= set(account.counter_scope.offices):
             account.add_offices_to_password(offices, code.application)
@@ -144,7 +144,7 @@ async def _redeem_issued_password_code(
         raise CodeNotConfirmed from LoginFailed()  # the cause makes it count as a wrong guess
     else:
         reject_guessable_password(password)
-        if code.is_from_counter:
+        if code.is_issued_at_office_counter:
             await _store_password_set_with_clerk_code(work, account, password, offices)
         else:
             await store_password(work, account, password, IdentifiedBy.OPERATOR)

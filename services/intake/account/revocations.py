@@ -13,8 +13,8 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.revocations import Revocation
 
-RELAY_INTERVAL_SECONDS = 1.0
-RELAY_BATCH_SIZE = 200
+REVOCATION_RELAY_INTERVAL_SECONDS = 1.0
+REVOCATION_RELAY_BATCH_SIZE = 200
 SELECT_PENDING_REVOCATIONS_SQL = (
     "select id, account, ended_session, lost_grant from pending_revocations order by id limit $1"
 )
@@ -23,13 +23,13 @@ DELETE_PENDING_REVOCATIONS_SQL = "delete from pending_revocations where id = any
 
 async def relay_token_revocations_forever(node: ServiceNode) -> None:
     while True:
-        await asyncio.sleep(RELAY_INTERVAL_SECONDS)
+        await asyncio.sleep(REVOCATION_RELAY_INTERVAL_SECONDS)
         await relay_pending_token_revocations(node)
 
 
 async def relay_pending_token_revocations(node: ServiceNode) -> None:
     """Send all revocations of access tokens from the outbox to the services, and then delete them from the outbox."""
-    while rows := await node.store.pool.fetch(SELECT_PENDING_REVOCATIONS_SQL, RELAY_BATCH_SIZE):
+    while rows := await node.store.pool.fetch(SELECT_PENDING_REVOCATIONS_SQL, REVOCATION_RELAY_BATCH_SIZE):
         # Not `begin_unit_of_work`: tokens must be revoked even while an incomplete restore blocks all commands.
         work = UnitOfWork(node.store, node.service, node.vault, await node.clock.now())
         revocations = [

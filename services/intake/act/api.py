@@ -10,14 +10,14 @@ from services.intake.act import handlers
 from services.intake.act.commands import AnnounceCallForApplications, CopyLegalActForRegion, SetStatutoryReferenceAmount
 from services.intake.act.domain import LegalActAggregate
 from services.intake.act.parsing import parse_act_archive
-from services.intake.act.projections import list_act_responses, list_unpublished_example_acts
+from services.intake.act.projections import list_published_legal_acts, list_unpublished_example_acts
 from services.intake.act.schemas import (
     LegalActPublishedResponse,
     LegalActResponse,
     LegalActValidationResponse,
-    describe_valid_act,
+    summarize_validated_legal_act,
 )
-from services.intake.diagram.changes import build_edition_preview
+from services.intake.diagram.changes import build_edition_diagrams_and_changes
 from shared.case.policies import Policy
 from shared.identity.roles import Role
 from shared.refusal import NotFound
@@ -60,10 +60,12 @@ async def validate_act_archive(
     act = await parse_act_archive(await file.read())
     editions = await handlers.prepare_editions_for_publishing(await get_service_node(request).begin_unit_of_work(), act)
     previews = [
-        await asyncio.to_thread(build_edition_preview, new.edition, previous[-1] if previous else None, language)
+        await asyncio.to_thread(
+            build_edition_diagrams_and_changes, new.edition, previous[-1] if previous else None, language
+        )
         for new, previous in editions
     ]
-    return LegalActValidationResponse(**describe_valid_act(act, language).model_dump(), previews=previews)
+    return LegalActValidationResponse(**summarize_validated_legal_act(act, language).model_dump(), previews=previews)
 
 
 @router.post(
@@ -90,7 +92,9 @@ async def publish_act_archive(
     archive = await file.read()
     act = await parse_act_archive(archive)
     accepted = await by.execute(handlers.publish_legal_act, act, archive, policies or ())
-    return LegalActPublishedResponse(**accepted.model_dump(), **describe_valid_act(act, language).model_dump())
+    return LegalActPublishedResponse(
+        **accepted.model_dump(), **summarize_validated_legal_act(act, language).model_dump()
+    )
 
 
 @router.get("/acts", name="list_acts", summary="List all acts with their open questions")
@@ -101,7 +105,7 @@ async def list_legal_acts(
     examples: Annotated[bool, Query(description="Also list the example acts that are not published")] = False,
 ) -> list[LegalActResponse]:
     work = await get_service_node(request).begin_unit_of_work()
-    acts = await list_act_responses(work, language)
+    acts = await list_published_legal_acts(work, language)
     return [*acts, *(list_unpublished_example_acts(acts, work.now, language) if examples else ())]
 
 

@@ -41,7 +41,7 @@ def list_available_commands(
     act = edition.act.code
     local_now = now.astimezone(ZoneInfo(edition.act.zone)).replace(tzinfo=None)
     if edition.procedure.calls:
-        yield _build_announce_call_command(edition, now, local_now)
+        yield _build_announce_application_period_command(edition, now, local_now)
     for code in list_reference_amount_codes([edition]):
         since = find_missing_reference_amount_date(edition.act, code, local_now.date(), entered) or local_now.date()
         yield CandidateCommand(
@@ -65,7 +65,9 @@ def build_copy_example_procedure_command(code: str, language: Language) -> Candi
     return _build_copy_act_for_region_command(edition, siblings, language)
 
 
-def _build_announce_call_command(edition: RegulationEdition, now: datetime, local_now: datetime) -> CandidateCommand:
+def _build_announce_application_period_command(
+    edition: RegulationEdition, now: datetime, local_now: datetime
+) -> CandidateCommand:
     """Build the command that announces a call for applications.
 
     The form has a field for the call's budget only if the procedure awards money. The field is required if the

@@ -350,7 +350,7 @@ async def set_reference_amount(
         e for e in await load_regulation_edition_contents(work.store) if e.act.code == act
     ):
         raise NotFound
-    await work.prepare_to_record_events(build_subject_id_for_reference_amounts(act))
+    await work.load_stream_version_before_append(build_subject_id_for_reference_amounts(act))
     fields = command.model_dump() | {"tenge": f"{command.tenge:.2f}"}
     work.record_integration_event(
         build_subject_id_for_reference_amounts(act), FigureSet(happened_at=work.now, **fields)

@@ -18,7 +18,7 @@ from services.intake.lint.finding import ProcedureLintInput
 from services.intake.lint.notes import collect_lint_warnings
 from services.intake.lint.report import load_procedures_for_lint
 from shared.documents.published import PARTY_DETAILS_TYPE_ADAPTER
-from shared.documents.requisites import ACT_PARTY_DETAILS_FILE, read_party_details_from_act_folder
+from shared.documents.requisites import LEGAL_ACT_PARTY_DETAILS_FILE, read_party_details_from_act_folder
 from shared.documents.templates import LEGAL_ACT_TEMPLATES_DIR
 from shared.kernel.runtime.limited_subprocess import (
     ResourceLimitExceeded,
@@ -102,7 +102,7 @@ async def parse_act_archive(archive: bytes) -> ParsedLegalAct:
         act = unpack_act_bytes(archive, Path(folder))
         try:
             await run_in_subprocess(
-                partial(_parse_in_subprocess, act), handle_subprocess_message, ACT_PARSING_RESOURCE_LIMITS
+                partial(_parse_legal_act_in_subprocess, act), handle_subprocess_message, ACT_PARSING_RESOURCE_LIMITS
             )
         except ResourceLimitExceeded:
             raise ActParsingExceededResourceLimits from None
@@ -116,7 +116,7 @@ async def parse_act_archive(archive: bytes) -> ParsedLegalAct:
 # -- runs in the subprocess
 
 
-def _parse_in_subprocess(act: Path, send: SubprocessMessageSender) -> None:
+def _parse_legal_act_in_subprocess(act: Path, send: SubprocessMessageSender) -> None:
     try:
         procedure_texts = _load_valid_procedures(act)
     except InvalidRegulation as error:
@@ -194,7 +194,7 @@ def _find_misplaced_files(act: Path, procedures: set[str]) -> Iterator[Regulatio
         is_known_file = (relative_path.parent == Path() and path.suffix == ".yaml") or str(relative_path) in (
             ACT_FILE_NAME,
             wording.DISPLAY_NAMES_FILE,
-            ACT_PARTY_DETAILS_FILE,
+            LEGAL_ACT_PARTY_DETAILS_FILE,
         )
         if relative_path.parent == Path() and path.suffix not in (".yaml", ".typ"):
             yield RegulationFileFault(path, None, "", translate_message("the file name must end in .yaml; rename it"))
@@ -206,5 +206,5 @@ def _find_misplaced_files(act: Path, procedures: set[str]) -> Iterator[Regulatio
                 path,
                 None,
                 "",
-                translate_message(message, words=wording.DISPLAY_NAMES_FILE, requisites=ACT_PARTY_DETAILS_FILE),
+                translate_message(message, words=wording.DISPLAY_NAMES_FILE, requisites=LEGAL_ACT_PARTY_DETAILS_FILE),
             )

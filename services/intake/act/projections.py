@@ -24,7 +24,7 @@ select distinct on (stream) stream, data::jsonb ->> 'undecided' as undecided fro
 LINT_REMARKS_TYPE_ADAPTER = TypeAdapter(list[LegalActFileProblem])
 
 
-async def list_act_responses(work: UnitOfWork, language: Language) -> list[LegalActResponse]:
+async def list_published_legal_acts(work: UnitOfWork, language: Language) -> list[LegalActResponse]:
     undecided = {
         row["stream"]: LINT_REMARKS_TYPE_ADAPTER.validate_json(row["undecided"])
         for row in await work.store.pool.fetch(LATEST_LINT_REMARKS_SQL)

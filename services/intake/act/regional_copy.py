@@ -66,7 +66,7 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
         for c, o in act.get("offices", {}).items()
         if not o.get("per_unit")
     }
-    _write_yaml_with_review_marks(
+    _write_yaml_with_review_comments(
         target / ACT_FILE_NAME,
         _adapt_act_for_region(act, copied, command, offices),
         (*ACT_KEYS_EXEMPT_FROM_REVIEW, "units") if command.units else ACT_KEYS_EXEMPT_FROM_REVIEW,
@@ -75,7 +75,7 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
         data = _replace_office_codes(offices, load_yaml_file(procedures_by_code[code][0]))
         if checklist := load_bundled_checklists().get(f"{act['code']}/{code}"):
             data.setdefault("checklist", checklist)  # the copy has another code, so it needs its own
-        _write_yaml_with_review_marks(
+        _write_yaml_with_review_comments(
             target / f"{code}.yaml",
             _adapt_procedure_for_region(data, act["calendar"], command),
             PROCEDURE_KEYS_EXEMPT_FROM_REVIEW,
@@ -84,7 +84,7 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
     if "repealed_by" in act:
         words = _replace_official_service_names_with_short_names(words)
     if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
-        _write_yaml_with_review_marks(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
+        _write_yaml_with_review_comments(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
     _copy_document_templates(source, target, codes)
 
 
@@ -189,13 +189,13 @@ def _adapt_procedure_for_region(
     }
     if "calls" in procedure:
         procedure["calls"]["announced"] = []
-    base_income_limit_on_new_regions_amount(procedure)
+    use_regional_reference_for_income_limit(procedure)
     return procedure | {
         "demonstration": {"starts_on": find_first_working_day(command.since, command.zone, calendar_name)}
     }
 
 
-def base_income_limit_on_new_regions_amount(procedure: dict[str, Any]) -> None:
+def use_regional_reference_for_income_limit(procedure: dict[str, Any]) -> None:
     """Make a copied procedure calculate its income limit from the new region's own reference amount.
 
     An example of such an amount is the region's subsistence minimum. The procedure's data is changed in place, and only
@@ -211,7 +211,7 @@ def find_first_working_day(since: date, zone: str, calendar_name: str) -> date:
     return since
 
 
-def _write_yaml_with_review_marks(path: Path, data: Mapping[str, Any], unmarked_keys: Collection[str]) -> None:
+def _write_yaml_with_review_comments(path: Path, data: Mapping[str, Any], unmarked_keys: Collection[str]) -> None:
     """Write a YAML file and mark each top-level key for review, except `unmarked_keys`.
 
     Each action is marked separately.

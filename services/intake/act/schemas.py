@@ -16,7 +16,7 @@ from shared.procedure.basics import TrilingualName
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, find_reference_amount, get_reference_amount_title
 from shared.texts.languages import Language
 from shared.web.command_execution import CommandAcceptedResponse
-from shared.web.field_errors import list_field_errors_of_refusal
+from shared.web.field_errors import list_field_errors_of_refused_request
 from shared.web.problem import RequestFieldError
 
 
@@ -68,7 +68,7 @@ class LegalActResponse(BaseModel):
     published: bool = Field(True, description="False for an example that can only be copied")
 
 
-def describe_valid_act(act: ParsedLegalAct, language: Language) -> ValidLegalAct:
+def summarize_validated_legal_act(act: ParsedLegalAct, language: Language) -> ValidLegalAct:
     procedures = [located.published.edition.procedure.code for located in act.editions]
     return ValidLegalAct(
         act=act.code, procedures=procedures, undecided=_file_problems_to_field_errors(act.undecided, language)
@@ -113,4 +113,6 @@ def build_reference_amount_response(
 def _file_problems_to_field_errors(
     undecided: Iterable[LegalActFileProblem], language: Language
 ) -> list[RequestFieldError]:
-    return [problem for remark in undecided for problem in list_field_errors_of_refusal(remark.as_refusal, language)]
+    return [
+        problem for remark in undecided for problem in list_field_errors_of_refused_request(remark.as_refusal, language)
+    ]

@@ -92,7 +92,7 @@ Audience = Annotated[str, _build_text_constraints(500), JOIN_INTO_LINE]
 PortalKeys = Annotated[dict[str, Any], AfterValidator(extract_public_signing_keys)]
 
 
-class _AgencyConnection(Command):
+class _AgencyWebhookAndPortalSettings(Command):
     """An agency's webhook URL and, for a portal, the settings that verify its users' ID tokens."""
 
     hook: Url | None = Field(None, description="Where its events are posted: https, or http on the loopback")
@@ -103,7 +103,7 @@ class _AgencyConnection(Command):
     )
 
 
-class AddAgency(_AgencyConnection):
+class AddAgency(_AgencyWebhookAndPortalSettings):
     """Add an agency. Its name is its OAuth client id and can never be changed or used again."""
 
     name: Annotated[str, Field(max_length=200, examples=["treasury"]), AfterValidator(_validate_agency_name)]
@@ -118,7 +118,7 @@ class AddAgency(_AgencyConnection):
         return AgencySettings(**self.model_dump(exclude={"name"}))
 
 
-class ChangeAgency(_AgencyConnection):
+class ChangeAgency(_AgencyWebhookAndPortalSettings):
     """Change an agency's settings. An omitted field keeps its value, and a list replaces the whole list.
 
     Null removes `hook`, `issuer`, `audience` or `keys`. Removing the permission `answers` also removes `questions`.
@@ -133,7 +133,7 @@ class ChangeAgency(_AgencyConnection):
     kafka: bool | None = None
 
     def apply_to(self, current: AgencySettings) -> AgencySettings:
-        removable = _AgencyConnection.model_fields
+        removable = _AgencyWebhookAndPortalSettings.model_fields
         changes = {k: v for k, v in self.model_dump(exclude_unset=True).items() if v is not None or k in removable}
         rights = self.rights or current.rights
         unused: dict[str, object] = {} if AgencyRight.PORTAL in rights else dict.fromkeys(PORTAL_ID_TOKEN_SETTING_NAMES)

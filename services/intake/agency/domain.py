@@ -15,7 +15,7 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 FORMER_SECRETS_LIFETIME = timedelta(days=1)
 """How long an agency's old secrets stay valid after a renewal, so that it can switch to the new ones without an outage."""
-SECRETS_RESEND_PERIOD = timedelta(minutes=5)
+NEW_SECRETS_READABLE_PERIOD = timedelta(minutes=5)
 """How long a retried request can still get an agency's newly issued secrets, in case the first response was lost."""
 PERMISSIONS_VALID_WITHOUT_PROCEDURE_LIST = frozenset({AgencyRight.EVALUATIONS, AgencyRight.PORTAL})
 """The permissions that an agency can have even if its list of procedures is empty.
@@ -25,7 +25,7 @@ If a portal's list is not empty, the portal may act only in the listed procedure
 PORTAL_ID_TOKEN_SETTING_NAMES = ("issuer", "audience", "keys")
 _ACCOUNT_ID_NAMESPACE = UUID("0b9f6d0c-5a41-4d7e-8f0b-3c2a7e1d9a64")
 
-KeySet = dict[str, list[dict[str, str]]]
+JsonWebKeySet = dict[str, list[dict[str, str]]]
 """A JSON Web Key Set (RFC 7517) with public keys only."""
 
 
@@ -49,7 +49,7 @@ class AgencySettings(BaseModel):
     kafka: bool = False
     issuer: str | None = None
     audience: str | None = None
-    keys: KeySet | None = None
+    keys: JsonWebKeySet | None = None
 
 
 class Agency(Aggregate):
@@ -178,9 +178,9 @@ class Agency(Aggregate):
     def require_secrets_just_issued(self, generation: int, now: datetime) -> None:
         """Raise AgencySecretsAlreadyIssued if it is too late to return the agency's secrets to the caller.
 
-        It is too late after `SECRETS_RESEND_PERIOD`, or if newer secrets have replaced this `generation`.
+        It is too late after `NEW_SECRETS_READABLE_PERIOD`, or if newer secrets have replaced this `generation`.
         """
-        if generation != self.generation or now > (self.renewed_at or self.added_at) + SECRETS_RESEND_PERIOD:
+        if generation != self.generation or now > (self.renewed_at or self.added_at) + NEW_SECRETS_READABLE_PERIOD:
             raise refusals.AgencySecretsAlreadyIssued
 
     def _require_not_ended(self) -> None:

@@ -6,7 +6,7 @@ from typing import Any
 import jwt
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPublicKey
 
-from services.intake.agency.domain import KeySet
+from services.intake.agency.domain import JsonWebKeySet
 from services.intake.agency.refusals import InvalidPortalKeys
 
 MAX_SIGNING_KEYS_PER_PORTAL = 20
@@ -16,7 +16,7 @@ SECRET_KEY_FIELDS = frozenset({"d", "k"})
 JSON_WEB_KEY_FIELD_VALUE_PATTERN = re.compile(r"[ -~]{1,3000}")
 
 
-def extract_public_signing_keys(key_set: dict[str, Any]) -> KeySet:
+def extract_public_signing_keys(key_set: dict[str, Any]) -> JsonWebKeySet:
     """Return a JSON Web Key Set reduced to its signing keys, and to the fields needed to verify a signature.
 
     Identity providers also publish encryption keys and certificate chains, which are left out. Raise InvalidPortalKeys.

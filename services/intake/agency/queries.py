@@ -5,7 +5,7 @@ import re
 from services.intake.agency.domain import Agency
 from services.intake.agency.refusals import UnknownAgency
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.access_log import AgencyReader
+from shared.kernel.store.access_log import AgencyReadingPersonalData
 
 AGENCY_NAME_PATTERN = re.compile(r"[a-z][a-z0-9-]{0,62}")
 """Matches a valid agency name. It is strict, because the name is also a Kafka user name and part of a topic's name."""
@@ -32,6 +32,8 @@ async def list_agencies(work: UnitOfWork, *, include_ended: bool = False) -> lis
     return [agency for agency in agencies if include_ended or not agency.is_ended]
 
 
-def build_agency_identity_for_access_log(agency: Agency) -> AgencyReader:
+def build_agency_identity_for_access_log(agency: Agency) -> AgencyReadingPersonalData:
     settings = agency.settings
-    return AgencyReader(account=agency.account, name=agency.name, title=settings.title, ground=settings.ground)
+    return AgencyReadingPersonalData(
+        account=agency.account, name=agency.name, title=settings.title, ground=settings.ground
+    )

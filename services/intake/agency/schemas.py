@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from services.intake.agency.domain import Agency, KeySet
+from services.intake.agency.domain import Agency, JsonWebKeySet
 from shared.identity.agencies import AgencyRight, RegisterQuestion
 
 
@@ -36,7 +36,7 @@ class AgencyResponse(BaseModel):
     kafka: bool
     issuer: str | None
     audience: str | None
-    keys: KeySet | None
+    keys: JsonWebKeySet | None
     added_at: datetime
     renewed_at: datetime | None
     former_secrets_expire_at: datetime | None = Field(description="Set while the former secrets are still valid")

@@ -37,7 +37,7 @@ def record_agency_security_entry(event: DomainEvent, agency: Agency, work: UnitO
     if isinstance(event, Agency.Changed | Agency.Ended) and agency.ended_portal_session:
         details["session"] = str(agency.ended_portal_session)  # a database trigger then revokes its tokens
     if kind := SECURITY_LOG_ENTRY_KIND_BY_EVENT_CLASS.get(type(event)):
-        work.record_security_entry(kind, subject=agency.account, way=None, **details)
+        work.record_security_log_entry(kind, subject=agency.account, way=None, **details)
 
 
 async def record_agency_login(pool: DbPool, agency: Agency) -> None:

@@ -37,7 +37,7 @@ expires.
 """
 MAX_TOKEN_REQUEST_BYTES = 32_000
 NO_CACHE_HEADERS = {"Cache-Control": "no-store", "Pragma": "no-cache"}
-FORM_FIELD_DESCRIPTIONS = {
+TOKEN_REQUEST_FIELD_DESCRIPTIONS = {
     "client_id": "The agency's name, unless it is sent by Basic authentication",
     "client_secret": "The agency's secret, unless it is sent by Basic authentication",
     "subject_token": "For a token exchange (RFC 8693): the ID token of the portal's user",
@@ -89,7 +89,7 @@ def build_token_router(handlers_by_grant_type: Mapping[str, OAuthGrantTypeHandle
 
 
 def _describe_token_form_for_openapi(grant_types: list[str]) -> dict[str, Any]:
-    fields = {name: {"type": "string", "description": text} for name, text in FORM_FIELD_DESCRIPTIONS.items()}
+    fields = {name: {"type": "string", "description": text} for name, text in TOKEN_REQUEST_FIELD_DESCRIPTIONS.items()}
     properties = {"grant_type": {"type": "string", "enum": grant_types}, **fields}
     schema = {"type": "object", "required": ["grant_type"], "properties": properties}
     return {

@@ -55,7 +55,7 @@ def build_fee_response(case: Case) -> CaseFeeResponse | None:
     )
 
 
-def build_question_responses(case: Case, language: Language) -> list[CaseQuestionResponse]:
+def describe_questions_asked_of_agencies(case: Case, language: Language) -> list[CaseQuestionResponse]:
     """Return the questions put to other agencies, oldest first. Return an empty list if the applicant's data was erased."""
     return [
         CaseQuestionResponse(
@@ -64,13 +64,13 @@ def build_question_responses(case: Case, language: Language) -> list[CaseQuestio
             title=get_display_name_for_code("questions", question.asked.question, language),
             asked_at=case.format_local_time(question.asked.happened_at),
             waiting=not question.answers and accepts_agency_answers(case),
-            answers=[_build_answer_response(case, answer, language) for answer in question.answers],
+            answers=[_build_agency_answer_response(case, answer, language) for answer in question.answers],
         )
         for question in ([] if case.is_erased else list_questions_to_agencies(case))
     ]
 
 
-def _build_answer_response(case: Case, event: QuestionAnswered, language: Language) -> AgencyAnswerResponse:
+def _build_agency_answer_response(case: Case, event: QuestionAnswered, language: Language) -> AgencyAnswerResponse:
     sentence = "unknown" if event.answer == "unknown" else f"{event.question}-{event.answer}"
     return AgencyAnswerResponse(
         id=next(stored.id for stored in case.events.values() if stored.body is event),

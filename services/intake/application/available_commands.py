@@ -8,7 +8,7 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
 from services.intake.application import api
 from services.intake.application.checklist import add_checklist_to_form
-from services.intake.application.consent import build_consent_schema
+from services.intake.application.consent import build_data_consent_checkbox_schema
 from services.intake.application.counter import (
     has_separate_office_per_settlement,
     list_registering_office_codes,
@@ -19,12 +19,12 @@ from services.intake.application.fee import build_warning_if_fee_payment_unconfi
 from services.intake.application.household import needs_household_data
 from services.intake.application.refusals import SameDocumentsAlreadyFiled
 from services.intake.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
-from services.intake.people.available_commands import list_recipient_list_commands
+from services.intake.people.available_commands import list_commands_for_benefit_recipients
 from shared.case import corrections
-from shared.case.address import get_applicant_address, has_home_visit
+from shared.case.address import does_procedure_include_home_visit, get_applicant_address
 from shared.case.case import Case
 from shared.case.payment_details import pays_money_to_applicant
-from shared.case.refusal_grounds import get_refusal_ground_titles
+from shared.case.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.case.representation import get_representative
 from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
@@ -36,8 +36,8 @@ from shared.procedure.format import Procedure
 from shared.procedure.wording import DisplayNameWithHint
 from shared.texts.commands import get_choice_titles, load_command_texts
 from shared.texts.languages import Language
-from shared.web.available_commands.offer import CandidateCommand, forbid_backdating_for_applicant
-from shared.web.available_commands.time_limits import list_time_limit_commands
+from shared.web.available_commands.offer import CandidateCommand, preset_fields_to_stop_applicant_backdating
+from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
 
 POWER_OF_ATTORNEY_DOCUMENT_CODE = "power-of-attorney"
 EXAMPLE_REPRESENTATIVE = {
@@ -76,11 +76,11 @@ def list_available_commands(
         "send-materials", api.send_documents_to_institute, path_params, schema=scans, step_kind="send"
     )
     yield CandidateCommand(
-        "withdraw", api.request_application_withdrawal, path_params, forbid_backdating_for_applicant(caller)
+        "withdraw", api.request_application_withdrawal, path_params, preset_fields_to_stop_applicant_backdating(caller)
     )
     yield from _iter_correction_password_and_representative_commands(case, language)
-    yield from list_recipient_list_commands(case, language)
-    yield from list_time_limit_commands(case, language)
+    yield from list_commands_for_benefit_recipients(case, language)
+    yield from list_suspend_resume_extend_commands(case, language)
 
 
 def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetime) -> Iterator[CandidateCommand]:
@@ -89,7 +89,7 @@ def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetim
     Only the admission form requires an answer to every checklist question, because a refusal can stop the check early.
     """
     path_params, fee = {"application": case.application}, build_warning_if_fee_payment_unconfirmed(case, language)
-    choices = {"ground": get_refusal_ground_titles(case, language, now)}
+    choices = {"ground": get_applicable_refusal_ground_titles(case, language, now)}
     admit = CandidateCommand("admit", api.admit_application, path_params, step_kind="check", summary_values=fee)
     refuse = CandidateCommand("refuse", api.refuse_application, path_params, choices=choices, step_kind="check")
     yield add_checklist_to_form(admit, case, language, is_required=True)
@@ -101,7 +101,12 @@ def _build_field_for_scans_of_paper_documents(case: Case, language: Language) ->
     paper_only = [d.code for d in corrections.get_current_application_documents(case) if d.digest is None]
     if not paper_only:
         return {}
-    return {"scans": {**build_documents_schema(case.edition, language, paper_only, paper_only, case), "type": "object"}}
+    return {
+        "scans": {
+            **build_documents_form_schema(case.edition, language, paper_only, paper_only, case),
+            "type": "object",
+        }
+    }
 
 
 def _iter_correction_password_and_representative_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
@@ -113,7 +118,9 @@ def _iter_correction_password_and_representative_commands(case: Case, language: 
     yield CandidateCommand("give-code", api.issue_password_code_on_receipt, path_params, code_preset)
     if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in case.procedure.documents]:
         power_of_attorney_schema = {
-            "documents": build_documents_schema(case.edition, language, [POWER_OF_ATTORNEY_DOCUMENT_CODE], [], case),
+            "documents": build_documents_form_schema(
+                case.edition, language, [POWER_OF_ATTORNEY_DOCUMENT_CODE], [], case
+            ),
             "same_person": NAME_CONFIRMATION_FIELD_SCHEMA,
         }
         preset = {"power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE}
@@ -162,10 +169,10 @@ def _build_registration_correction_command(case: Case, language: Language) -> Ca
 
 def _iter_submit_documents_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     """Yield the commands for submitting corrected documents, or documents that a later step requires."""
-    path_params, preset = {"application": case.application}, forbid_backdating_for_applicant(caller)
+    path_params, preset = {"application": case.application}, preset_fields_to_stop_applicant_backdating(caller)
 
     def build_document_form_options(codes: Iterable[str]) -> dict[str, Any]:
-        schema = build_documents_schema(case.edition, language, codes, codes, case) | (
+        schema = build_documents_form_schema(case.edition, language, codes, codes, case) | (
             {"paper": False} if preset else {}
         )
         return {
@@ -217,11 +224,11 @@ def build_register_application_command(
         choices={"kind": get_choice_titles(procedure.applicants, language), **optional_choices},
         schema={
             "receipt": {"type": "string", "format": "date-time", "default": now},
-            **({"address": ADDRESS_FORM_SCHEMA} if has_home_visit(edition) else {}),
+            **({"address": ADDRESS_FORM_SCHEMA} if does_procedure_include_home_visit(edition) else {}),
             "project": build_application_form_schema(edition, language),
-            "documents": {**build_documents_schema(edition, language, codes, required), "compared": compared},
+            "documents": {**build_documents_form_schema(edition, language, codes, required), "compared": compared},
             **{name: {"type": "string"} for name in asked_choices},
-            "consent": build_consent_schema(edition, language, at_counter=True),
+            "consent": build_data_consent_checkbox_schema(edition, language, at_counter=True),
             "same_person": NAME_CONFIRMATION_FIELD_SCHEMA,
             **({"household": HOUSEHOLD_SCHEMA} if household else {}),
             **({"payment": PAYMENT_FORM_SCHEMA} if pays else {}),
@@ -318,7 +325,7 @@ def build_application_form_schema(edition: RegulationEdition, language: Language
     return {**form, **heading, "properties": properties}
 
 
-def build_documents_schema(
+def build_documents_form_schema(
     edition: RegulationEdition,
     language: Language,
     codes: Iterable[str],

@@ -23,7 +23,7 @@ from shared.identity.tokens import Caller
 from shared.refusal import NotFound
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-from shared.web.documents import PrintableDocumentListItem, build_document_link
+from shared.web.documents import PrintableDocumentListItem, build_document_list_item
 
 CORRESPONDENCE_EVENT_TYPES = (MessagePosted, ApplicantObjected, HearingWaived)
 
@@ -47,7 +47,7 @@ def add_correspondence_and_scan_links(
         caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case)
     )
     if may_read and any(isinstance(event.body, CORRESPONDENCE_EVENT_TYPES) for event in case.events.values()):
-        links.append(build_document_link("correspondence", f"{url}/correspondence/paper", language))
+        links.append(build_document_list_item("correspondence", f"{url}/correspondence/paper", language))
     unlisted = collect_case_scan_digests(case) - list_digests_of_removed_files(case)
     for title, digests in (
         *_iter_case_scans_with_titles(case, language),

@@ -9,13 +9,13 @@ from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_par
 from shared.case.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
-from shared.web.documents import PrintableDocumentListItem, build_document_link
+from shared.web.documents import PrintableDocumentListItem, build_document_list_item
 
 COMPLAINT_RECEIPT_DOCUMENT_KIND = "complaint-receipt"
 COMPLAINT_ANSWER_DOCUMENT_KIND = "complaint-answer"
 
 
-def list_complaint_documents(
+def list_complaint_document_links(
     case: Case, caller: Caller, now: datetime, language: Language
 ) -> list[PrintableDocumentListItem]:
     """Return the links to each complaint's receipt and decision notices, if the caller may read the case's complaints."""
@@ -29,13 +29,13 @@ def list_complaint_documents(
     for complaint in complaints:
         number = complaint.number if len(complaints) > 1 else ""
         links.append(
-            build_document_link(
+            build_document_list_item(
                 COMPLAINT_RECEIPT_DOCUMENT_KIND, build_complaint_receipt_url(case, complaint), language, number
             )
         )
         for ordinal in complaint.decisions_by_ordinal:
             links.append(
-                build_document_link(
+                build_document_list_item(
                     COMPLAINT_ANSWER_DOCUMENT_KIND,
                     build_complaint_answer_url(case, complaint, ordinal),
                     language,

@@ -10,7 +10,9 @@ from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 
 
-def build_consent_schema(edition: RegulationEdition, language: Language, *, at_counter: bool) -> dict[str, Any]:
+def build_data_consent_checkbox_schema(
+    edition: RegulationEdition, language: Language, *, at_counter: bool
+) -> dict[str, Any]:
     """Return the JSON schema of the checkbox with which an applicant consents to the processing of personal data.
 
     The text says who processes which data, for what purpose, who receives it and how long it is kept. If the procedure

@@ -95,7 +95,7 @@ async def validate_submitted_documents(
     """
     if work.actor and work.actor.role == Role.APPLICANT:
         submitted = [document.model_copy(update={"compared": False}) for document in submitted]
-    stored_scans = await documents.find_stored_documents(
+    stored_scans = await documents.find_document_metadata_by_digest(
         work.store.pool, case.person, [digest for d in submitted for digest in d.digests]
     )
     codes = [d.code for d in submitted]

@@ -18,8 +18,8 @@ from shared.documents.values import (
     build_applicant_template_values,
     build_signature_line_values,
     format_amount_in_words,
+    format_date_in_kazakh_and_russian,
     format_datetime_in_case_time_zone,
-    format_local_date,
     to_bilingual_text,
 )
 from shared.identity.roles import Role
@@ -51,7 +51,7 @@ def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | No
     return PdfDocument("receipt", case.edition, _to_local_date(case, registered.happened_at), values, specimen)
 
 
-def build_application_form(case: Case, specimen: bool) -> PdfDocument:
+def build_unsigned_application_pdf(case: Case, specimen: bool) -> PdfDocument:
     """Build the application form that the applicant signs online, before it has a number.
 
     Rendering it again for the same case gives identical bytes.
@@ -67,7 +67,7 @@ def build_application_form(case: Case, specimen: bool) -> PdfDocument:
         "representative": representative
         and {
             "name": representative.name.text,
-            "until": representative.until and format_local_date(representative.until),
+            "until": representative.until and format_date_in_kazakh_and_russian(representative.until),
             "signs": representative.signs,
         },
         "answers": _build_form_answer_rows(case),
@@ -102,9 +102,9 @@ def has_form_signed_online(case: Case) -> bool:
     return case.registered.channel == PORTAL_CHANNEL and not case.registered.anew_of
 
 
-def build_signed_application_form(case: Case, signed_application: SignedApplication, specimen: bool) -> PdfDocument:
+def build_signed_application_pdf(case: Case, signed_application: SignedApplication, specimen: bool) -> PdfDocument:
     """Build the application form of a filed online application, with the applicant's signature."""
-    document, at = build_application_form(case, specimen), case.registered.moments["receipt"]
+    document, at = build_unsigned_application_pdf(case, specimen), case.registered.moments["receipt"]
     name, role = (
         build_applicant_template_values(case)["name"],
         to_bilingual_text(get_participant_title(case.edition, Role.APPLICANT)),

@@ -10,12 +10,12 @@ from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.application import documents
 from services.intake.application.case_file import add_correspondence_and_scan_links, build_correspondence_document
-from services.intake.application.complaint_links import list_complaint_documents
+from services.intake.application.complaint_links import list_complaint_document_links
 from services.intake.application.domain import Application
 from services.intake.application.queries_api import (
     CallerAllowedToReadCases,
-    find_account_that_caused_last_event,
-    find_one_time_code_for_receipt,
+    find_account_setup_code_for_receipt,
+    find_author_of_latest_event_of_type,
     is_counter_clerk,
     load_case_with_access_check,
     load_case_without_access_check,
@@ -41,10 +41,10 @@ from shared.web.documents import (
     DocumentVerificationKeyResponse,
     DocumentVerificationResponse,
     PrintableDocumentListItem,
-    build_document_link,
+    build_document_list_item,
     is_demo_installation,
-    issue_and_serve_pdf,
     serve_pdf,
+    serve_pdf_with_verification_code,
     verify_document,
 )
 from shared.web.documents_by_code import DocumentFinder, load_case_and_log_anonymous_access
@@ -87,22 +87,22 @@ async def list_printable_documents(
 ) -> list[PrintableDocumentListItem]:
     case, now = await load_case_without_access_check(request, application), await get_service_node(request).clock.now()
     await require_read_access(get_service_node(request).store, case, caller, now)
-    links = _list_issued_documents(case, language)
+    links = _list_issued_document_links(case, language)
     links += list_preliminary_decision_links(
         INTAKE_API_PREFIX, case, caller, now, language, with_replaced=scope == "file"
     )
-    links += list_complaint_documents(case, caller, now, language)
+    links += list_complaint_document_links(case, caller, now, language)
     return add_correspondence_and_scan_links(case, links, caller, now, language) if scope == "file" else links
 
 
-def _list_issued_documents(case: Case, language: Language) -> list[PrintableDocumentListItem]:
+def _list_issued_document_links(case: Case, language: Language) -> list[PrintableDocumentListItem]:
     base_url = f"{INTAKE_API_PREFIX}/applications/{case.application}"
     has_form = documents.has_form_signed_online(case)
     refused = case.get_latest_event(ApplicationRefused) is not None
     kinds = [*(["application"] if has_form else []), "receipt", *(["refusal"] if refused else [])]
     if case.is_erased:
         kinds = ["receipt"]  # It is rendered anew each time, without the erased data.
-    return [build_document_link(kind, f"{base_url}/{kind}/paper", language) for kind in kinds]
+    return [build_document_list_item(kind, f"{base_url}/{kind}/paper", language) for kind in kinds]
 
 
 @router.get(
@@ -113,8 +113,8 @@ def _list_issued_documents(case: Case, language: Language) -> list[PrintableDocu
 )
 async def download_application(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_with_access_check(request, application, caller)
-    return await issue_and_serve_pdf(
-        request, await load_application_form(request, case), build_document_location("application", application)
+    return await serve_pdf_with_verification_code(
+        request, await load_signed_application_pdf(request, case), build_document_location("application", application)
     )
 
 
@@ -131,11 +131,11 @@ async def download_receipt(
     document = await _load_receipt(
         request,
         case,
-        await find_one_time_code_for_receipt(request, case, caller)
+        await find_account_setup_code_for_receipt(request, case, caller)
         if not for_file and is_counter_clerk(caller, case)
         else None,
     )
-    return await issue_and_serve_pdf(request, document, build_document_location("receipt", application))
+    return await serve_pdf_with_verification_code(request, document, build_document_location("receipt", application))
 
 
 @router.get(
@@ -148,7 +148,7 @@ async def download_refusal_document(request: Request, application: UUID, caller:
     case = await load_case_with_access_check(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
     document = await _load_refusal_document(work, case, is_demo_installation(request))
-    return await issue_and_serve_pdf(request, document, build_document_location("refusal", application))
+    return await serve_pdf_with_verification_code(request, document, build_document_location("refusal", application))
 
 
 @router.get("/{application}/correspondence/paper", summary="The messages and objections to print", **PDF_ROUTE_OPTIONS)
@@ -159,25 +159,27 @@ async def download_correspondence(request: Request, application: UUID, caller: C
     return await serve_pdf(request, build_correspondence_document(case, is_demo_installation(request)), None)
 
 
-async def load_application_form(request: Request, case: Case) -> PdfDocument:
+async def load_signed_application_pdf(request: Request, case: Case) -> PdfDocument:
     """Return the signed application form. Raise NotFound if the application was filed at the counter."""
     case.require_not_erased()
     work = await get_service_node(request).begin_unit_of_work()
     signed_application = (await work.load_aggregate(Application, Application.create_id(case.application))).signed
     if signed_application is None:
         raise NotFound
-    return documents.build_signed_application_form(case, signed_application, is_demo_installation(request))
+    return documents.build_signed_application_pdf(case, signed_application, is_demo_installation(request))
 
 
 async def _load_receipt(request: Request, case: Case, code: OneTimeCodeOnReceipt | None) -> PdfDocument:
     work = await get_service_node(request).begin_unit_of_work()
     clerk = await accounts.find_account_holder_name(
-        work, await find_account_that_caused_last_event(request, case.application, ApplicationRegistered)
+        work, await find_author_of_latest_event_of_type(request, case.application, ApplicationRegistered)
     )
     return documents.build_receipt(case, clerk, code, is_demo_installation(request))
 
 
-async def load_mailed_documents(work: UnitOfWork, case: Case, _: bytes, specimen: bool) -> dict[str, PdfDocument]:
+async def load_result_email_attachments(
+    work: UnitOfWork, case: Case, _: bytes, specimen: bool
+) -> dict[str, PdfDocument]:
     """Return the PDF to e-mail to an applicant who was refused at the document check, keyed by its storage location."""
     return {build_document_location("refusal", case.application): await _load_refusal_document(work, case, specimen)}
 
@@ -203,7 +205,9 @@ async def _load_refusal_document(work: UnitOfWork, case: Case, specimen: bool) -
 async def _load_application_form_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str
 ) -> PdfDocument:
-    return await load_application_form(request, await load_case_and_log_anonymous_access(request, work, application))
+    return await load_signed_application_pdf(
+        request, await load_case_and_log_anonymous_access(request, work, application)
+    )
 
 
 async def _load_receipt_to_verify(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:

@@ -9,7 +9,7 @@ from shared.case.complaint_period import calculate_complaint_deadline, find_cont
 from shared.case.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
 from shared.case.reports import ReportAttachmentResponse, collect_reports, get_attachment_title, list_report_attachments
 from shared.case.successors import find_decision_cancelled_event
-from shared.documents.complaint_notes import load_and_add_appeal_body
+from shared.documents.complaint_notes import load_and_add_appeal_authority_to_texts
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -42,7 +42,7 @@ class RemediesResponse(BaseModel):
     again: str = Field(description="Whether and when to apply again")
 
 
-def build_report_responses(case: Case, language: Language) -> list[FiledReportResponse]:
+def describe_reports_filed_in_case(case: Case, language: Language) -> list[FiledReportResponse]:
     return [
         FiledReportResponse(
             step=step,
@@ -77,6 +77,9 @@ async def load_appeal_options_response(work: UnitOfWork, case: Case, language: L
     )
     texts.pop("last_day", None)
     return RemediesResponse(
-        **{name: text[language] for name, text in (await load_and_add_appeal_body(work, case.edition, texts)).items()},
+        **{
+            name: text[language]
+            for name, text in (await load_and_add_appeal_authority_to_texts(work, case.edition, texts)).items()
+        },
         complain_by=case.calendar.to_local_date(deadline) if deadline else None,
     )

@@ -81,8 +81,10 @@ async def get_receipt(
     request: Request, application: UUID, caller: OfficialCaller, language: RequestLanguage
 ) -> ApplicationReceiptResponse:
     case = await _load_case_for_clerk(request, application, caller)
-    clerk = await find_account_that_caused_last_event(request, application, ApplicationRegistered)
-    return build_receipt_response(case, clerk, await find_one_time_code_for_receipt(request, case, caller), language)
+    clerk = await find_author_of_latest_event_of_type(request, application, ApplicationRegistered)
+    return build_receipt_response(
+        case, clerk, await find_account_setup_code_for_receipt(request, case, caller), language
+    )
 
 
 @router.get(
@@ -98,7 +100,7 @@ async def download_scan(request: Request, application: UUID, digest: str, caller
         raise ScanRemoved
     if digest not in collect_case_scan_digests(case):
         raise NotFound
-    return await build_scan_response(request, case.person, digest)
+    return await build_scan_download_response(request, case.person, digest)
 
 
 @router.get("/{application}/facts", name="facts", summary="List its integration events, with personal fields encrypted")
@@ -115,7 +117,7 @@ async def list_application_events(
     )
 
 
-async def build_scan_response(request: Request, person: UUID, digest: str) -> Response:
+async def build_scan_download_response(request: Request, person: UUID, digest: str) -> Response:
     """Return a response with the decrypted content of a person's scan. Raise NotFound if there is no such scan."""
     node = get_service_node(request)
     stored = await documents.load_document(node.store.pool, await node.vault.load_keys([person]), person, digest)
@@ -162,7 +164,7 @@ async def _load_case_for_clerk(request: Request, application: UUID, caller: Call
     return case
 
 
-async def find_account_that_caused_last_event(
+async def find_author_of_latest_event_of_type(
     request: Request, application: UUID, event: type[CaseFact]
 ) -> UUID | None:
     """Return the account that caused the latest event of this type, or None if the system did."""
@@ -175,7 +177,9 @@ async def find_account_that_caused_last_event(
     return UUID(account) if account else None
 
 
-async def find_one_time_code_for_receipt(request: Request, case: Case, caller: Caller) -> OneTimeCodeOnReceipt | None:
+async def find_account_setup_code_for_receipt(
+    request: Request, case: Case, caller: Caller
+) -> OneTimeCodeOnReceipt | None:
     """Return the one-time code to print on an application's receipt, or None if there is no usable code.
 
     The first choice is the latest password code that a clerk issued for this application. That code gives access to all

@@ -12,7 +12,7 @@ from uuid import UUID, uuid4
 from services.intake.account import accounts
 from services.intake.account.counter import get_office_that_registered_case, set_account_name_from_application
 from services.intake.account.domain import Account
-from services.intake.account.known_names import require_names_match_records
+from services.intake.account.known_names import require_names_match_those_stored_for_iins
 from services.intake.account.notices import save_account
 from services.intake.application import submission
 from services.intake.application.commands import RegisterApplication
@@ -64,7 +64,7 @@ async def register_application(
         people = {"applicant": command.applicant, "representative": command.representative}
         relatives = {f"household/{index}": relative for index, relative in enumerate(command.household)}
         named = [(f"/{place}/name", p.number, p.name) for place, p in (*people.items(), *relatives.items()) if p]
-        await require_names_match_records(work, secret, named)
+        await require_names_match_those_stored_for_iins(work, secret, named)
     return await complete_registration(work, secret, command, case, draft)
 
 
@@ -164,7 +164,7 @@ async def prepare_registration(
     await work.prefetch_events((), [accounts.account_stream_id(secret, number), package_stream])
     person = await accounts.find_or_generate_person_id(work, secret, number)
     scans = [digest for d in command.documents for digest in d.digests]
-    stored_scans = await documents.find_stored_documents(work.store.pool, person, scans)
+    stored_scans = await documents.find_document_metadata_by_digest(work.store.pool, person, scans)
     representative = command.representative
     represented_by = await resolve_representative_account(work, secret, representative) if representative else None
     draft = submission.build_registration(command, published, person, at, stored_scans, represented_by, channel)

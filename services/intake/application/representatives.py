@@ -8,7 +8,7 @@ from uuid import UUID
 
 from services.intake.account import accounts
 from services.intake.account.counter import set_account_name_from_application
-from services.intake.account.known_names import require_names_match_records
+from services.intake.account.known_names import require_names_match_those_stored_for_iins
 from services.intake.account.notices import save_account
 from services.intake.application import submission
 from services.intake.application.commands import RepresentativeInput, SetApplicantRepresentative
@@ -50,11 +50,11 @@ async def set_representative(
         representative, case.registered.applicant.number.text, case.calendar.to_local_date(work.now)
     )
     if representative and command.same_person is False:
-        await require_names_match_records(
+        await require_names_match_those_stored_for_iins(
             work, secret, [("/representative/name", representative.number, representative.name)]
         )
     raise_combined_request_errors(submission.check_unknown_documents(codes, case.edition))
-    stored_scans = await documents.find_stored_documents(
+    stored_scans = await documents.find_document_metadata_by_digest(
         work.store.pool, case.person, [digest for d in command.documents for digest in d.digests]
     )
     account = await resolve_representative_account(work, secret, representative) if representative else None

@@ -11,13 +11,13 @@ from services.intake.application.answers import (
     CaseFeeResponse,
     CaseQuestionResponse,
     build_fee_response,
-    build_question_responses,
+    describe_questions_asked_of_agencies,
 )
 from services.intake.application.complaints_summary import ComplaintsSummaryResponse, build_complaints_summary
 from services.intake.application.findings import (
     FiledReportResponse,
     RemediesResponse,
-    build_report_responses,
+    describe_reports_filed_in_case,
 )
 from services.intake.application.registration import CorrectableRegistrationFields
 from shared.case.address import get_applicant_address
@@ -27,14 +27,14 @@ from shared.case.limits import list_time_limits
 from shared.case.outcome_deadlines import StepOutcomeDeadline, build_outcome_deadlines
 from shared.case.progress import OpenStep
 from shared.case.representation import get_representative, get_representative_name
-from shared.case.step_states import CasePath, describe_case_path
+from shared.case.step_states import CasePath, describe_case_step_states_and_ending
 from shared.case.timeline import (
     CaseDeadline,
     Stop,
     build_action_timeline,
     list_case_deadlines,
     list_filed_application_documents,
-    localize_names_in_entry,
+    localize_entry_texts,
 )
 from shared.case.total_deadline import get_overall_case_deadline
 from shared.contracts.common import Because
@@ -176,25 +176,25 @@ def build_application_response(
         channel=registered.channel,
         applicant=_build_applicant_response(case, get_corrected_registration_fields(case)),
         address=get_applicant_address(case),
-        representative=_build_representative(case),
+        representative=_build_representative_response(case),
         project=get_corrected_form_answers(case),
-        documents=[ApplicationDocumentResponse.model_validate(localize_names_in_entry(d, language)) for d in documents],
+        documents=[ApplicationDocumentResponse.model_validate(localize_entry_texts(d, language)) for d in documents],
         received_at=registered.moments["receipt"],
         registered_at=registered.happened_at,
         total_due=_to_local_time(case, get_overall_case_deadline(case)[0]),
         state=progress.ended.outcome if progress.ended else "running",
         custodian=progress.custodian,
-        way=[Stop.model_validate(localize_names_in_entry(stop, language)) for stop in build_action_timeline(case)],
-        path=CasePath.model_validate(describe_case_path(case)),
-        deadlines=[CaseDeadline.model_validate(localize_names_in_entry(deadline, language)) for deadline in deadlines],
+        way=[Stop.model_validate(localize_entry_texts(stop, language)) for stop in build_action_timeline(case)],
+        path=CasePath.model_validate(describe_case_step_states_and_ending(case)),
+        deadlines=[CaseDeadline.model_validate(localize_entry_texts(deadline, language)) for deadline in deadlines],
         open=[_build_open_step_response(case, open_step, language) for open_step in progress.open_steps],
         corrections=[_build_correction_response(c) for c in list_registration_corrections(case)],
-        reports=build_report_responses(case, language),
+        reports=describe_reports_filed_in_case(case, language),
         checklist=build_checklist_response(collect_checklist_answers(case), language),
         remedies=remedies,
         complaints=build_complaints_summary(case),
         fee=build_fee_response(case),
-        questions=build_question_responses(case, language),
+        questions=describe_questions_asked_of_agencies(case, language),
         version=get_case_version(case),
     )
 
@@ -210,7 +210,7 @@ def _build_applicant_response(case: Case, fields: dict[str, str]) -> ApplicantRe
     return ApplicantResponse(kind=filed.kind, account=filed.account, number=filed.number.text, **values)
 
 
-def _build_representative(case: Case) -> RepresentativeResponse | None:
+def _build_representative_response(case: Case) -> RepresentativeResponse | None:
     filed = get_representative(case)
     if filed is None:
         return None

@@ -18,7 +18,7 @@ from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import CommandRequest, command_request_for_roles, log_data_access
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -113,7 +113,7 @@ async def download_complaint_receipt(
     case = await _load_case_if_caller_may_read_complaints(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
     receipt = await documents.load_complaint_receipt(work, case, complaint, is_demo_installation(request))
-    return await issue_and_serve_pdf(request, receipt.document, receipt.location)
+    return await serve_pdf_with_verification_code(request, receipt.document, receipt.location)
 
 
 @router.get(
@@ -126,7 +126,7 @@ async def download_complaint_answer(
     case = await _load_case_if_caller_may_read_complaints(request, application, caller)
     work = await get_service_node(request).begin_unit_of_work()
     answer = await documents.load_decision_notice(work, case, complaint, ordinal, is_demo_installation(request))
-    return await issue_and_serve_pdf(request, answer.document, answer.location)
+    return await serve_pdf_with_verification_code(request, answer.document, answer.location)
 
 
 async def _load_case_if_caller_may_read_complaints(request: Request, application: UUID, caller: Caller) -> Case:

@@ -6,7 +6,7 @@ from typing import Any, get_args
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.complaint import api
-from services.intake.complaint.subjects import list_allowed_complaint_subjects
+from services.intake.complaint.subjects import list_subjects_allowed_for_new_complaint
 from shared.case.case import Case
 from shared.case.complaints import CaseComplaint, list_complaints
 from shared.case.representation import can_act_for_applicant
@@ -14,7 +14,7 @@ from shared.contracts.complaints import ComplaintOutcome
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.procedure.general_law import find_complaint_rule
+from shared.procedure.general_law import find_complaint_time_limits
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
@@ -25,7 +25,7 @@ def list_complaint_commands(
 ) -> Iterator[CandidateCommand]:
     is_applicant, provider = can_act_for_applicant(case, caller, now), case.registered.provider
     is_clerk, is_head = (caller.has_role(role, provider=provider) for role in (Role.CHANCELLERY, Role.HEAD))
-    if (is_applicant or is_clerk) and find_complaint_rule(case.calendar.to_local_date(now)):
+    if (is_applicant or is_clerk) and find_complaint_time_limits(case.calendar.to_local_date(now)):
         yield from _iter_file_complaint_command(case, now, language, is_applicant)
     for complaint in list_complaints(case):
         target = _build_common_command_arguments(case, complaint, language)
@@ -46,7 +46,7 @@ def _iter_file_complaint_command(
     case: Case, now: datetime, language: Language, is_online: bool
 ) -> Iterator[CandidateCommand]:
     """Yield the command to complain. Its form asks what the complaint is about only if there is a choice."""
-    grievances = list_allowed_complaint_subjects(case, now, is_online=is_online)
+    grievances = list_subjects_allowed_for_new_complaint(case, now, is_online=is_online)
     titles: dict[str, str] = {g.about: _get_complaint_form_label(f"about-{g.about}", language) for g in grievances}
     if not titles:
         return

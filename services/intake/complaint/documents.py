@@ -122,14 +122,14 @@ async def _load_event_author_as_signer(
     return {"name": name, "role": to_bilingual_text(get_participant_title(case.edition, role))}
 
 
-async def _find_receipt_by_verification_code(
+async def _load_complaint_receipt_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str
 ) -> PdfDocument:
     case = await load_case_and_log_anonymous_access(request, work, application)
     return (await load_complaint_receipt(work, case, UUID(complaint), is_demo_installation(request))).document
 
 
-async def _find_decision_notice_by_verification_code(
+async def _load_decision_notice_to_verify(
     request: Request, work: UnitOfWork, _: int | None, application: str, complaint: str, ordinal: str
 ) -> PdfDocument:
     case = await load_case_and_log_anonymous_access(request, work, application)
@@ -139,6 +139,6 @@ async def _find_decision_notice_by_verification_code(
 
 
 VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {
-    COMPLAINT_RECEIPT_DOCUMENT_KIND: _find_receipt_by_verification_code,
-    COMPLAINT_ANSWER_DOCUMENT_KIND: _find_decision_notice_by_verification_code,
+    COMPLAINT_RECEIPT_DOCUMENT_KIND: _load_complaint_receipt_to_verify,
+    COMPLAINT_ANSWER_DOCUMENT_KIND: _load_decision_notice_to_verify,
 }

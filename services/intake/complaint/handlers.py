@@ -23,11 +23,11 @@ from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.documents.published import load_act_document_settings
-from shared.documents.requisites import APPEAL_BODY_PARTY_CODE, find_party_official_details
+from shared.documents.requisites import APPEAL_AUTHORITY_PARTY_CODE, find_party_official_details
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.documents import find_stored_documents
-from shared.procedure.general_law import ComplaintRule, find_complaint_rule
+from shared.kernel.store.documents import find_document_metadata_by_digest
+from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
 from shared.web.command_execution import build_event_actor
 from shared.web.commands import ActorContext
 from shared.web.etag import require_expected_version
@@ -68,7 +68,7 @@ async def pass_complaint_on(
     work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, command: commands.PassComplaintOn
 ) -> str:
     case, aggregate = await _load_complaint_as_official(work, acting, application, complaint, Role.CHANCELLERY)
-    to = command.to or await _find_higher_body_name(work, case)
+    to = command.to or await _find_appeal_authority_name(work, case)
     aggregate.pass_on(_wrap_as_personal_data(case, to), command.resolve_action_time(work), case.calendar)
     work.save_aggregate(aggregate)
     return str(complaint)
@@ -202,13 +202,13 @@ async def _load_complaint(work: UnitOfWork, case: Case, complaint: UUID) -> Comp
     return aggregate
 
 
-async def _find_higher_body_name(work: UnitOfWork, case: Case) -> str | None:
+async def _find_appeal_authority_name(work: UnitOfWork, case: Case) -> str | None:
     """Return the name of the body that hears complaints against the provider, in the applicant's language.
 
     The name comes from the provider's official details. Return None if they name no such body.
     """
     requisites = (await load_act_document_settings(work, case.edition.act.code)).requisites
-    name = find_party_official_details(case.edition, APPEAL_BODY_PARTY_CODE, requisites).to
+    name = find_party_official_details(case.edition, APPEAL_AUTHORITY_PARTY_CODE, requisites).to
     language = get_corrected_registration_fields(case)["applicant.language"] or "kk"
     return str(getattr(name, language)) if name else None
 
@@ -220,7 +220,7 @@ def _require_case_accepts_complaints(case: Case) -> None:
 
 
 def _get_complaint_law_in_force(case: Case, received_at: datetime) -> ComplaintRule:
-    if (rule := find_complaint_rule(case.calendar.to_local_date(received_at))) is None:
+    if (rule := find_complaint_time_limits(case.calendar.to_local_date(received_at))) is None:
         raise refusals.ComplaintLawUnknown
     return rule
 
@@ -231,7 +231,7 @@ async def _require_uploaded_scans(work: UnitOfWork, case: Case, scans: Sequence[
     Raise ComplaintScanNotUploaded if a scan is missing.
     """
     digests = list(dict.fromkeys(scans))
-    if len(await find_stored_documents(work.store.pool, case.person, digests)) < len(digests):
+    if len(await find_document_metadata_by_digest(work.store.pool, case.person, digests)) < len(digests):
         raise refusals.ComplaintScanNotUploaded
     return tuple(digests)
 

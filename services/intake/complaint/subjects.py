@@ -22,20 +22,20 @@ Each complaint adds events, which make the case slower to load in every service.
 """
 
 
-def list_possible_complaint_subjects(case: Case, at: datetime) -> list[Grievance]:
+def list_contestable_decisions_or_delay(case: Case, at: datetime) -> list[Grievance]:
     """Return the decisions, or else the delay, that the applicant can complain about at the time `at`."""
     acts = [act for act in list_contestable_decisions(case) if act.contested and case.events[act.contested].at <= at]
     return acts or ([Grievance("silence")] if _is_decision_on_application_overdue(case, at) else [])
 
 
-def list_allowed_complaint_subjects(case: Case, at: datetime, *, is_online: bool) -> list[Grievance]:
+def list_subjects_allowed_for_new_complaint(case: Case, at: datetime, *, is_online: bool) -> list[Grievance]:
     """Return the decisions or the delay about which a new complaint would be accepted at the time `at`.
 
     For example, a decision that already has an open complaint is left out.
     """
     return [
         g
-        for g in list_possible_complaint_subjects(case, at)
+        for g in list_contestable_decisions_or_delay(case, at)
         if not _find_reason_to_refuse_complaint(case, g, is_online)
     ]
 
@@ -47,7 +47,7 @@ def choose_complaint_subject(case: Case, about: ComplaintSubject | None, at: dat
     sent twice could become a complaint about something else.
     """
     matching = [
-        grievance for grievance in list_possible_complaint_subjects(case, at) if about in (None, grievance.about)
+        grievance for grievance in list_contestable_decisions_or_delay(case, at) if about in (None, grievance.about)
     ]
     if not matching:
         raise refusals.NothingToComplainOf

@@ -13,13 +13,13 @@ from pydantic import AwareDatetime
 from services.intake.complaint_register.commands import ComplaintRegisterParameters, ComplaintRegisterState
 from services.intake.register.filters import (
     PeriodAndServiceFilters,
-    RegisterPredicate,
+    RegisterSqlCondition,
     apply_period_and_service_filters,
     format_case_missed_time_limit_sql,
     format_readable_cases_sql,
 )
-from services.intake.register.projections import JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL, RegisterRows
-from services.intake.search.context import RegisterProjectionContext, load_register_context
+from services.intake.register.projections import JOIN_CASE_NUMBER_NAME_AND_TITLE_SQL, PageOfRegisterRows
+from services.intake.search.context import RegisterProjectionContext, load_register_projection_context
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.complaints import COMPLAINT_EVENT_TYPES, CaseComplaint, list_complaints
@@ -119,13 +119,13 @@ COMPLAINTS_PROJECTION = Projection(
     "complaints",
     CREATE_TABLE_SQL,
     is_complaint_event,
-    load_register_context,
+    load_register_projection_context,
     build_complaint_rows,
     inputs_version=get_all_calendar_data_versions,
 )
 
 
-async def fetch_complaints(work: UnitOfWork, caller: Caller, asked: ComplaintRegisterParameters) -> RegisterRows:
+async def fetch_complaints(work: UnitOfWork, caller: Caller, asked: ComplaintRegisterParameters) -> PageOfRegisterRows:
     """Fetch one page of complaints, newest first, and count all that match. Raises InvalidPaginationCursor."""
     predicate, after = await _build_complaint_filter_predicate(work, caller, asked), "true"
     if asked.state:
@@ -142,10 +142,12 @@ async def fetch_complaints(work: UnitOfWork, caller: Caller, asked: ComplaintReg
     rows = [row for row in found if row["subject"]]
     last = rows[asked.limit - 1] if len(rows) > asked.limit else None
     cursor = encode_cursor(last["received_at"], last["id"]) if last else None
-    return RegisterRows(rows[: asked.limit], found[0]["total"], cursor)
+    return PageOfRegisterRows(rows[: asked.limit], found[0]["total"], cursor)
 
 
-async def count_complaints(work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters) -> list[EventRow]:
+async def count_complaints_by_edition_and_state(
+    work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters
+) -> list[EventRow]:
     """Count the matching complaints of each edition by their state."""
     predicate = await _build_complaint_filter_predicate(work, caller, filters)
     statement = COUNT_COMPLAINTS_SQL.format(
@@ -156,8 +158,8 @@ async def count_complaints(work: UnitOfWork, caller: Caller, filters: PeriodAndS
 
 async def _build_complaint_filter_predicate(
     work: UnitOfWork, caller: Caller, filters: PeriodAndServiceFilters
-) -> RegisterPredicate:
-    predicate = RegisterPredicate()
+) -> RegisterSqlCondition:
+    predicate = RegisterSqlCondition()
     predicate.scope_sql = await format_readable_cases_sql(work, caller, CasePart.PROGRESS, predicate)
     apply_period_and_service_filters(predicate, filters)
     return predicate

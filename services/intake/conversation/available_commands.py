@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from datetime import datetime
 
-from services.intake.application.available_commands import build_documents_schema
+from services.intake.application.available_commands import build_documents_form_schema
 from services.intake.conversation import api
-from services.intake.conversation.handlers import list_replaceable_documents
+from services.intake.conversation.handlers import list_resubmittable_document_codes
 from shared.case.case import Case
-from shared.case.conversation import list_requested_documents
+from shared.case.conversation import list_documents_awaited_from_applicant
 from shared.case.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
 from shared.procedure.display_names import get_display_names
@@ -23,7 +23,7 @@ def list_conversation_commands(
         yield CandidateCommand("write-to-office", api.post_message, path_params, {"document": None})
     else:
         names = get_display_names(case.edition).documents
-        titles = {code: getattr(names[code].title, language) for code in list_replaceable_documents(case)}
+        titles = {code: getattr(names[code].title, language) for code in list_resubmittable_document_codes(case)}
         yield CandidateCommand("write-to-applicant", api.post_message, path_params, {"document": None})
         if titles:
             schema = {"document": {"type": "string"}}
@@ -31,8 +31,8 @@ def list_conversation_commands(
                 "request-document", api.post_message, path_params, {}, {"document": titles}, schema=schema
             )
         yield CandidateCommand("add-note", api.add_note, path_params)
-    if requested := list_requested_documents(case):
-        documents = build_documents_schema(case.edition, language, requested, requested, case)
+    if requested := list_documents_awaited_from_applicant(case):
+        documents = build_documents_form_schema(case.edition, language, requested, requested, case)
         at_counter = {"compared": bool(case.procedure.originals)}
         yield CandidateCommand(
             "replace-documents",

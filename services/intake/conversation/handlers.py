@@ -12,7 +12,7 @@ from services.intake.conversation.commands import AddNote, PostMessage, ReplaceD
 from services.intake.conversation.domain import Conversation
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.conversation import list_requested_documents
+from shared.case.conversation import list_documents_awaited_from_applicant
 from shared.case.loading import load_case
 from shared.contracts.personal import Personal
 from shared.identity.roles import OFFICIAL_ROLES, Role
@@ -27,7 +27,7 @@ async def post_message(work: UnitOfWork, acting: ActorContext, application: UUID
     case.require_not_erased()
     require_no_annulment_request(case)
     conversation.post_message(sender, Personal(person=case.person, text=command.text), command.document, work.now)
-    if command.document and command.document not in (codes := list_replaceable_documents(case)):
+    if command.document and command.document not in (codes := list_resubmittable_document_codes(case)):
         raise UnknownDocuments(known=submission.get_document_titles(codes, case.edition)).attach_to_field("/document")
     work.save_aggregate(conversation)
     return case.subject
@@ -41,7 +41,9 @@ async def replace_documents(
     is_online = authorize_message_sender(work, acting.caller, case, [Role.CHANCELLERY]) == "applicant"
     case.require_not_erased()
     require_no_annulment_request(case)
-    conversation.require_documents_requested([d.code for d in command.documents], list_requested_documents(case))
+    conversation.require_documents_requested(
+        [d.code for d in command.documents], list_documents_awaited_from_applicant(case)
+    )
     if is_online and (on_paper := [d.code for d in command.documents if not d.digest]):
         raise DocumentsNotUploaded(codes=submission.get_document_titles(on_paper, case.edition))
     filed = await validate_submitted_documents(work, case, (), command.documents)
@@ -59,7 +61,7 @@ async def add_note(work: UnitOfWork, acting: ActorContext, application: UUID, co
     return case.subject
 
 
-def list_replaceable_documents(case: Case) -> list[str]:
+def list_resubmittable_document_codes(case: Case) -> list[str]:
     """Return the codes of the documents that the office may ask the applicant to send again: all but a form signed online."""
     is_signed_online = case.registered.channel == submission.PORTAL_CHANNEL
     codes = (document.code for document in case.procedure.documents)

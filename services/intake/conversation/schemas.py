@@ -7,7 +7,11 @@ from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
 from services.intake.application.schemas import PersonalText, get_corrected_registration_fields
 from shared.case.case import Case
-from shared.case.conversation import is_applicant_message_unanswered, list_case_messages, list_requested_documents
+from shared.case.conversation import (
+    is_applicant_message_unanswered,
+    list_case_messages,
+    list_documents_awaited_from_applicant,
+)
 from shared.case.corrections import iter_document_versions, list_digests_of_removed_files
 from shared.case.events import CaseEvent
 from shared.case.representation import get_representative_name, list_representatives
@@ -93,7 +97,7 @@ class ConversationPresenter:
                 for event, before, after in iter_document_versions(case)
                 for code in _list_changed_documents(event, before)
             ],
-            requested=list_requested_documents(case),
+            requested=list_documents_awaited_from_applicant(case),
             unanswered=is_applicant_message_unanswered(case),
             language=fields["applicant.language"] or None,
         )

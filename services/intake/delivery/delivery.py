@@ -74,7 +74,7 @@ class AgencyEventDelivery:
             self._update_failure_gauge(self.progress.reason)
             while True:
                 await self._wait_until_next_attempt_is_due()
-                await self._try_to_send_next_page(sender)
+                await self._try_to_send_next_page_of_events(sender)
         finally:
             self._update_failure_gauge(None)
             await sender.close()
@@ -89,7 +89,7 @@ class AgencyEventDelivery:
             else:
                 return
 
-    async def _try_to_send_next_page(self, sender: Sender) -> None:
+    async def _try_to_send_next_page_of_events(self, sender: Sender) -> None:
         """Send the agency's next page of events, or record why sending failed.
 
         All errors are caught, because an error in one agency's delivery must not stop the others.
@@ -99,7 +99,7 @@ class AgencyEventDelivery:
                 await self._start_from_first_event()
             if self.progress.failing_since and await self._tail.is_end_of_feed(self.progress.checkpoint):
                 self._clear_failure()  # only connecting had failed
-            await self._send_page(
+            await self._send_page_of_events(
                 sender, await self._tail.wait_for_page(self.agency, self.channels, self.progress.checkpoint)
             )
         except DeliveryFailed as failure:
@@ -125,7 +125,7 @@ class AgencyEventDelivery:
         while not self._is_progress_saved(self.progress):  # noqa: ASYNC110 - this happens once per topic
             await asyncio.sleep(CHECKPOINT_SAVE_CHECK_INTERVAL_SECONDS)
 
-    async def _send_page(self, sender: Sender, page: FeedPage) -> None:
+    async def _send_page_of_events(self, sender: Sender, page: FeedPage) -> None:
         progress, batch_size = self.progress, self.transport.max_batch_size
         pending = _drop_already_delivered_events(page.events, progress.last_event)
         for start in range(0, len(pending), batch_size):

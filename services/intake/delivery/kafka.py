@@ -10,7 +10,7 @@ from services.intake.agency.domain import Agency
 from services.intake.delivery.sender import DeliveryFailed
 from shared.contracts.agency_events import AgencyEvent
 from shared.transport.cluster import KafkaCluster
-from shared.transport.feed_topic import FeedTopic, open_feed_topic
+from shared.transport.feed_topic import AgencyFeedKafkaWriter, open_agency_feed_kafka_writer
 
 KAFKA_UNAVAILABLE_RETRY_SECONDS = 1.0
 """How long to wait before retrying a delivery while Kafka is unavailable.
@@ -49,7 +49,7 @@ class KafkaSender:
     def __init__(self, cluster: KafkaCluster | None, agency_name: str) -> None:
         self._cluster, self._agency_name = cluster, agency_name
         self._connection = AsyncExitStack()
-        self._topic: FeedTopic | None = None
+        self._topic: AgencyFeedKafkaWriter | None = None
         self._has_events = False
 
     async def connect(self) -> bool:
@@ -58,7 +58,9 @@ class KafkaSender:
         if self._topic is not None:
             return False
         async with self._disconnect_on_failure():
-            topic = await self._connection.enter_async_context(open_feed_topic(self._cluster, self._agency_name))
+            topic = await self._connection.enter_async_context(
+                open_agency_feed_kafka_writer(self._cluster, self._agency_name)
+            )
             self._has_events, self._topic = not await topic.is_new(), topic
         return not self._has_events
 

@@ -20,7 +20,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.postgres import connections
 from shared.kernel.postgres.pool import DbConnection
-from shared.kernel.runtime.cancellation import cancel_and_wait, run_until_first_exits
+from shared.kernel.runtime.cancellation import cancel_and_wait, run_until_first_coroutine_ends
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.telemetry.log import log_failure
@@ -43,7 +43,7 @@ AgencyAndTransportByDeliveryName = dict[str, tuple[Agency, Transport]]
 """The agency and the transport of each delivery, by the name of the delivery's checkpoint."""
 
 
-async def run_deliveries(node: ServiceNode, transports: Sequence[Transport]) -> None:
+async def run_event_deliveries_to_agencies(node: ServiceNode, transports: Sequence[Transport]) -> None:
     """Deliver events to agencies until cancelled. Hold a database connection only while some agency uses a webhook or Kafka."""
     changed = node.store.change_signals[Agency.change_signal]
     while True:
@@ -88,7 +88,7 @@ class _DeliverySupervisor:
     async def run(self) -> None:
         """Run until no delivery is left. Raises a connection error when the lock is lost."""
         try:
-            await run_until_first_exits(
+            await run_until_first_coroutine_ends(
                 self._keep_deliveries_in_sync_with_agencies(),
                 self._tail.run(),
                 self._save_progress_forever(),

@@ -17,7 +17,7 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import format_value_in_language, load_display_names
 
 
-def build_edition_preview(
+def build_edition_diagrams_and_changes(
     edition: RegulationEdition, previous: PublishedEdition | None, language: Language
 ) -> EditionPreview:
     comparison = EditionComparison(previous.edition, edition, language) if previous else None

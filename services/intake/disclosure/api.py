@@ -11,14 +11,14 @@ from services.intake.account.login import get_installation_secret
 from services.intake.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_agency_permission
 from services.intake.agency.domain import Agency
 from services.intake.agency.queries import build_agency_identity_for_access_log
-from services.intake.application.documents_api import load_application_form
-from services.intake.application.queries_api import build_scan_response
+from services.intake.application.documents_api import load_signed_application_pdf
+from services.intake.application.queries_api import build_scan_download_response
 from services.intake.disclosure.benefits import load_benefits_granted_in_case
 from services.intake.disclosure.commands import LookUpPerson
 from services.intake.disclosure.filing import (
     build_filed_application_response,
+    find_household_and_representative_ids,
     get_access_log_id_of_person,
-    identify_household_and_representative,
     is_scan_part_of_application,
 )
 from services.intake.disclosure.lookup import find_benefit_periods
@@ -38,9 +38,9 @@ from shared.kernel.store.documents import MEDIA_TYPE_BY_MAGIC_BYTES
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.pagination import Cursor, Page, PageSize
 from shared.refusal import NotFound
-from shared.web.agency_readings import group_people_by_case, record_names_disclosed_event
+from shared.web.agency_readings import group_people_by_case, record_names_disclosed_to_agency
 from shared.web.command_execution import get_service_node
-from shared.web.documents import PDF_ROUTE_OPTIONS, issue_and_serve_pdf
+from shared.web.documents import PDF_ROUTE_OPTIONS, serve_pdf_with_verification_code
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
@@ -62,7 +62,7 @@ async def list_case_people(
     if not has_open_question_for_agency(case, agency.name, agency.settings.questions):
         require_agency_permission(agency, AgencyRight.PEOPLE)
     people, next_cursor = await load_page_of_people_in_case(work, case, cursor, limit)
-    await _record_access_to_case_people(request, agency, case, [person.id for person in people])
+    await _record_agency_access_to_people_in_case(request, agency, case, [person.id for person in people])
     return Page(items=[person.named for person in people], next=next_cursor)
 
 
@@ -104,7 +104,7 @@ async def list_case_benefits(
     work, case = await _load_case_readable_by_agency(request, agency, application)
     people, next_cursor = await load_page_of_people_in_case(work, case, cursor, limit)
     benefits = await load_benefits_granted_in_case(work, case, people, language)
-    await _record_access_to_case_people(request, agency, case, benefits.keys())
+    await _record_agency_access_to_people_in_case(request, agency, case, benefits.keys())
     return Page(items=[*benefits.values()], next=next_cursor)
 
 
@@ -117,7 +117,7 @@ async def get_filed_application(
     The response is 404 if the applicant's data was erased or the application was annulled.
     """
     work, case = await _load_application_readable_by_agency(request, agency, application)
-    others = await _record_application_access(request, agency, work, case)
+    others = await _record_that_agency_read_application(request, agency, work, case)
     return build_filed_application_response(
         case, others, f"{AGENCIES_API_PREFIX}/cases/{application}/application", language
     )
@@ -130,9 +130,9 @@ async def get_filed_application(
 )
 async def download_filed_form(request: Request, application: UUID, agency: CurrentAgency) -> Response:
     work, case = await _load_application_readable_by_agency(request, agency, application)
-    form = await load_application_form(request, case)
-    await _record_application_access(request, agency, work, case)
-    return await issue_and_serve_pdf(request, form, build_document_location("application", application))
+    form = await load_signed_application_pdf(request, case)
+    await _record_that_agency_read_application(request, agency, work, case)
+    return await serve_pdf_with_verification_code(request, form, build_document_location("application", application))
 
 
 @router.get(
@@ -145,8 +145,8 @@ async def download_filed_scan(request: Request, application: UUID, digest: str, 
     work, case = await _load_application_readable_by_agency(request, agency, application)
     if not is_scan_part_of_application(case, digest):
         raise NotFound
-    await _record_application_access(request, agency, work, case)
-    return await build_scan_response(request, case.person, digest)
+    await _record_that_agency_read_application(request, agency, work, case)
+    return await build_scan_download_response(request, case.person, digest)
 
 
 async def _load_case_readable_by_agency(request: Request, agency: Agency, application: UUID) -> tuple[UnitOfWork, Case]:
@@ -174,7 +174,9 @@ async def _load_application_readable_by_agency(
     return work, case
 
 
-async def _record_application_access(request: Request, agency: Agency, work: UnitOfWork, case: Case) -> dict[str, UUID]:
+async def _record_that_agency_read_application(
+    request: Request, agency: Agency, work: UnitOfWork, case: Case
+) -> dict[str, UUID]:
     """Record that an agency read an application. Return the ids of the representative and household members, by IIN.
 
     Who lives with the applicant is sensitive. So these other people are recorded only in the access log, and not in a
@@ -184,16 +186,18 @@ async def _record_application_access(request: Request, agency: Agency, work: Uni
     a later erasure finds the entry and is passed on to the agency.
     """
     secret = get_installation_secret(request)
-    others = await identify_household_and_representative(work, secret, case)
+    others = await find_household_and_representative_ids(work, secret, case)
     await _emit_names_disclosed_event(
         request, agency, [DisclosedPerson(application=case.application, person=case.person)]
     )
     entries = {case.application: [case.person, *others.values()], **dict.fromkeys(others.values())}
     await _write_agency_access_to_log(request, agency, entries)
-    return await identify_household_and_representative(work, secret, case)
+    return await find_household_and_representative_ids(work, secret, case)
 
 
-async def _record_access_to_case_people(request: Request, agency: Agency, case: Case, people: Iterable[UUID]) -> None:
+async def _record_agency_access_to_people_in_case(
+    request: Request, agency: Agency, case: Case, people: Iterable[UUID]
+) -> None:
     await _record_agency_access_to_personal_data(
         request, agency, [DisclosedPerson(application=case.application, person=p) for p in people]
     )
@@ -212,7 +216,7 @@ async def _emit_names_disclosed_event(request: Request, agency: Agency, people: 
 
     The agency is then notified if any of their data is erased, even if that happens during this request.
     """
-    publish = partial(record_names_disclosed_event, agency=agency.name, people=people)
+    publish = partial(record_names_disclosed_to_agency, agency=agency.name, people=people)
     await get_service_node(request).execute_command(publish, SYSTEM_ACTOR)
 
 

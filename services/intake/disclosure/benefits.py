@@ -3,7 +3,11 @@
 from collections.abc import Sequence
 from uuid import UUID
 
-from services.intake.disclosure.grants import Grant, get_applicant_grant, load_grants_of_recipient_batch
+from services.intake.disclosure.grants import (
+    Grant,
+    get_benefit_granted_to_applicant,
+    load_benefits_granted_to_recipient_batch,
+)
 from services.intake.disclosure.people import CasePerson
 from services.intake.disclosure.refusals import ListStillBeingGranted
 from services.intake.disclosure.schemas import BenefitStopResponse, GivenBenefitResponse
@@ -21,32 +25,34 @@ async def load_benefits_granted_in_case(
     work: UnitOfWork, case: Case, people: Sequence[CasePerson], language: Language
 ) -> dict[UUID, GivenBenefitResponse]:
     """Return the benefit that each of these people was granted in the case, by person id. People without one are left out."""
-    grants = await _load_grants(work, case, people)
-    return {p.id: _describe_grant(case, p, grants[p.id], language) for p in people if p.id in grants}
+    grants = await _load_granted_benefits_by_person(work, case, people)
+    return {p.id: _describe_granted_benefit(case, p, grants[p.id], language) for p in people if p.id in grants}
 
 
-async def _load_grants(work: UnitOfWork, case: Case, people: Sequence[CasePerson]) -> dict[UUID, Grant]:
+async def _load_granted_benefits_by_person(
+    work: UnitOfWork, case: Case, people: Sequence[CasePerson]
+) -> dict[UUID, Grant]:
     """Return what each of these people was granted in the case, by person id.
 
     Raise ListStillBeingGranted if an approved list of recipients is only partly processed, because an incomplete result
     would look complete.
     """
     if not case.procedure.people:
-        grant = get_applicant_grant(case)
+        grant = get_benefit_granted_to_applicant(case)
         return {case.person: grant} if grant else {}
     determination = case.get_latest_event(ApplicationDetermined)
     if determination is None or determination.gives is None:
         return {}
     grants: dict[UUID, Grant] = {}
     for part in {person.part for person in people if person.part}:
-        granted = await load_grants_of_recipient_batch(work, case, part, {person.id for person in people})
+        granted = await load_benefits_granted_to_recipient_batch(work, case, part, {person.id for person in people})
         if granted is None:
             raise ListStillBeingGranted
         grants |= granted
     return grants
 
 
-def _describe_grant(case: Case, person: CasePerson, grant: Grant, language: Language) -> GivenBenefitResponse:
+def _describe_granted_benefit(case: Case, person: CasePerson, grant: Grant, language: Language) -> GivenBenefitResponse:
     gives, status, determination = grant.gives, grant.status, case.get_latest_event(ApplicationDetermined)
     title = get_benefit_definition(case.procedure, gives).title if gives else get_display_names(case.edition).short
     return GivenBenefitResponse(

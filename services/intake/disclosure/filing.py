@@ -6,7 +6,7 @@ from uuid import UUID
 from services.intake.account.accounts import account_stream_id, find_account_by_iin_or_bin
 from services.intake.application.documents import has_form_signed_online
 from services.intake.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
-from services.intake.disclosure.people import get_applicant_number_and_name
+from services.intake.disclosure.people import get_applicant_id_number_and_name
 from services.intake.disclosure.schemas import (
     FilingApplicantResponse,
     FilingDocumentResponse,
@@ -29,7 +29,7 @@ ACCOUNTS_ERASED_AFTER_CASE_REGISTRATION_SQL = (
 )
 
 
-async def identify_household_and_representative(work: UnitOfWork, secret: bytes, case: Case) -> dict[str, UUID]:
+async def find_household_and_representative_ids(work: UnitOfWork, secret: bytes, case: Case) -> dict[str, UUID]:
     """Return the person ids of the applicant's representative and household members, by IIN.
 
     People who were erased after the application was registered are left out. Their data in the application is still
@@ -113,7 +113,7 @@ def _list_scan_digests_of_document(document: dict[str, Any]) -> list[str]:
 def _build_applicant(case: Case) -> FilingApplicantResponse:
     fields = get_corrected_registration_fields(case)
     return FilingApplicantResponse(
-        **dict(get_applicant_number_and_name(case)),
+        **dict(get_applicant_id_number_and_name(case)),
         kind=case.registered.applicant.kind,
         phone=fields["applicant.phone"] or None,
         email=fields["applicant.email"] or None,

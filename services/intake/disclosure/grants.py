@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from uuid import UUID
 
-from services.intake.register.rows import get_register_outcome
+from services.intake.register.rows import get_case_status_for_register
 from shared.calendar.deadline import add_months
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case
@@ -57,14 +57,19 @@ class Grant:
         return max(self.since, date(year, 1, 1)) <= min(self.last_day_in_force, date(year, 12, 31))
 
 
-def get_applicant_grant(case: Case) -> Grant | None:
+def get_benefit_granted_to_applicant(case: Case) -> Grant | None:
     """Return what the applicant was granted, or None if the case has not ended with a grant.
 
     The period of a business grant is the single day on which the case ended. If the decision was made again in a new
     case that replaced the benefit, return None, because the new case covers the same months.
     """
     ended = case.progress.ended
-    if ended is None or get_register_outcome(case) != "granted" or case.is_erased or is_annulment_pending_or_done(case):
+    if (
+        ended is None
+        or get_case_status_for_register(case) != "granted"
+        or case.is_erased
+        or is_annulment_pending_or_done(case)
+    ):
         return None
     if find_grant_replaced_event(case):
         return None
@@ -75,7 +80,7 @@ def get_applicant_grant(case: Case) -> Grant | None:
     return Grant(day, day)
 
 
-async def load_grants_of_recipient_batch(
+async def load_benefits_granted_to_recipient_batch(
     work: UnitOfWork, case: Case, part: int, people: Collection[UUID]
 ) -> dict[UUID, Grant] | None:
     """Return the benefit granted to each of `people`, by person id, from one batch of a case's list of recipients.
@@ -83,7 +88,7 @@ async def load_grants_of_recipient_batch(
     `part` is the batch's number. People who received nothing are left out. Return None if the batch has not been
     granted yet. The caller must have loaded the people's encryption keys.
     """
-    if get_register_outcome(case) in ("refused", "withdrawn") or is_annulment_pending_or_done(case):
+    if get_case_status_for_register(case) in ("refused", "withdrawn") or is_annulment_pending_or_done(case):
         return {}
     rows = await work.store.read_streams([f"commission:{part_of(case.application, part)}"])
     batch = next((work.parse_event(PeopleGranted, row) for row in rows if row.type == PeopleGranted.name()), None)

@@ -3,7 +3,11 @@
 from collections.abc import Collection
 
 from services.intake.account.domain import Account
-from services.intake.disclosure.grants import Grant, get_applicant_grant, load_grants_of_recipient_batch
+from services.intake.disclosure.grants import (
+    Grant,
+    get_benefit_granted_to_applicant,
+    load_benefits_granted_to_recipient_batch,
+)
 from services.intake.disclosure.schemas import HelpPeriodResponse
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -20,16 +24,22 @@ async def find_benefit_periods(
     await work.prefetch_events(map(str, applications))
     found = []
     for case in [await load_case(work, application) for application in applications]:
-        grant = await _find_grant(work, case, account) if case.registered.procedure in procedures else None
+        grant = (
+            await _find_benefit_granted_to_account(work, case, account)
+            if case.registered.procedure in procedures
+            else None
+        )
         if grant and grant.is_in_force_in_year(year):
             found.append(_describe_benefit_period(case, grant))
     return sorted(found, key=lambda period: (period.since, period.number))
 
 
-async def _find_grant(work: UnitOfWork, case: Case, account: Account) -> Grant | None:
+async def _find_benefit_granted_to_account(work: UnitOfWork, case: Case, account: Account) -> Grant | None:
     if part := account.list_part_by_application.get(case.application):
-        return (await load_grants_of_recipient_batch(work, case, part, [account.account]) or {}).get(account.account)
-    return get_applicant_grant(case) if case.person == account.account else None
+        return (await load_benefits_granted_to_recipient_batch(work, case, part, [account.account]) or {}).get(
+            account.account
+        )
+    return get_benefit_granted_to_applicant(case) if case.person == account.account else None
 
 
 def _describe_benefit_period(case: Case, grant: Grant) -> HelpPeriodResponse:

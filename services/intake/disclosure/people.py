@@ -38,7 +38,9 @@ async def load_page_of_people_in_case(
     if is_annulment_pending_or_done(case):
         return [], None
     if not case.procedure.people:
-        return [] if case.is_erased or start else [CasePerson(case.person, get_applicant_number_and_name(case))], None
+        return [] if case.is_erased or start else [
+            CasePerson(case.person, get_applicant_id_number_and_name(case))
+        ], None
     proposed = case.get_latest_event(PeopleProposed)
     size = proposed.people if proposed else 0
     end = min(start + limit, size)
@@ -47,7 +49,7 @@ async def load_page_of_people_in_case(
     ) if end < size else None
 
 
-def get_applicant_number_and_name(case: Case) -> NamedPersonResponse:
+def get_applicant_id_number_and_name(case: Case) -> NamedPersonResponse:
     """Return the applicant's IIN or BIN and their name, with any later correction. The applicant must not be erased."""
     applicant = case.registered.applicant
     name = case.corrected_fields.get("applicant.name", applicant.name.text)

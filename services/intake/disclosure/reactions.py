@@ -12,7 +12,7 @@ from shared.case.loading import load_case
 from shared.contracts.disclosures import ErasurePassedOn, NamesDisclosed, PaymentOrderRead
 from shared.identity.digests import derive_id_for_person_without_account
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.access_log import AgencyReader, record_agency_access
+from shared.kernel.store.access_log import AgencyReadingPersonalData, record_agency_access
 from shared.kernel.store.event_store import EventRow
 from shared.web.agency_readings import group_people_by_case
 
@@ -26,7 +26,7 @@ ERASED_PEOPLE_SQL = "select subject from events where subject = any($1::text[]) 
 
 async def when_an_order_is_read_then_log_the_reading(work: UnitOfWork, row: EventRow) -> None:
     read = work.parse_event(PaymentOrderRead, row)
-    reader = AgencyReader(account=read.account, name=read.agency, title=read.title, ground=read.ground)
+    reader = AgencyReadingPersonalData(account=read.account, name=read.agency, title=read.title, ground=read.ground)
     await record_agency_access(work.store.pool, reader, group_people_by_case(read.people), read.route, row.at)
 
 

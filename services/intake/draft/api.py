@@ -9,7 +9,7 @@ from fastapi import APIRouter, Depends, Request, Response, UploadFile
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account.login import get_installation_secret
-from services.intake.application.queries_api import build_scan_response
+from services.intake.application.queries_api import build_scan_download_response
 from services.intake.application.scan_files import list_scan_digests_of_all_documents
 from services.intake.draft import commands, filing, handlers
 from services.intake.draft.missing_documents import record_documents_missing_from_draft
@@ -67,7 +67,7 @@ async def get_draft(
 ) -> DraftApplicationResponse:
     work = await get_service_node(request).begin_unit_of_work()
     current_draft = await handlers.load_visible_draft(work, caller, draft)
-    scans = await documents.find_stored_documents(
+    scans = await documents.find_document_metadata_by_digest(
         work.store.pool, caller.account, list_scan_digests_of_all_documents(current_draft.content.files)
     )
     calls, zone = current_draft.edition.procedure.calls, current_draft.edition.act.zone
@@ -137,7 +137,7 @@ async def download_scan(request: Request, draft: UUID, digest: str, caller: Appl
     )
     if digest not in list_scan_digests_of_all_documents(current_draft.content.files):
         raise NotFound
-    return await build_scan_response(request, caller.account, digest)
+    return await build_scan_download_response(request, caller.account, digest)
 
 
 @router.get("/{draft}/paper", name="paper", summary="Preview the application form to be signed", **PDF_ROUTE_OPTIONS)

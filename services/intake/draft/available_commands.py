@@ -9,18 +9,18 @@ from services.intake.application.available_commands import (
     HOUSEHOLD_SCHEMA,
     POWER_OF_ATTORNEY_DOCUMENT_CODE,
     build_application_form_schema,
-    build_documents_schema,
+    build_documents_form_schema,
     get_settlement_names,
     select_form_labels_for_applicant_kinds,
 )
-from services.intake.application.consent import build_consent_schema
+from services.intake.application.consent import build_data_consent_checkbox_schema
 from services.intake.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.application.household import needs_household_data
 from services.intake.application.submission import PORTAL_CHANNEL
 from services.intake.draft import api
 from services.intake.draft.content import list_documents_to_upload
 from services.intake.draft.handlers import LoadedDraftApplication
-from shared.case.address import has_home_visit
+from shared.case.address import does_procedure_include_home_visit
 from shared.case.payment_details import pays_money_to_applicant
 from shared.identity.tokens import Caller
 from shared.procedure.act import RegulationEdition
@@ -61,7 +61,7 @@ def list_available_commands(
     )
     yield _build_attach_documents_command(draft, language)
     if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in edition.procedure.documents]:
-        yield _build_representative_command(draft)
+        yield _build_set_representative_command(draft)
     if not content.find_incomplete_sections(edition.procedure):
         preset, previews = (
             {"digest": content.compute_content_digest()},
@@ -73,14 +73,14 @@ def list_available_commands(
             path_params,
             preset,
             example={"consent": True},
-            schema={"consent": build_consent_schema(edition, language, at_counter=False)},
+            schema={"consent": build_data_consent_checkbox_schema(edition, language, at_counter=False)},
             documents_to_sign=previews,
             explain_any_refusal=True,
         )
     yield CandidateCommand("discard-draft", api.discard_draft, path_params)
 
 
-def _build_representative_command(draft: LoadedDraftApplication) -> CandidateCommand:
+def _build_set_representative_command(draft: LoadedDraftApplication) -> CandidateCommand:
     path_params, content = {"draft": draft.id}, draft.content
     preset = {
         "digest": content.compute_content_digest("representative"),
@@ -116,7 +116,7 @@ def _build_applicant_details_command(
     units, household = get_settlement_names(edition, language), needs_household_data(edition.procedure)
     if units:
         schema["unit"] = prefill_schema_defaults({"type": "string"}, (entered or {}).get("unit"))
-    address = ADDRESS_FORM_SCHEMA | ({} if has_home_visit(edition) else {"required": []})
+    address = ADDRESS_FORM_SCHEMA | ({} if does_procedure_include_home_visit(edition) else {"required": []})
     schema["address"] = prefill_schema_defaults(address, (entered or {}).get("address"))
     if household:
         schema["household"] = prefill_schema_defaults(HOUSEHOLD_SCHEMA, (entered or {}).get("household"))
@@ -144,7 +144,7 @@ def _build_attach_documents_command(draft: LoadedDraftApplication, language: Lan
     edition, attached = draft.edition, draft.content.files
     codes = [document.code for document in list_documents_to_upload(edition.procedure)]
     missing = draft.content.find_incomplete_sections(edition.procedure).get("documents", [])
-    field_schemas = build_documents_schema(edition, language, codes, missing)
+    field_schemas = build_documents_form_schema(edition, language, codes, missing)
     options = [
         {**item, "there": item["const"] in attached, "files": attached.get(item["const"], ())}
         for item in field_schemas["items"]["oneOf"]

@@ -38,7 +38,7 @@ from shared.kernel.node import ServiceNode
 from shared.refusal import NotFound, Refused
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import render_problem_text
-from shared.web.agency_readings import record_names_disclosed_event
+from shared.web.agency_readings import record_names_disclosed_to_agency
 from shared.web.commands import ActorContext
 
 SUBMISSION_RETRY_INTERVAL_SECONDS = 20
@@ -84,7 +84,9 @@ async def store_pending_submission(
     current_draft = await load_editable_draft(work, acting, draft, expected_digest=command.digest)
     case, _ = await prepare_registration(work, press.pen.secret, current_draft.to_registration_command(at), None, draft)
     form = await press.render_document(
-        work, documents.build_application_form(case, press.specimens), build_document_location("application", draft)
+        work,
+        documents.build_unsigned_application_pdf(case, press.specimens),
+        build_document_location("application", draft),
     )
     pending = PendingSubmission(
         at=at, signature=command.signature or "", edition=case.digest, paper=form, via=acting.caller.via
@@ -104,7 +106,7 @@ async def run_submission_retry_loop(node: ServiceNode, secret: bytes, notary: Si
 
 async def retry_pending_submissions(node: ServiceNode, press: DocumentIssuer) -> None:
     """Try again to register each submitted draft. Return refused drafts to their applicants, with the reason."""
-    for draft, account in await draft_store.list_submitted_drafts(node.store.pool):
+    for draft, account in await draft_store.list_ids_of_submitted_unfiled_drafts(node.store.pool):
         try:
             await node.execute_command(
                 partial(_retry_submission, draft=draft, account=account, press=press), SYSTEM_ACTOR
@@ -145,7 +147,7 @@ async def preview_application_form(
     command = draft.to_registration_command(work.now)
     case, _ = await prepare_registration(work, secret, command, None, draft.id)
     return replace(
-        documents.build_application_form(case, specimen),
+        documents.build_unsigned_application_pdf(case, specimen),
         code=derive_document_lookup_code(secret, build_document_location("application", draft.id)),
     )
 
@@ -164,7 +166,9 @@ async def _register_signed_draft(
     )
     signed_edition = draft.published if pending and pending.edition else None
     case, registration = await prepare_registration(work, press.pen.secret, command, None, draft.id, signed_edition)
-    form = pending.paper if pending and pending.paper else documents.build_application_form(case, press.specimens)
+    form = (
+        pending.paper if pending and pending.paper else documents.build_unsigned_application_pdf(case, press.specimens)
+    )
     stored_form = await press.store_document(work, case.person, form, build_document_location("application", draft.id))
     text = canonical(
         {
@@ -179,5 +183,7 @@ async def _register_signed_draft(
     signed = SignedApplication(text=text, file=stored_form.digest)
     application = await complete_registration(work, press.pen.secret, command, case, registration, signed)
     if portal := work.actor.via:  # the outside portal has seen the applicant's data, so record a disclosure
-        await record_names_disclosed_event(work, portal, [DisclosedPerson(application=draft.id, person=case.person)])
+        await record_names_disclosed_to_agency(
+            work, portal, [DisclosedPerson(application=draft.id, person=case.person)]
+        )
     return application

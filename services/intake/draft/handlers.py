@@ -194,7 +194,7 @@ async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     current = await load_editable_draft(work, acting, draft)
     attached = group_scan_digests_by_document_code(command.documents)
     raise_combined_request_errors(submission.check_unknown_documents([*attached, *command.removed], current.edition))
-    stored_scans = await documents.find_stored_documents(
+    stored_scans = await documents.find_document_metadata_by_digest(
         work.store.pool, acting.account, list_scan_digests_of_all_documents(attached)
     )
     raise_combined_request_errors(submission.check_scans_uploaded(attached, stored_scans, current.edition))

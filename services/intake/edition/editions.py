@@ -26,7 +26,7 @@ async def publish_regulation_edition(work: UnitOfWork, published: PublishedEditi
 
 async def publish_edition_as_latest(work: UnitOfWork, published: PublishedEdition) -> None:
     """Publish an edition as the latest one, even if it was published before and then replaced."""
-    await work.prepare_to_record_events(published.digest)
+    await work.load_stream_version_before_append(published.digest)
     event = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
     work.record_integration_event(published.digest, event)
 

@@ -24,8 +24,8 @@ from shared.procedure.figures import (
 )
 from shared.procedure.format import PROVIDER_OFFICE_CODE, PrescribedAction, Procedure
 
-StageKind = Literal["check", "report", "examine", "decide", "determine", "notify", "sign-contract", "issue", "pay"]
-STEP_KINDS_SHOWN_IN_GUIDE = get_args(StageKind)
+GuideStageKind = Literal["check", "report", "examine", "decide", "determine", "notify", "sign-contract", "issue", "pay"]
+STEP_KINDS_SHOWN_IN_GUIDE = get_args(GuideStageKind)
 
 
 class GuideBenefitResponse(BaseModel):
@@ -66,7 +66,7 @@ class GuideTimeLimitResponse(BaseModel):
 class GuideStageResponse(BaseModel):
     """A stage of the procedure that is shown in the guide for applicants, and who carries it out."""
 
-    kind: StageKind
+    kind: GuideStageKind
     who: TrilingualName
 
 

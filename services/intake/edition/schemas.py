@@ -5,7 +5,7 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
-from shared.case.benefit_texts import describe_benefit_option
+from shared.case.benefit_texts import build_benefit_dropdown_label
 from shared.contracts.schema_names import published_as
 from shared.procedure.act import LegalAct, LegalActValidityPeriod, RegulationEdition
 from shared.procedure.basics import TrilingualName
@@ -148,7 +148,9 @@ def _build_procedure_detail_fields(edition: RegulationEdition) -> dict[str, Any]
     return {
         "documents": [{"code": c, "required": is_required[c], **w.model_dump()} for c, w in words.documents.items()],
         "fields": words.fields,
-        "gives": [describe_benefit_option(benefit) for benefit in (procedure.gives.what if procedure.gives else ())],
+        "gives": [
+            build_benefit_dropdown_label(benefit) for benefit in (procedure.gives.what if procedure.gives else ())
+        ],
         "steps": [_build_procedure_action_response(edition, action) for action in procedure.actions],
     }
 

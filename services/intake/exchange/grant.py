@@ -10,7 +10,7 @@ from services.intake.account.login import get_authenticator
 from services.intake.agency.domain import Agency
 from services.intake.agency.oauth import OAuthError
 from services.intake.agency.schemas import OAuthTokenResponse
-from services.intake.exchange.handlers import find_or_open_account, record_token_exchange
+from services.intake.exchange.handlers import find_or_create_portal_user_account, record_token_exchange
 from services.intake.exchange.id_token import verify_id_token
 from shared.address import get_public_base_url
 from shared.identity.agencies import AgencyRight
@@ -38,7 +38,7 @@ async def exchange_id_token(request: Request, portal: Agency, form: Mapping[str,
     user = verify_id_token(form["subject_token"], portal.settings)
     node, authenticator = get_service_node(request), get_authenticator(request)
     language = choose_locale(request.headers.get("accept-language"))
-    account = await find_or_open_account(node, authenticator.secret, portal, user, language)
+    account = await find_or_create_portal_user_account(node, authenticator.secret, portal, user, language)
     await record_token_exchange(node, portal, account, request.scope["route"].path)
     token = issue_token(
         authenticator.key,

@@ -23,14 +23,14 @@ from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.access_log import record_agency_access
 from shared.kernel.store.security_log import LoginWay, SecurityEntryKind, write_security_entry
 from shared.texts.languages import Language
-from shared.web.agency_readings import record_names_disclosed_event
+from shared.web.agency_readings import record_names_disclosed_to_agency
 
 SELECT_ALREADY_LOGGED_ACCESSES_SQL = (
     "select subject from openings where subject = any($1::text[]) and account = $2 and route = $3 and at >= $4"
 )
 
 
-async def find_or_open_account(
+async def find_or_create_portal_user_account(
     node: ServiceNode, secret: bytes, portal: Agency, user: IdTokenClaims, language: Language
 ) -> Account:
     """Return the account of an outside portal's user. Open the account, or set its missing name, if needed.
@@ -72,7 +72,7 @@ async def record_token_exchange(node: ServiceNode, portal: Agency, account: Acco
     ]
     if people:
         await node.execute_command(
-            partial(record_names_disclosed_event, agency=portal.name, people=people), SYSTEM_ACTOR
+            partial(record_names_disclosed_to_agency, agency=portal.name, people=people), SYSTEM_ACTOR
         )
     await _log_access_once_a_day(pool, portal, [person, *(case.application for case in represented)], route)
     await write_security_entry(

@@ -55,7 +55,7 @@ class IdTokenClaims(BaseModel):
 
     @field_validator("iin")
     @classmethod
-    def _reject_bin(cls, number: str) -> str:
+    def _reject_organisation_number(cls, number: str) -> str:
         if is_bin(number):
             raise ValueError("an organisation's number")
         return number

@@ -6,7 +6,7 @@ from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import FileResponse
 
 from services.intake.agency.access import AGENCIES_API_PREFIX, CurrentAgency
-from services.intake.feed.building import find_newest_event_store_position
+from services.intake.feed.building import find_position_of_newest_feed_input_event
 from services.intake.feed.cursors import decode_feed_cursor, encode_feed_cursor
 from services.intake.feed.reading import read_feed_page
 from services.intake.feed.schemas import AgencyEventPage
@@ -42,7 +42,7 @@ async def list_agency_events(
     start = await decode_feed_cursor(node.store, after) if after else START_POSITION
     page = await read_feed_page(node, agency, start, limit)
     has_more = page.is_full
-    if not has_more and page.end < (newest := await find_newest_event_store_position(node.store)):
+    if not has_more and page.end < (newest := await find_position_of_newest_feed_input_event(node.store)):
         await get_agency_feed(node).wait_until_built(newest, MAX_WAIT_SECONDS)
         page = await read_feed_page(node, agency, start, limit)
         has_more = page.is_full or page.end < newest

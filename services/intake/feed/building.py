@@ -12,8 +12,8 @@ from concurrent.futures import ProcessPoolExecutor
 from services.intake.feed import projections
 from services.intake.feed.domain import RETRY_EVENT_NAMES, RETRY_STREAM_PREFIX
 from services.intake.feed.fold import (
+    FeedRowsComputationInput,
     FeedRowsResult,
-    FeedRowsTask,
     compute_feed_rows_in_worker,
     compute_subject_feed_rows,
     does_event_affect_feed,
@@ -73,7 +73,7 @@ class FeedBuilder:
         subjects = [subject for subject, position in newest.items() if position > folded.get(subject, START_POSITION)]
         tasks, context = await load_feed_row_inputs(self.store, self.vault, subjects, folded)
         await projections.commit_feed_rows_and_checkpoint(
-            self.store, batch, row_version, await self._compute_rows(tasks, context)
+            self.store, batch, row_version, await self._compute_feed_rows(tasks, context)
         )
         self._subjects_computed_while_behind += len(tasks) if is_behind else 0
         return is_behind
@@ -101,7 +101,9 @@ class FeedBuilder:
             _get_subject_of_event_row(row): batch.last for row in batch.rows if row.type in RETRY_EVENT_NAMES
         }
 
-    async def _compute_rows(self, tasks: Sequence[FeedRowsTask], context: ProjectionContext) -> list[FeedRowsResult]:
+    async def _compute_feed_rows(
+        self, tasks: Sequence[FeedRowsComputationInput], context: ProjectionContext
+    ) -> list[FeedRowsResult]:
         if self._subjects_computed_while_behind < MIN_SUBJECTS_FOR_WORKER_PROCESSES:
             return await compute_feed_rows_in_this_process(tasks, context)
         cores = len(os.sched_getaffinity(0))
@@ -115,7 +117,7 @@ class FeedBuilder:
         return [result for share in shares for result in share]
 
 
-async def find_newest_event_store_position(store: EventStore) -> EventStorePosition:
+async def find_position_of_newest_feed_input_event(store: EventStore) -> EventStorePosition:
     """Return the event store position that the feed must reach to include every event committed so far.
 
     This includes events that subscriptions cannot read yet because an older transaction is still open.
@@ -125,7 +127,7 @@ async def find_newest_event_store_position(store: EventStore) -> EventStorePosit
 
 
 async def compute_feed_rows_in_this_process(
-    tasks: Iterable[FeedRowsTask], context: ProjectionContext
+    tasks: Iterable[FeedRowsComputationInput], context: ProjectionContext
 ) -> list[FeedRowsResult]:
     results = []
     for task in tasks:
@@ -136,7 +138,7 @@ async def compute_feed_rows_in_this_process(
 
 async def load_feed_row_inputs(
     store: EventStore, vault: KeyVault, subjects: Sequence[str], folded: Mapping[str, EventStorePosition]
-) -> tuple[list[FeedRowsTask], ProjectionContext]:
+) -> tuple[list[FeedRowsComputationInput], ProjectionContext]:
     """Load the events, encryption keys and editions that are needed to compute the feed rows of these subjects.
 
     `folded` gives the position up to which each subject's events have already been processed.
@@ -155,7 +157,7 @@ async def load_feed_row_inputs(
         of_case = [row for row in rows_by_subject.get(cases.get(subject, ""), ()) if row.subject]
         if any(row.subject and does_event_affect_feed(row) for row in own):
             ordered = sorted([*own, *of_case], key=lambda row: (row.tx, row.position))
-            tasks.append(FeedRowsTask(subject, ordered, folded.get(subject, START_POSITION)))
+            tasks.append(FeedRowsComputationInput(subject, ordered, folded.get(subject, START_POSITION)))
     return tasks, await load_projection_context(store, vault, [row for task in tasks for row in task.rows])
 
 

@@ -8,9 +8,9 @@ from itertools import takewhile
 from typing import Any
 from uuid import UUID
 
-from services.intake.feed.disputes import describe_dispute_event
+from services.intake.feed.disputes import convert_dispute_event_for_agencies
 from services.intake.feed.entries import FeedEntry, format_feed_scope_for_question
-from services.intake.register.rows import get_granted_sum, get_register_outcome
+from services.intake.register.rows import get_case_status_for_register, get_granted_sum
 from shared.case.case import Case
 from shared.case.completed_steps import CompletedAction, list_completed_actions
 from shared.case.events import CaseEvent, get_event_time_sort_key
@@ -55,7 +55,7 @@ class _CaseSnapshot:
         return {(action.action.code, action.due_at, action.completed_at): action for action in done}
 
     @cached_property
-    def _missing_parts(self) -> dict[str, set[str]]:
+    def _missing_parts_by_open_step(self) -> dict[str, set[str]]:
         return {opened.step.code: set(opened.missing_parts) for opened in self.case.progress.open_steps}
 
     def try_apply_event_without_rebuild(self, event: CaseEvent) -> bool:
@@ -67,7 +67,7 @@ class _CaseSnapshot:
         """
         if event.step is None or event.body.ends:
             return not event.body.ends
-        missing = self._missing_parts.get(event.step.step, set())
+        missing = self._missing_parts_by_open_step.get(event.step.step, set())
         if event.step.undone or event.step.part not in missing or len(missing) == 1:
             return False
         missing.remove(event.step.part)
@@ -127,7 +127,7 @@ class CaseFeedEntryBuilder:
         at, procedure = body.happened_at, self.case.registered.procedure
         match body:
             case AnyRegistered():
-                yield self._build_entry(
+                yield self._build_feed_entry(
                     cause,
                     at,
                     feed.CaseRegisteredData,
@@ -135,9 +135,9 @@ class CaseFeedEntryBuilder:
                     **_build_replaced_case_id_field(self.case),
                 )
             case ActionEscalated():
-                yield self._build_entry(cause, at, feed.TermMissedData, action=body.action, due=body.due)
+                yield self._build_feed_entry(cause, at, feed.TermMissedData, action=body.action, due=body.due)
             case EscalationWithdrawn():
-                yield self._build_entry(cause, at, feed.TermClearedData, action=body.action, due=body.due)
+                yield self._build_feed_entry(cause, at, feed.TermClearedData, action=body.action, due=body.due)
             case QuestionAsked():
                 fields = {
                     "question": body.question,
@@ -145,15 +145,15 @@ class CaseFeedEntryBuilder:
                 }
                 fee = {"amount": body.amount} if body.amount else {}
                 scope = format_feed_scope_for_question(procedure, body.question)
-                yield self._build_entry(cause, at, feed.QuestionAskedData, scope, **fields, **fee)
-            case _ if described := describe_dispute_event(self.case, body):
-                yield self._build_entry(cause, at, described[0], **described[1])
+                yield self._build_feed_entry(cause, at, feed.QuestionAskedData, scope, **fields, **fee)
+            case _ if described := convert_dispute_event_for_agencies(self.case, body):
+                yield self._build_feed_entry(cause, at, described[0], **described[1])
 
     def _iter_feed_entries_for_state_change(
         self, before: _CaseSnapshot, after: _CaseSnapshot, event: CaseEvent
     ) -> Iterator[FeedEntry]:
         if before.end and before.end != after.end:
-            yield self._build_entry(
+            yield self._build_feed_entry(
                 before.end[0], event.at, feed.CaseReopenedData, **_describe_case_outcome_and_sum(before.case)
             )
         for key, done in after.actions.items():
@@ -161,34 +161,34 @@ class CaseFeedEntryBuilder:
                 yield self._build_entry_for_completed_action(after.case, done)
         if after.end != before.end and (ended := after.case.progress.ended):
             result = _describe_case_outcome_and_sum(after.case) | _build_replaced_case_id_field(after.case)
-            yield self._build_entry(ended.ending_event.id, ended.at, feed.CaseEndedData, **result)
+            yield self._build_feed_entry(ended.ending_event.id, ended.at, feed.CaseEndedData, **result)
         if isinstance(event.body, ContractSigned | ListPaid) and (order := find_payment_order_of_case(after.case)):
             fields: dict[str, Any] = {"order": order.path, "lines": order.lines, "sum": order.sum}
-            yield self._build_entry(event.id, event.at, feed.PaymentOrderedData, **fields)
+            yield self._build_feed_entry(event.id, event.at, feed.PaymentOrderedData, **fields)
 
     def _build_entry_for_completed_action(self, case: Case, done: CompletedAction) -> FeedEntry:
         completions = (case.progress.get_step_completion(step.code) for step in done.action.steps)
         last = max((event for step in completions if step for event in step.events), key=get_event_time_sort_key)
         fields: dict[str, Any] = {"action": done.action.code, "paragraph": done.action.paragraph, "due": done.due_at}
-        return self._build_entry(last.id, done.completed_at, feed.ActionDoneData, **fields, late=done.is_late)
+        return self._build_feed_entry(last.id, done.completed_at, feed.ActionDoneData, **fields, late=done.is_late)
 
     def _build_entry_for_payment_event(self, cause: UUID, body: PublicFact) -> FeedEntry | None:
         at = body.happened_at
         match body:
             case PaymentConfirmed() | ShareConfirmed():
-                return self._build_entry(cause, at, feed.PaymentConfirmedData, sum=body.sum)
+                return self._build_feed_entry(cause, at, feed.PaymentConfirmedData, sum=body.sum)
             case PaymentSentBack() | ContractPaymentReturned():
-                return self._build_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
+                return self._build_feed_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
             case ShareChanged(sent_back=True) if body.reports_return or not self._was_payment_already_returned(
                 cause, body
             ):
-                return self._build_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
+                return self._build_feed_entry(cause, at, feed.PaymentReturnedData, sum=body.sum)
             case ShareChanged():
                 return self._build_entry_for_stopped_or_resumed_benefit(cause, body)
             case GrantStopped():
-                return self._build_entry(cause, at, feed.GrantStoppedData, since=body.since)
+                return self._build_feed_entry(cause, at, feed.GrantStoppedData, since=body.since)
             case GrantResumed() if stop := self._find_benefit_stop_before_resumption(cause):
-                return self._build_entry(cause, at, feed.GrantResumedData, since=stop.since)
+                return self._build_feed_entry(cause, at, feed.GrantResumedData, since=stop.since)
         return None
 
     def _build_entry_for_stopped_or_resumed_benefit(self, cause: UUID, share: ShareChanged) -> FeedEntry | None:
@@ -196,12 +196,12 @@ class CaseFeedEntryBuilder:
 
         Return None if the event neither stops nor resumes the benefit. The entry does not identify the person.
         """
-        previous = self._find_previous_change_for_same_person(cause, share)
+        previous = self._find_previous_entitlement_change(cause, share)
         before, after = previous.standing.since if previous else None, share.standing.since
         if after == before:
             return None
         data_class = feed.GrantStoppedData if after else feed.GrantResumedData
-        entry = self._build_entry(cause, share.happened_at, data_class, since=after or before)
+        entry = self._build_feed_entry(cause, share.happened_at, data_class, since=after or before)
         return replace(entry, derived_with_key=share.person)
 
     def _find_benefit_stop_before_resumption(self, resumption: UUID) -> GrantStopped | None:
@@ -215,10 +215,10 @@ class CaseFeedEntryBuilder:
 
         Events of earlier releases have no `reports_return`, so only this comparison shows whether a return is new.
         """
-        previous = self._find_previous_change_for_same_person(event_id, share)
+        previous = self._find_previous_entitlement_change(event_id, share)
         return previous is not None and previous.sent_back
 
-    def _find_previous_change_for_same_person(self, event_id: UUID, share: ShareChanged) -> ShareChanged | None:
+    def _find_previous_entitlement_change(self, event_id: UUID, share: ShareChanged) -> ShareChanged | None:
         changes = (body for body in self._iter_earlier_events_newest_first(event_id) if isinstance(body, ShareChanged))
         return next((change for change in changes if change.person == share.person), None)
 
@@ -226,7 +226,7 @@ class CaseFeedEntryBuilder:
         earlier = takewhile(lambda event: event[0] != event_id, self.events)
         return reversed([body for _, body in earlier])
 
-    def _build_entry(
+    def _build_feed_entry(
         self, cause: UUID, at: datetime, data_class: type[feed.AgencyEventData], scope: str = "", **fields: Any
     ) -> FeedEntry:
         registered = self.case.registered
@@ -237,7 +237,7 @@ class CaseFeedEntryBuilder:
 
 def _describe_case_outcome_and_sum(case: Case) -> dict[str, Any]:
     ended = case.progress.ended
-    is_granted = get_register_outcome(case) == "granted" and not case.is_erased
+    is_granted = get_case_status_for_register(case) == "granted" and not case.is_erased
     return {"outcome": ended and ended.outcome, "sum": get_granted_sum(case) if is_granted else None}
 
 

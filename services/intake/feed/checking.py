@@ -18,7 +18,7 @@ from shared.kernel.store.vault import KeyRing, KeyVault
 FEED_COLUMNS_TO_VERIFY = ("ordinal", "channel", "id", "type", "about", "data")
 
 
-async def check_feed(
+async def compare_stored_and_recomputed_feed(
     store: EventStore, vault: KeyVault, after: str, limit: int
 ) -> tuple[list[ConsistencyProblem], str | None]:
     """Compare the stored and the recomputed feed rows for one page of subjects, such as cases.

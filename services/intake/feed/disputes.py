@@ -22,7 +22,7 @@ from shared.contracts.successors import DecisionCancelled, GrantReinstated, Gran
 AgencyEventClassAndFields = tuple[type[feed.CaseEventData], dict[str, Any]]
 
 
-def describe_dispute_event(case: Case, body: PublicFact) -> AgencyEventClassAndFields | None:
+def convert_dispute_event_for_agencies(case: Case, body: PublicFact) -> AgencyEventClassAndFields | None:
     """Return the data class and fields of the agencies' event for a hearing, a complaint or a cancelled decision.
 
     Return None for any other event. The caller adds the fields that all events of a case share.
@@ -38,7 +38,7 @@ def describe_dispute_event(case: Case, body: PublicFact) -> AgencyEventClassAndF
             fields = {"complaint": body.number, "about": body.about, "late": body.late, "due": body.answer_by}
             return feed.ComplaintRegisteredData, fields
         case ComplaintPassedOn() | ComplaintExtended() | ComplaintDecided() | ComplaintDecisionRetracted():
-            return _describe_progress_of_complaint(case, body)
+            return _convert_complaint_event_for_agencies(case, body)
         case DecisionCancelled() | GrantReplaced():
             data_class = feed.GrantReplacedData if isinstance(body, GrantReplaced) else feed.DecisionCancelledData
             return data_class, {"successor": body.successor, "successor_number": body.number}
@@ -47,7 +47,7 @@ def describe_dispute_event(case: Case, body: PublicFact) -> AgencyEventClassAndF
     return None
 
 
-def _describe_progress_of_complaint(
+def _convert_complaint_event_for_agencies(
     case: Case, body: ComplaintPassedOn | ComplaintExtended | ComplaintDecided | ComplaintDecisionRetracted
 ) -> AgencyEventClassAndFields:
     complaint = find_complaint(case, body.complaint)

@@ -45,7 +45,7 @@ ENCRYPTED_SUM_PADDING_BYTES = 32
 PositionAndFeedEntry = tuple[EventStorePosition, FeedEntry]
 
 
-class FeedRowsTask(NamedTuple):
+class FeedRowsComputationInput(NamedTuple):
     """The input for computing the feed rows of one subject, such as a case.
 
     `rows` are the subject's events in the order of the event store. For a batch of a list of recipients, they include
@@ -82,7 +82,7 @@ def find_application_of_recipient_batch(subject: str) -> str | None:
     return application if part.isdecimal() and application.count("-") == 4 else None
 
 
-def compute_subject_feed_rows(task: FeedRowsTask, context: ProjectionContext) -> FeedRowsResult:
+def compute_subject_feed_rows(task: FeedRowsComputationInput, context: ProjectionContext) -> FeedRowsResult:
     """Compute one subject's feed rows for the events after `task.folded_until`.
 
     An error is returned as a dead letter instead of being raised, so that other subjects are still processed. After the
@@ -105,11 +105,17 @@ def compute_subject_feed_rows(task: FeedRowsTask, context: ProjectionContext) ->
         hold = EventHoldBackRequest(task.subject, START_POSITION, last.id, error=describe_error(error))
         return FeedRowsResult(task.subject, [], None, hold)
     return FeedRowsResult(
-        task.subject, json_rows, last.global_position, _build_waiting_event_record(task.subject, waiting), is_retry
+        task.subject,
+        json_rows,
+        last.global_position,
+        _build_record_of_first_deferred_event(task.subject, waiting),
+        is_retry,
     )
 
 
-def compute_feed_rows_in_worker(tasks: Sequence[FeedRowsTask], context: ProjectionContext) -> list[FeedRowsResult]:
+def compute_feed_rows_in_worker(
+    tasks: Sequence[FeedRowsComputationInput], context: ProjectionContext
+) -> list[FeedRowsResult]:
     """Compute feed rows in a worker process. The events arrive as tuples, because database rows cannot be pickled."""
     return [
         compute_subject_feed_rows(
@@ -148,7 +154,7 @@ def _build_feed_entries_for_subject(
     reporter = CaseFeedEntryBuilder(case, [(row.id, bodies[row.id]) for row, _ in settled])
     placed = [
         (settled[index].place, entry)
-        for index, entry in reporter.iter_feed_entries_from_event_index(_count_events_up_to(settled, after))
+        for index, entry in reporter.iter_feed_entries_from_event_index(_count_events_up_to_position(settled, after))
     ]
     own = {row.id: row for row in rows if row.subject == subject}
     waiting += [
@@ -159,7 +165,7 @@ def _build_feed_entries_for_subject(
     return [pair for pair in placed if pair[1].cause in own], [event for event in waiting if event.row.id in own]
 
 
-def _count_events_up_to(settled: Sequence[CausallyOrderedEvent], position: EventStorePosition) -> int:
+def _count_events_up_to_position(settled: Sequence[CausallyOrderedEvent], position: EventStorePosition) -> int:
     return sum(event.place <= position for event in settled)
 
 
@@ -188,7 +194,7 @@ def _iter_entries_for_event_without_case(row: EventRow, keys: KeyRing) -> Iterat
             yield FeedEntry(row.id, subject, body.happened_at, order, procedure, body.get_data_owner().person)
 
 
-def _build_waiting_event_record(
+def _build_record_of_first_deferred_event(
     subject: str, waiting: Sequence[EventAwaitingDependencies]
 ) -> EventHoldBackRequest | None:
     """Return a record of the first event that the feed must defer, or None if no event waits for a dependency.
@@ -219,12 +225,12 @@ def _serialize_feed_rows(subject: str, placed: Sequence[PositionAndFeedEntry], k
             "time": entry.time,
             "derived_with_key": entry.derived_with_key,
             "data": entry.data.model_dump(mode="json", exclude={"sum"}, exclude_unset=True),
-            **_encrypt_sum(getattr(entry.data, "sum", None), entry.key_owner, keys),
+            **_encrypt_money_amount(getattr(entry.data, "sum", None), entry.key_owner, keys),
         }
         yield to_json(row).decode()
 
 
-def _encrypt_sum(tenge: str | None, owner: UUID | None, keys: KeyRing) -> dict[str, Any]:
+def _encrypt_money_amount(tenge: str | None, owner: UUID | None, keys: KeyRing) -> dict[str, Any]:
     """Return the feed table's columns for a sum of money, encrypted with the key of `owner`.
 
     Erasing the owner deletes that key, which makes the sum unreadable without changing the row.

@@ -47,11 +47,11 @@ create table views.feed(
 create index on views.feed(channel, tx, position);
 create index on views.feed(subject);
 create table views.feed_subjects(subject text collate "C" primary key, tx xid8 not null, position bigint not null)"""
-FEED_FINGERPRINT = hashlib.sha256(f"{FEED_PROJECTION_VERSION}\n{CREATE_TABLES_SQL}".encode()).hexdigest()
+FEED_SCHEMA_FINGERPRINT = hashlib.sha256(f"{FEED_PROJECTION_VERSION}\n{CREATE_TABLES_SQL}".encode()).hexdigest()
 
 SELECT_CHECKPOINT_SQL = (
     "select tx, position from cursors join views using (name)"
-    f" where name = '{FEED_NAME}' and form = '{FEED_FINGERPRINT}'"
+    f" where name = '{FEED_NAME}' and form = '{FEED_SCHEMA_FINGERPRINT}'"
 )
 SELECT_PAGE_SQL = f"""with built as ({SELECT_CHECKPOINT_SQL}), places as materialized (
   select next.* from unnest($1::text[]) channels(name), lateral (
@@ -78,7 +78,7 @@ SELECT_STORED_ROWS_SQL = "select to_json(f)::text as row from views.feed f where
 COUNT_ROWS_SQL = "select count(*) from views.feed"
 SELECT_PROCESSED_POSITIONS_SQL = f"""select c.xmin::text as row_version, s.subject, s.tx, s.position
   from cursors c join views using (name) left join views.feed_subjects s on s.subject = any($1::text[])
-  where name = '{FEED_NAME}' and form = '{FEED_FINGERPRINT}' and c.tx = $2 and c.position = $3"""
+  where name = '{FEED_NAME}' and form = '{FEED_SCHEMA_FINGERPRINT}' and c.tx = $2 and c.position = $3"""
 MOVE_CHECKPOINT_SQL = (
     f"update cursors set tx = $4, position = $5 where name = '{FEED_NAME}'"
     " and xmin::text = $1 and tx = $2 and position = $3"
@@ -108,11 +108,11 @@ async def find_feed_checkpoint(store: EventStore) -> EventStorePosition:
     return row.global_position if row else START_POSITION
 
 
-async def are_feed_tables_up_to_date(store: EventStore) -> bool:
-    return bool(await store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, FEED_NAME) == FEED_FINGERPRINT)
+async def is_feed_schema_up_to_date(store: EventStore) -> bool:
+    return bool(await store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, FEED_NAME) == FEED_SCHEMA_FINGERPRINT)
 
 
-async def create_empty_feed_tables(store: EventStore) -> None:
+async def recreate_empty_feed_tables(store: EventStore) -> None:
     """Recreate the feed's tables and reset its checkpoint, in one transaction.
 
     The checkpoint is written first, because its row lock keeps other workers from writing to the feed meanwhile.
@@ -121,7 +121,7 @@ async def create_empty_feed_tables(store: EventStore) -> None:
         await connection.execute(SET_CHECKPOINT_SQL, FEED_NAME, *START_POSITION)
         await connection.execute(CREATE_TABLES_SQL)
         await connection.execute(DELETE_HELD_BACK_EVENTS_SQL, FEED_NAME)
-        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, FEED_NAME, FEED_FINGERPRINT)
+        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, FEED_NAME, FEED_SCHEMA_FINGERPRINT)
 
 
 async def read_feed_progress_of_subjects(

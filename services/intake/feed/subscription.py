@@ -12,8 +12,12 @@ from time import monotonic
 
 from services.intake.agency.domain import Agency
 from services.intake.feed import projections
-from services.intake.feed.building import FEED_INPUT_EVENTS_FILTER_SQL, FeedBuilder, find_newest_event_store_position
-from services.intake.feed.checking import check_feed
+from services.intake.feed.building import (
+    FEED_INPUT_EVENTS_FILTER_SQL,
+    FeedBuilder,
+    find_position_of_newest_feed_input_event,
+)
+from services.intake.feed.checking import compare_stored_and_recomputed_feed
 from services.intake.feed.handlers import request_retry
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
@@ -56,7 +60,7 @@ class AgencyFeed:
     async def run(self) -> None:
         """Wait until the installation has an agency, then keep the feed's table up to date."""
         await self._wait_for_first_agency()
-        if not await projections.are_feed_tables_up_to_date(self.store):
+        if not await projections.is_feed_schema_up_to_date(self.store):
             await self._reset_feed_tables()
         builder = FeedBuilder(self.store, self.node.vault)
 
@@ -129,15 +133,17 @@ class AgencyFeed:
         return int(await self.store.pool.fetchval(projections.COUNT_ROWS_SQL))
 
     async def check(self, after: str, limit: int) -> tuple[list[ConsistencyProblem], str | None]:
-        if not await projections.are_feed_tables_up_to_date(self.store):
+        if not await projections.is_feed_schema_up_to_date(self.store):
             return [], None
-        return await check_feed(self.store, self.node.vault, after, limit)
+        return await compare_stored_and_recomputed_feed(self.store, self.node.vault, after, limit)
 
     async def retry(self, subject: str) -> None:
         """Compute the feed rows of a dead-lettered subject, such as a case, again. Do nothing for any other subject."""
         if subject in await self._list_dead_lettered_subjects():
             await self.node.execute_command(partial(request_retry, subject=subject), SYSTEM_ACTOR)
-            await self.wait_until_built(await find_newest_event_store_position(self.store), FEED_STALL_TIMEOUT_SECONDS)
+            await self.wait_until_built(
+                await find_position_of_newest_feed_input_event(self.store), FEED_STALL_TIMEOUT_SECONDS
+            )
 
     async def _reset_feed_tables(self) -> None:
         """Empty the feed's tables, so that the feed is built again.
@@ -147,7 +153,7 @@ class AgencyFeed:
         """
         for subject in await self._list_dead_lettered_subjects():
             await self.node.execute_command(partial(request_retry, subject=subject), SYSTEM_ACTOR)
-        await projections.create_empty_feed_tables(self.store)
+        await projections.recreate_empty_feed_tables(self.store)
 
     async def _list_dead_lettered_subjects(self) -> list[str]:
         return [held.subject for held in await list_held_back_events(self.store) if held.subscription == self.name]

@@ -19,14 +19,14 @@ from shared.case.refusals import StepTimeBeforePrerequisite
 from shared.contracts.hearing import ApplicantObjected, HearingChannel, HearingWaived
 from shared.contracts.personal import Personal
 from shared.documents.hearing import (
-    build_location_of_preliminary_decision,
     build_preliminary_decision,
+    build_preliminary_decision_storage_path,
     record_refusal_announcement,
 )
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.documents import find_stored_documents
+from shared.kernel.store.documents import find_document_metadata_by_digest
 from shared.web.commands import ActorContext
 from shared.web.hearing_routes import AnnounceRefusal, announce_refusal_in_step
 
@@ -52,7 +52,7 @@ async def announce_refusal_by_system(
     if find_hearing_of_refusal(case, step) is None:
         intent = build_intended_refusal_event(case, step, ground, reasons, work.now)
         document = build_preliminary_decision(case, intent, None, issuer.specimens)
-        location = build_location_of_preliminary_decision(case, step)
+        location = build_preliminary_decision_storage_path(case, step)
         record_refusal_announcement(
             work, case, intent, await issuer.store_document(work, case.person, document, location)
         )
@@ -74,7 +74,7 @@ async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application:
         return case.subject
     if len(earlier) >= MAX_OBJECTIONS_PER_ANNOUNCEMENT or len(hearing.objections) >= MAX_OBJECTIONS_TO_REFUSAL:
         raise refusals.TooManyObjections
-    await _require_uploaded_scans_of_reply(work, case, channel, objected.scans)
+    await _require_reply_scans_are_stored(work, case, channel, objected.scans)
     if not (command.text or command.scans):
         raise refusals.ObjectionEmpty
     work.record_integration_event(case.subject, objected)
@@ -89,7 +89,7 @@ async def waive_hearing(work: UnitOfWork, acting: ActorContext, application: UUI
         raise AnnouncementReplaced
     if hearing.waiver is None:
         scans = tuple(dict.fromkeys(command.scans))
-        await _require_uploaded_scans_of_reply(work, case, channel, scans)
+        await _require_reply_scans_are_stored(work, case, channel, scans)
         waived = HearingWaived(
             happened_at=at, announcement=hearing.announcement.id, scans=scans, handed_in_through=channel
         )
@@ -115,10 +115,10 @@ def _authorize_reply_to_announced_refusal(
     return hearing, "chancellery", at
 
 
-async def _require_uploaded_scans_of_reply(
+async def _require_reply_scans_are_stored(
     work: UnitOfWork, case: Case, channel: HearingChannel, scans: tuple[str, ...]
 ) -> None:
     if channel == "chancellery" and not scans:
         raise refusals.HearingScanNeeded
-    if len(await find_stored_documents(work.store.pool, case.person, list(scans))) < len(scans):
+    if len(await find_document_metadata_by_digest(work.store.pool, case.person, list(scans))) < len(scans):
         raise refusals.HearingScanNotUploaded

@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.application.queries_api import load_case_without_access_check
-from services.intake.history.queries import load_person_history
+from services.intake.history.queries import load_applicant_case_history
 from services.intake.history.schemas import PersonHistoryResponse
 from shared.case.read_access import READER_ROLES_BY_CASE_PART, CaseAccessScope, CasePart, require_may_read_case_part
 from shared.identity.tokens import Caller
@@ -36,6 +36,6 @@ async def get_person_history(
     """
     case = await load_case_without_access_check(request, application)
     require_may_read_case_part(caller, CasePart.EARLIER_HELP, CaseAccessScope(case.registered.provider))
-    history = await load_person_history(await get_service_node(request).begin_unit_of_work(), case, language)
+    history = await load_applicant_case_history(await get_service_node(request).begin_unit_of_work(), case, language)
     await log_data_access(request, caller, [application, *(item.id for item in history.items if not item.by_list)])
     return history

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from services.intake.account.accounts import load_account_by_current_or_former_id
 from services.intake.history.schemas import EarlierCaseResponse, PersonHistoryResponse
-from services.intake.register.rows import get_granted_sum, get_register_outcome
+from services.intake.register.rows import get_case_status_for_register, get_granted_sum
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.benefit_texts import get_benefit_definition
 from shared.case.case import Case
@@ -24,7 +24,7 @@ from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 
 
-async def load_person_history(work: UnitOfWork, case: Case, language: Language) -> PersonHistoryResponse:
+async def load_applicant_case_history(work: UnitOfWork, case: Case, language: Language) -> PersonHistoryResponse:
     """Return the applicant's other cases at this case's provider.
 
     The history is empty if the applicant's data was erased. It is also empty if the case was registered under the wrong
@@ -54,9 +54,9 @@ async def _list_other_cases_of_applicant(work: UnitOfWork, case: Case, language:
             continue
         if part := account.list_part_by_application.get(other.application):
             if grant := await _find_benefit_granted_to_listed_person(work, other, part, case.person):
-                items.append(_describe_benefit_granted_to_listed_person(other, grant, year, language))
+                items.append(_build_history_entry_for_listed_recipient(other, grant, year, language))
         elif other.person == case.person and not other.procedure.people:
-            items.append(_describe_application(other, year, language))
+            items.append(_build_history_entry_for_application(other, year, language))
     return items
 
 
@@ -75,8 +75,8 @@ async def _find_benefit_granted_to_listed_person(
     return next((grant for grant in grants if person in grant.granted), None)
 
 
-def _describe_application(case: Case, year: int, language: Language) -> EarlierCaseResponse:
-    outcome, ended = get_register_outcome(case), case.progress.ended
+def _build_history_entry_for_application(case: Case, year: int, language: Language) -> EarlierCaseResponse:
+    outcome, ended = get_case_status_for_register(case), case.progress.ended
     is_granted = outcome == "granted"
     determination = case.get_latest_event(ApplicationDetermined) if is_granted else None
     decided_at = determination.happened_at if determination else ended.at if ended and is_granted else None
@@ -95,7 +95,7 @@ def _describe_application(case: Case, year: int, language: Language) -> EarlierC
     )
 
 
-def _describe_benefit_granted_to_listed_person(
+def _build_history_entry_for_listed_recipient(
     case: Case, grant: PeopleGranted, year: int, language: Language
 ) -> EarlierCaseResponse:
     return EarlierCaseResponse(

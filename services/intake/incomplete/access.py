@@ -8,7 +8,7 @@ from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_par
 from shared.identity.tokens import Caller
 
 
-def is_incomplete_package_about_caller(caller: Caller, record: IncompletePackageRecord) -> bool:
+def can_applicant_read_incomplete_package(caller: Caller, record: IncompletePackageRecord) -> bool:
     """Return whether the caller may read this record of missing documents as its applicant.
 
     A password that was set with a code from an office's counter opens only the records that this office may read.

@@ -9,16 +9,23 @@ from services.intake.access import INTAKE_API_PREFIX, OfficialCommandRequest
 from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.incomplete import handlers
-from services.intake.incomplete.access import can_official_read_incomplete_package, is_incomplete_package_about_caller
+from services.intake.incomplete.access import (
+    can_applicant_read_incomplete_package,
+    can_official_read_incomplete_package,
+)
 from services.intake.incomplete.commands import SearchIncompletePackages, TurnAwayPackage
-from services.intake.incomplete.documents import MISSING_DOCUMENTS_LIST_KIND, load_missing_documents_list
+from services.intake.incomplete.documents import MISSING_DOCUMENTS_LIST_KIND, load_pdf_listing_missing_documents
 from services.intake.incomplete.queries import (
     IncompletePackageWithEdition,
     fetch_incomplete_packages_page,
     load_incomplete_package,
 )
 from services.intake.incomplete.schemas import IncompletePackageResponse, build_incomplete_package_response
-from shared.case.read_access import CasePart, list_offices_with_readable_cases, list_roles_reading_all_office_cases
+from shared.case.read_access import (
+    CasePart,
+    list_offices_where_caller_reads_all_cases,
+    list_roles_reading_all_office_cases,
+)
 from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.identity.roles import Role
@@ -34,8 +41,8 @@ from shared.web.command_request import (
     begin_unit_of_work_for_reading,
     log_data_access,
 )
-from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
-from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, READ_ONLY_POST_DEPENDENCIES, DocumentFinder
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
+from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, READ_ONLY_POST, DocumentFinder
 from shared.web.language import RequestLanguage
 
 ROLES_THAT_LIST_INCOMPLETE_PACKAGES = list_roles_reading_all_office_cases(CasePart.SUMMARY)
@@ -69,7 +76,7 @@ async def list_incomplete_packages(
 @router.post(
     "/incomplete-packages/searches",
     summary="Find one person's incomplete packages",
-    dependencies=READ_ONLY_POST_DEPENDENCIES,
+    dependencies=READ_ONLY_POST,
 )
 async def search_incomplete_packages(
     request: Request,
@@ -94,7 +101,7 @@ async def list_my_incomplete_packages(
     items = [
         build_incomplete_package_response(one, language)
         for one in found
-        if is_incomplete_package_about_caller(caller, one.record)
+        if can_applicant_read_incomplete_package(caller, one.record)
     ]
     return Page(items=items, next=next_cursor)
 
@@ -117,8 +124,10 @@ async def download_missing_documents_list(
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     loaded = await _load_incomplete_package_with_access_check(request, work, package, caller)
-    document = await load_missing_documents_list(work, loaded, is_demo_installation(request))
-    return await issue_and_serve_pdf(request, document, build_document_location(MISSING_DOCUMENTS_LIST_KIND, package))
+    document = await load_pdf_listing_missing_documents(work, loaded, is_demo_installation(request))
+    return await serve_pdf_with_verification_code(
+        request, document, build_document_location(MISSING_DOCUMENTS_LIST_KIND, package)
+    )
 
 
 async def _list_incomplete_packages_for_official(
@@ -126,7 +135,7 @@ async def _list_incomplete_packages_for_official(
 ) -> Page[IncompletePackageResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     found, next_cursor = await fetch_incomplete_packages_page(
-        work, person, list_offices_with_readable_cases(caller, CasePart.SUMMARY), cursor
+        work, person, list_offices_where_caller_reads_all_cases(caller, CasePart.SUMMARY), cursor
     )
     await log_data_access(request, caller, {one.record.person for one in found if not one.record.is_erased})
     return Page(items=[build_incomplete_package_response(one, language) for one in found], next=next_cursor)
@@ -140,7 +149,7 @@ async def _load_incomplete_package_with_access_check(
     Raise NotFound if the caller may not read it.
     """
     loaded = await load_incomplete_package(work, package)
-    if not is_incomplete_package_about_caller(caller, loaded.record):
+    if not can_applicant_read_incomplete_package(caller, loaded.record):
         if not can_official_read_incomplete_package(caller, loaded.record):
             raise NotFound
         await log_data_access(request, caller, [loaded.record.person])
@@ -151,7 +160,7 @@ async def _find_document_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, package: str
 ) -> PdfDocument:
     loaded = await load_incomplete_package(work, UUID(package))
-    document = await load_missing_documents_list(work, loaded, is_demo_installation(request))
+    document = await load_pdf_listing_missing_documents(work, loaded, is_demo_installation(request))
     route = request.scope["route"].path
     await access_log.record_personal_data_access(work.store.pool, ANONYMOUS_ACCOUNT, [loaded.record.person], route)
     return document

@@ -5,7 +5,7 @@ from services.intake.incomplete.queries import IncompletePackageWithEdition
 from services.intake.incomplete.schemas import find_end_of_application_period, was_submitted_outside_application_period
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.documents.rendering import PdfDocument
-from shared.documents.values import format_local_datetime, to_bilingual_text
+from shared.documents.values import format_datetime_in_kazakh_and_russian, to_bilingual_text
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.refusal import NotFound
@@ -13,7 +13,7 @@ from shared.refusal import NotFound
 MISSING_DOCUMENTS_LIST_KIND = "missing-documents"
 
 
-async def load_missing_documents_list(
+async def load_pdf_listing_missing_documents(
     work: UnitOfWork, loaded: IncompletePackageWithEdition, specimen: bool
 ) -> PdfDocument:
     """Return the PDF that lists an application's missing documents. Raise NotFound if the applicant was erased."""
@@ -33,10 +33,10 @@ async def load_missing_documents_list(
         "procedure": to_bilingual_text(names.short),
         "name": record.name.text or UNKNOWN_NAME_PLACEHOLDER,
         "id_number": record.number.text,
-        "brought": format_local_datetime(at),
+        "brought": format_datetime_in_kazakh_and_russian(at),
         "missing": [{"title": to_bilingual_text(w.title), "hint": w.hint and to_bilingual_text(w.hint)} for w in words],
         "note": record.note.text if record.note else None,
-        "closes": closes and format_local_datetime(closes),
+        "closes": closes and format_datetime_in_kazakh_and_russian(closes),
         "outside_call": was_submitted_outside_application_period(loaded),
         "signers": [clerk] if record.clerk else [],
     }

@@ -3,7 +3,7 @@
 from uuid import uuid4
 
 from services.intake.account import accounts
-from services.intake.account.known_names import require_names_match_records
+from services.intake.account.known_names import require_names_match_those_stored_for_iins
 from services.intake.application import submission
 from services.intake.application.counter import find_office_where_caller_may_register
 from services.intake.application.refusals import SubmissionChannelNotAllowed
@@ -34,7 +34,7 @@ async def record_missing_documents_at_counter(
     unknown = submission.check_unknown_documents(command.missing, edition)
     raise_combined_request_errors(error.attach_to_field("/missing") for error in unknown)
     if command.same_person is False:  # With a wrong IIN, a stranger would find the record in their cabinet.
-        await require_names_match_records(work, secret, [("/name", command.number, command.name)])
+        await require_names_match_those_stored_for_iins(work, secret, [("/name", command.number, command.name)])
     account = await accounts.get_or_open_account(work, secret, command.number)
     person = account.account
     record = IncompletePackageRecord(

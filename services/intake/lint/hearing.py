@@ -30,12 +30,12 @@ def find_time_limits_too_short_for_hearing(text: ProcedureLintInput) -> Iterator
         return
     for step in list_steps_that_finalise_refusal(procedure):
         action, left = text.get_action_for_step(step.code), _count_days_left_for_hearing(procedure, step)
-        if left is not None and left < _count_whole_days(rule.before):
+        if left is not None and left < _convert_time_limit_to_whole_days(rule.before):
             message = translate_message(
                 "{action} leaves no room to hear the applicant before a refusal: working days needed {needed},"
                 " left after the earlier actions {left}; such a refusal can be late",
                 action=action.code,
-                needed=_count_whole_days(rule.before),
+                needed=_convert_time_limit_to_whole_days(rule.before),
                 left=max(left, 0),
             )
             yield RegulationFault(("actions", procedure.actions.index(action)), message)
@@ -48,11 +48,13 @@ def _count_days_left_for_hearing(procedure: Procedure, step: ProcedureStep) -> i
     """
     action = procedure.steps[step.code][0]
     term = _get_refusal_time_limit(action, step)
-    durations = {a.code: _count_whole_days(a.term) for a in procedure.actions if a.term and not a.term_for}
+    durations = {
+        a.code: _convert_time_limit_to_whole_days(a.term) for a in procedure.actions if a.term and not a.term_for
+    }
     path = ProcedureDurationCalculator(
         procedure,
         TimeLimitStartPoint(moment="receipt"),
-        durations | {action.code: _count_whole_days(term) if term else 0},
+        durations | {action.code: _convert_time_limit_to_whole_days(term) if term else 0},
     )
     earlier = [procedure.steps[code] for code in procedure.preceding_steps[step.code]]
     # A commission's vote announces the refusal, so the hearing can run while the protocol is being prepared.
@@ -61,7 +63,7 @@ def _count_days_left_for_hearing(procedure: Procedure, step: ProcedureStep) -> i
     ready = max((path.compute_action_end_offset(a) or 0 for a in before), default=0)
     if term:
         return (path.compute_action_end_offset(action) or 0) - ready
-    return _count_whole_days(procedure.total.term) - ready if procedure.total else None
+    return _convert_time_limit_to_whole_days(procedure.total.term) - ready if procedure.total else None
 
 
 def _get_refusal_time_limit(action: PrescribedAction, step: ProcedureStep) -> Term | None:
@@ -70,5 +72,5 @@ def _get_refusal_time_limit(action: PrescribedAction, step: ProcedureStep) -> Te
     return next((other.term for other in action.other_terms if str(other.outcome) == refusal), usual)
 
 
-def _count_whole_days(term: Term) -> int:
+def _convert_time_limit_to_whole_days(term: Term) -> int:
     return int(term.count * APPROXIMATE_DAYS_BY_TIME_UNIT[term.unit])

@@ -28,17 +28,17 @@ def find_conflicting_time_limits(text: ProcedureLintInput) -> Iterator[LintFindi
     """
     for action in text.procedure.actions:
         stated_limits = [(action.term, action.paragraph), *((p.term, p.paragraph) for p in action.also if p.term)]
-        yield from _compare_time_limits(text, action.code, stated_limits)
+        yield from _iter_finding_if_time_limits_differ(text, action.code, stated_limits)
         for outcome in dict.fromkeys(o.outcome for mention in action.legal_descriptions for o in mention.other_terms):
             places = [
                 (_find_time_limit_for_outcome(outcome, mention), mention.paragraph)
                 for mention in action.legal_descriptions
             ]
             stated_limits = [places[0], *(place for place in places[1:] if place[0])]
-            yield from _compare_time_limits(text, f"{action.code}:{outcome}", stated_limits)
+            yield from _iter_finding_if_time_limits_differ(text, f"{action.code}:{outcome}", stated_limits)
 
 
-def _compare_time_limits(
+def _iter_finding_if_time_limits_differ(
     text: ProcedureLintInput, subject: str, stated_limits: list[tuple[Term | None, str | None]]
 ) -> Iterator[LintFinding]:
     if any(time_limits_differ(term, stated_limits[0][0]) for term, _ in stated_limits):
@@ -63,7 +63,7 @@ def _find_time_limit_for_outcome(
     return next((o.term for o in mention.other_terms if o.outcome == outcome), None)
 
 
-def find_conflicting_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
+def find_actions_with_conflicting_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a lint finding for each action that the legal text assigns to two different actors."""
     for action in text.procedure.actions:
         for place in action.also:
@@ -98,7 +98,7 @@ def find_conflicting_time_limit_starts(text: ProcedureLintInput) -> Iterator[Lin
                 yield text.make_finding("two-moments", action.code, message, action.paragraph, place.paragraph)
 
 
-def find_incomplete_action_lists(text: ProcedureLintInput) -> Iterator[LintFinding]:
+def find_act_sections_that_omit_actions(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a lint finding for each section of the legal text that lists fewer of the procedure's actions than another section.
 
     A legal text often lists a procedure's actions, or their results, in several sections. A section's length is its

@@ -8,10 +8,10 @@ from collections.abc import Callable, Iterator
 from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.phrases import describe_legal_source_of_rule
 from services.intake.lint.restatements import (
-    find_conflicting_actors,
+    find_act_sections_that_omit_actions,
+    find_actions_with_conflicting_actors,
     find_conflicting_time_limit_starts,
     find_conflicting_time_limits,
-    find_incomplete_action_lists,
 )
 from services.intake.lint.totals import find_total_time_limit_mismatches
 from shared.identity.roles import Role
@@ -200,9 +200,9 @@ def find_conditions_missing_yes_or_no_branch(text: ProcedureLintInput) -> Iterat
 
 PROCEDURE_LINT_RULES: tuple[LintRule, ...] = (
     find_conflicting_time_limits,
-    find_conflicting_actors,
+    find_actions_with_conflicting_actors,
     find_conflicting_time_limit_starts,
-    find_incomplete_action_lists,
+    find_act_sections_that_omit_actions,
     find_total_time_limit_mismatches,
     find_actions_triggered_by_themselves,
     find_actions_without_trigger,

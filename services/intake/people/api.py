@@ -45,7 +45,7 @@ from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import (
-    ConfirmedIins,
+    IinsConfirmedDespiteNameMismatch,
     TableAcceptedResponse,
     build_cell_errors_response,
     parse_confirmed_iins,
@@ -81,7 +81,7 @@ async def upload_recipient_list(
     by: OfficialCommandRequest,
     language: RequestLanguage,
     table: Annotated[UploadFile, File()],
-    same_people: ConfirmedIins = "",
+    same_people: IinsConfirmedDespiteNameMismatch = "",
 ) -> TableAcceptedResponse:
     """Import a spreadsheet of benefit recipients. If it has errors, import nothing and return the errors.
 
@@ -116,7 +116,9 @@ async def copy_recipient_list(
     """
     if by.optional_key is None:
         await by.execute(handlers.dry_run_recipient_list_copy, application)
-    return await RecipientListCopier(by, get_installation_secret(request), application).copy_earlier_list()
+    return await RecipientListCopier(
+        by, get_installation_secret(request), application
+    ).copy_recipients_from_earlier_case()
 
 
 @router.post("/people/struck", name="strike", status_code=201, summary="Strike a person from the list")
@@ -136,7 +138,7 @@ async def list_benefit_recipients(
     page: PageNumber = 1,
 ) -> BenefitRecipientPageResponse:
     work, case, state = await _load_recipient_list_for_reader(request, application, caller)
-    positions = state.get_list_positions_of_settlement(unit)
+    positions = state.get_recipient_positions_in_settlement(unit)
     return build_recipient_page_response(
         case, state, await load_recipient_page(work, state, positions, page), page, len(positions), language
     )
@@ -182,7 +184,7 @@ async def print_recipient_letters(
     work, case, state = await _load_recipient_list_for_reader(request, application, caller)
     if not (
         people := state.select_people_who_get_a_letter(
-            await load_recipient_page(work, state, state.get_list_positions_of_settlement(unit), page)
+            await load_recipient_page(work, state, state.get_recipient_positions_in_settlement(unit), page)
         )
     ):
         raise NotFound

@@ -14,7 +14,7 @@ EXAMPLE_IIN = "900101300017"
 """A valid IIN that belongs to no real person."""
 
 
-def list_recipient_list_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
+def list_commands_for_benefit_recipients(case: Case, language: Language) -> Iterator[CandidateCommand]:
     if case.procedure.people is None or case.procedure.gives is None:
         return
     path_params = {"application": case.application}

@@ -18,7 +18,7 @@ from shared.web.command_execution import CommandAcceptedResponse
 
 
 class RecipientListCopier(RecipientListImport):
-    async def copy_earlier_list(self) -> CommandAcceptedResponse:
+    async def copy_recipients_from_earlier_case(self) -> CommandAcceptedResponse:
         """Import the recipients of the earlier case's list. Calling this again resumes an interrupted copy.
 
         Raise NoEarlierRecipientList, ListNamesUploader, or a refusal from the import commands.
@@ -26,7 +26,7 @@ class RecipientListCopier(RecipientListImport):
         work = await self.by.begin_unit_of_work()
         loading = handlers.load_earlier_recipient_list(work, self.by.actor_context, self.application)
         earlier = await self.by.own_case_guard.run_handler(work, loading)
-        positions = await self._list_positions_to_copy(earlier)
+        positions = await self._list_recipient_positions_to_copy(earlier)
         bounds = [bisect_left(positions, end) for end in (0, *accumulate(earlier.units))]
         units = tuple(end - start for start, end in pairwise(bounds) if end > start)
         list_args = digest_of(canonical({"copy_of": earlier.file, "people": len(positions)})), len(positions), units, ()
@@ -40,7 +40,7 @@ class RecipientListCopier(RecipientListImport):
                 part, batch = part + 1, []
         return await self.by.execute(handlers.create_recipient_list, self.application, *list_args)
 
-    async def _list_positions_to_copy(self, earlier: BenefitRecipientList) -> list[int]:
+    async def _list_recipient_positions_to_copy(self, earlier: BenefitRecipientList) -> list[int]:
         positions = []
         async for position, row in self._iter_people(earlier):
             if self.by.actor_context.identity.has_iin(row.number):

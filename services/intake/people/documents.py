@@ -11,7 +11,7 @@ from shared.contracts.people import PeopleGranted
 from shared.documents.published import LegalActDocumentSettings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
-from shared.documents.spelling import spell_date
+from shared.documents.spelling import format_date_with_month_name
 from shared.documents.values import format_date_in_case_time_zone, to_bilingual_text
 from shared.identity.roles import Role
 from shared.procedure.display_names import get_display_names, get_participant_title
@@ -34,7 +34,10 @@ def build_recipient_letters(
         "day": format_date_in_case_time_zone(case, at),
         "from": provider.address,
         "service": to_bilingual_text(get_display_names(case.edition).service),
-        "for_day": {"kk": spell_date(granted.day, "kk"), "ru": spell_date(granted.day, "ru")},
+        "for_day": {
+            "kk": format_date_with_month_name(granted.day, "kk"),
+            "ru": format_date_with_month_name(granted.day, "ru"),
+        },
         "gives": describe_benefit(case.procedure, granted.gives),
         "people": [
             {"name": person.name.text or UNKNOWN_NAME_PLACEHOLDER, "address": person.address and person.address.text}

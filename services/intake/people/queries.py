@@ -55,7 +55,7 @@ class RecipientListState:
         all_decided = len(self.granted) == self.people_list.parts
         return [entry for entry in people if all_decided and entry.person not in self.exclusions and entry.name.text]
 
-    def get_list_positions_of_settlement(self, unit: int | None) -> range:
+    def get_recipient_positions_in_settlement(self, unit: int | None) -> range:
         """Return the range of positions that one settlement's people have in the list of benefit recipients.
 
         `unit` is the settlement's number, counted from 1, or None for the whole list. Raise NotFound if there is no

@@ -33,7 +33,11 @@ from shared.tables.people import reject_names_differing_from_stored
 from shared.texts.languages import Language
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import CommandRequest
-from shared.web.table_uploads import TableAcceptedResponse, build_remarks_on_ignored_columns, save_upload
+from shared.web.table_uploads import (
+    TableAcceptedResponse,
+    build_remarks_on_ignored_columns,
+    save_upload_and_compute_sha256,
+)
 
 
 @dataclass(frozen=True)
@@ -66,7 +70,10 @@ class RecipientListUpload(RecipientListImport):
         """
         with TemporaryDirectory(prefix="reglament-people-") as folder:
             file = Path(folder) / "table"
-            file_digest, rows_path = await asyncio.to_thread(save_upload, upload.file, file), file.with_name("rows")
+            file_digest, rows_path = (
+                await asyncio.to_thread(save_upload_and_compute_sha256, upload.file, file),
+                file.with_name("rows"),
+            )
             await upload.close()
             work = await self.by.begin_unit_of_work()
             case = await load_case(work, self.application)

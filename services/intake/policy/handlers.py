@@ -36,7 +36,7 @@ async def record_policy_changes(
                 event = PolicySet(happened_at=work.now, provider=provider, policy=policy, on=on, notify=notify)
                 work.record_integration_event(SUBJECT_ID_OF_POLICY_EVENTS, event)
                 kind = SecurityEntryKind.POLICY_ON if on else SecurityEntryKind.POLICY_OFF
-                work.record_security_entry(kind, provider=provider, policy=policy)
+                work.record_security_log_entry(kind, provider=provider, policy=policy)
 
 
 async def _list_accounts_to_warn_of_disabled_policy(work: UnitOfWork, provider: str) -> tuple[UUID, ...]:

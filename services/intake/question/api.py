@@ -8,7 +8,7 @@ from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.agency.access import AGENCIES_API_PREFIX, CurrentAgency, require_agency_permission
-from services.intake.application.answers import build_fee_response, build_question_responses
+from services.intake.application.answers import build_fee_response, describe_questions_asked_of_agencies
 from services.intake.application.queries_api import CallerAllowedToReadCases, load_case_with_access_check
 from services.intake.question import commands, handlers
 from services.intake.question.schemas import CaseQuestionsResponse
@@ -50,7 +50,9 @@ async def list_case_questions(
     request: Request, application: UUID, caller: CallerAllowedToReadCases, language: RequestLanguage
 ) -> CaseQuestionsResponse:
     case = await load_case_with_access_check(request, application, caller)
-    return CaseQuestionsResponse(items=build_question_responses(case, language), fee=build_fee_response(case))
+    return CaseQuestionsResponse(
+        items=describe_questions_asked_of_agencies(case, language), fee=build_fee_response(case)
+    )
 
 
 @answers_router.post(

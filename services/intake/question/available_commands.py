@@ -12,7 +12,7 @@ from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
 
 
-async def list_question_commands(
+async def list_commands_to_ask_agencies(
     work: UnitOfWork, case: Case, caller: Caller, language: Language
 ) -> list[CandidateCommand]:
     if not (caller.has_role(Role.EXECUTOR, provider=case.registered.provider) and accepts_agency_answers(case)):
@@ -20,7 +20,7 @@ async def list_question_commands(
     agencies = await list_agencies(work)
     titles: dict[str, str] = {
         code: get_display_name_for_code("questions", code, language)
-        for code in rules.list_applicable_questions(case)
+        for code in rules.list_applicable_questions_for_agencies(case)
         if rules.select_agencies_that_answer_question(agencies, case, code)
         and not rules.is_question_waiting_for_answer(case, code)
     }

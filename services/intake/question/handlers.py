@@ -17,7 +17,7 @@ from services.intake.question import refusals, rules
 from services.intake.question.commands import AnswerQuestion, AskQuestion
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.hearing_guard import check_whether_hearing_required
+from shared.case.hearing_guard import load_policies_and_check_if_hearing_required
 from shared.case.loading import load_case
 from shared.case.questions import QuestionToAgency, accepts_agency_answers, list_questions_to_agencies
 from shared.case.refusals import UnknownApplication
@@ -40,7 +40,7 @@ async def ask_question(work: UnitOfWork, acting: ActorContext, application: UUID
     await authorize_official(work, acting.caller, case, Role.EXECUTOR, work.now)
     case.require_case_not_ended()
     require_no_annulment_request(case)
-    if code not in rules.list_applicable_questions(case):
+    if code not in rules.list_applicable_questions_for_agencies(case):
         raise refusals.QuestionDoesNotApply
     if not rules.select_agencies_that_answer_question(await list_agencies(work), case, code):
         raise refusals.NoAgencyAnswersQuestion
@@ -55,13 +55,13 @@ async def answer_question(
 ) -> str:
     """Record an agency's answer. If the answer shows that the application's fee is unpaid, start refusing the application."""
     case = await _load_case_readable_by_agency(work, agency, application)
-    answered = record_answer(work, agency, case, asked, command)
+    answered = record_agency_answer(work, agency, case, asked, command)
     if answered and (answered.question, answered.answer) == (FEE_QUESTION, "no"):
         await _refuse_application_if_fee_is_unpaid(work, case, answered, issuer)
     return case.subject
 
 
-def record_answer(
+def record_agency_answer(
     work: UnitOfWork, agency: Agency, case: Case, asked: UUID, command: AnswerQuestion
 ) -> QuestionAnswered | None:
     """Record an agency's answer to a question, and return the new event.
@@ -132,7 +132,7 @@ async def _refuse_application_if_fee_is_unpaid(
     language = choose_locale(case.corrected_fields.get("applicant.language") or case.registered.applicant.language)
     reasons = load_display_names("answers")["fee-refusal"].render(language, values)
     work.actor = replace(SYSTEM_ACTOR, provider=case.registered.provider)
-    if await check_whether_hearing_required(work, case, work.now):
+    if await load_policies_and_check_if_hearing_required(work, case, work.now):
         await announce_refusal_by_system(work, issuer, case, fee.ground, reasons)
         return
     application = await work.load_aggregate(Application, Application.create_id(case.application))

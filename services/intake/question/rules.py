@@ -16,7 +16,7 @@ QUESTIONS_BY_APPLICANT_KIND: dict[str, tuple[QuestionCode, ...]] = {
 }
 
 
-def list_applicable_questions(case: Case) -> list[QuestionCode]:
+def list_applicable_questions_for_agencies(case: Case) -> list[QuestionCode]:
     """Return the questions that outside agencies can be asked in this case.
 
     A case for a list of recipients has none, because the questions are about the applicant, who only submits the list.

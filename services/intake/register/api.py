@@ -14,12 +14,12 @@ from services.intake.register.commands import (
     SearchRegister,
     SortedRegisterFilters,
 )
-from services.intake.register.export import MAX_EXPORTED_ROWS, stream_register_workbook
+from services.intake.register.export import MAX_EXPORTED_ROWS, stream_case_register_as_xlsx
 from services.intake.register.filters import (
     CallerAllowedToReadRegister,
     RegisterFilters,
-    RegisterPredicate,
-    build_register_predicate,
+    RegisterSqlCondition,
+    build_case_register_sql_condition,
     format_readable_cases_sql,
 )
 from services.intake.register.refusals import TooManyToExport
@@ -32,7 +32,11 @@ from services.intake.register.schemas import (
     build_register_row_responses,
 )
 from services.intake.search.conditions import build_search_condition
-from shared.case.read_access import CasePart, list_offices_with_readable_cases, list_roles_reading_all_office_cases
+from shared.case.read_access import (
+    CasePart,
+    list_offices_where_caller_reads_all_cases,
+    list_roles_reading_all_office_cases,
+)
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
@@ -59,7 +63,7 @@ async def list_register(
     """Return one page of cases. Each applicant whose name is returned is recorded in the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
     return await _build_register_page(
-        request, work, caller, await build_register_predicate(work, caller, asked), asked, language
+        request, work, caller, await build_case_register_sql_condition(work, caller, asked), asked, language
     )
 
 
@@ -76,7 +80,7 @@ async def search_register(
 ) -> RegisterPage:
     """Return one page of cases. Each applicant whose name is returned is recorded in the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    predicate = await build_register_predicate(work, caller, asked, CasePart.SUMMARY)
+    predicate = await build_case_register_sql_condition(work, caller, asked, CasePart.SUMMARY)
     projections.add_search_condition(predicate, await build_search_condition(request, work, asked.sought))
     return await _build_register_page(request, work, caller, predicate, asked, language)
 
@@ -86,7 +90,7 @@ async def count_register(
     request: Request, caller: CallerAllowedToReadRegister, filters: Annotated[RegisterFilters, Query()]
 ) -> RegisterCounts:
     work = await begin_unit_of_work_for_reading(request, caller)
-    predicate = await build_register_predicate(work, caller, filters)
+    predicate = await build_case_register_sql_condition(work, caller, filters)
     return build_counts_response(await projections.count_cases_by_status(work.store, predicate, work.now))
 
 
@@ -111,7 +115,7 @@ async def export_register(
 ) -> Response:
     """Download the matching cases as XLSX. Each named applicant is recorded in the access log before the download starts."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    predicate = await build_register_predicate(work, caller, asked)
+    predicate = await build_case_register_sql_condition(work, caller, asked)
     if (found := await projections.count_cases_matching_filters(work.store, predicate)) > MAX_EXPORTED_ROWS:
         raise TooManyToExport(found=found, most=MAX_EXPORTED_ROWS)
     readable_sql = await format_readable_cases_sql(work, caller, CasePart.SUMMARY, predicate)
@@ -121,7 +125,7 @@ async def export_register(
     )
     await log_data_access(request, caller, named)
     return StreamingResponse(
-        stream_register_workbook(work, caller, matched, language),
+        stream_case_register_as_xlsx(work, caller, matched, language),
         media_type=XLSX_MEDIA_TYPE,
         headers={"Content-Disposition": "attachment; filename=register.xlsx"},
     )
@@ -131,7 +135,7 @@ async def _build_register_page(
     request: Request,
     work: UnitOfWork,
     caller: Caller,
-    predicate: RegisterPredicate,
+    predicate: RegisterSqlCondition,
     asked: RegisterPageParameters,
     language: Language,
 ) -> RegisterPage:
@@ -148,7 +152,7 @@ def _choose_permitted_sort_order(caller: Caller, asked: SortedRegisterFilters) -
 
     The order of the rows would otherwise reveal something about the hidden names.
     """
-    reads_all_names = list_offices_with_readable_cases(caller, CasePart.SUMMARY) == list_offices_with_readable_cases(
-        caller, CasePart.PROGRESS
-    )
+    reads_all_names = list_offices_where_caller_reads_all_cases(
+        caller, CasePart.SUMMARY
+    ) == list_offices_where_caller_reads_all_cases(caller, CasePart.PROGRESS)
     return "received" if asked.sort == "applicant" and not reads_all_names else asked.sort

@@ -8,7 +8,7 @@ from services.intake.register.schemas import RegisterChoices
 from services.intake.search.projections import list_providers
 from shared.case.loading import load_regulation_edition_contents
 from shared.case.officials import load_names_of_officials
-from shared.case.read_access import CasePart, list_offices_with_readable_cases
+from shared.case.read_access import CasePart, list_offices_where_caller_reads_all_cases
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
@@ -44,7 +44,7 @@ async def _load_readable_editions(work: UnitOfWork, caller: Caller) -> list[Regu
 
     A caller who may read every office, such as an auditor, gets the editions of all providers that have cases.
     """
-    offices = list_offices_with_readable_cases(caller, CasePart.PROGRESS)
+    offices = list_offices_where_caller_reads_all_cases(caller, CasePart.PROGRESS)
     wanted = set(await list_providers(work.store) if offices is None else offices)
     return [
         edition

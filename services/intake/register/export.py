@@ -13,7 +13,7 @@ from services.intake.register.schemas import RegisterRow, build_register_row_res
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.xlsx import new_workbook, set_column_widths, write_row
-from shared.tables.xlsx_stream import StreamedCellValue, WorkbookStream
+from shared.tables.xlsx_stream import StreamedCellValue, StreamingXlsxWriter
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
 
@@ -35,11 +35,11 @@ COLUMN_WIDTHS = {
 }
 
 
-async def stream_register_workbook(
+async def stream_case_register_as_xlsx(
     work: UnitOfWork, reader: Caller, applications: Sequence[str], language: Language
 ) -> AsyncIterator[bytes]:
     """Yield the bytes of a workbook with these cases. No database connection is held between batches."""
-    with closing(WorkbookStream(_build_empty_workbook(len(applications), language))) as stream:
+    with closing(StreamingXlsxWriter(_build_empty_workbook(len(applications), language))) as stream:
         for start in range(0, len(applications), EXPORTED_ROWS_PER_BATCH):
             rows = await fetch_rows_by_id(work.store, applications[start : start + EXPORTED_ROWS_PER_BATCH])
             items = await build_register_row_responses(work, reader, rows, language)

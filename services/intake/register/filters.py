@@ -15,7 +15,11 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationInfo, field_validat
 from services.intake.register.refusals import PeriodReversed
 from services.intake.search.commands import FilterText
 from services.intake.search.projections import list_providers
-from shared.case.read_access import CasePart, list_offices_with_readable_cases, list_roles_reading_all_office_cases
+from shared.case.read_access import (
+    CasePart,
+    list_offices_where_caller_reads_all_cases,
+    list_roles_reading_all_office_cases,
+)
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.access import allow_roles
@@ -88,7 +92,7 @@ class RegisterFilters(PeriodAndServiceFilters):
 
 
 @dataclass(slots=True)
-class RegisterPredicate:
+class RegisterSqlCondition:
     """A condition on the rows of `views.register`, with its query parameters.
 
     - `scope_sql` selects the cases that the caller may read, and `conditions` are the filters.
@@ -112,7 +116,7 @@ class RegisterPredicate:
         self.params.append(value)
         return f"${len(self.params)}"
 
-    def copy(self) -> "RegisterPredicate":
+    def copy(self) -> "RegisterSqlCondition":
         return replace(
             self, conditions=[*self.conditions], params=[*self.params], receipt_bounds=[*self.receipt_bounds]
         )
@@ -128,24 +132,24 @@ def format_case_missed_time_limit_sql(now_placeholder: str) -> str:
     return f"late_after < {now_placeholder}"
 
 
-async def build_register_predicate(
+async def build_case_register_sql_condition(
     work: UnitOfWork, caller: Caller, filters: RegisterFilters, part: CasePart = CasePart.PROGRESS
-) -> RegisterPredicate:
+) -> RegisterSqlCondition:
     """Return the SQL condition for the cases that match the filters and whose `part` the caller may read."""
-    predicate = RegisterPredicate()
+    predicate = RegisterSqlCondition()
     predicate.scope_sql = await format_readable_cases_sql(work, caller, part, predicate)
     apply_filters(predicate, filters, work.now)
     return predicate
 
 
 async def format_readable_cases_sql(
-    work: UnitOfWork, caller: Caller, part: CasePart, predicate: RegisterPredicate
+    work: UnitOfWork, caller: Caller, part: CasePart, predicate: RegisterSqlCondition
 ) -> str:
     """Return the SQL condition for the cases whose `part` the caller may read, and add its parameters to `predicate`.
 
     For an official of one provider, the condition is a plain `provider = $n`, so that PostgreSQL can use the indexes.
     """
-    if (offices := list_offices_with_readable_cases(caller, part)) is None:
+    if (offices := list_offices_where_caller_reads_all_cases(caller, part)) is None:
         return "true"
     providers = await list_providers(work.store)
     alternatives = [f"provider = {predicate.bind(office)}" for office in offices if office in providers]
@@ -154,7 +158,7 @@ async def format_readable_cases_sql(
     return f"({' or '.join(alternatives) or 'false'})"
 
 
-def apply_filters(predicate: RegisterPredicate, filters: RegisterFilters, now: datetime) -> None:
+def apply_filters(predicate: RegisterSqlCondition, filters: RegisterFilters, now: datetime) -> None:
     """Add the filters' conditions to a predicate. `now` is the time on the clock used for legal deadlines."""
     conditions = predicate.conditions
     apply_period_and_service_filters(predicate, filters)
@@ -175,7 +179,7 @@ def apply_filters(predicate: RegisterPredicate, filters: RegisterFilters, now: d
         conditions.append("earlier_cases is not null" if filters.anew else "earlier_cases is null")
 
 
-def apply_period_and_service_filters(predicate: RegisterPredicate, filters: PeriodAndServiceFilters) -> None:
+def apply_period_and_service_filters(predicate: RegisterSqlCondition, filters: PeriodAndServiceFilters) -> None:
     """Add the filters by period, provider, procedure and settlement. The tables of cases and of complaints both use them."""
     _apply_equality_filters(predicate, filters, ("provider", "procedure", "unit"))
     for day, operator, margin_days in ((filters.first_day, ">=", -1), (filters.last_day, "<=", 2)):
@@ -186,7 +190,7 @@ def apply_period_and_service_filters(predicate: RegisterPredicate, filters: Peri
                 predicate.receipt_bounds.append(f"received_at {operator} {placeholder} + {margin_days}")
 
 
-def _apply_equality_filters(predicate: RegisterPredicate, filters: BaseModel, columns: tuple[str, ...]) -> None:
+def _apply_equality_filters(predicate: RegisterSqlCondition, filters: BaseModel, columns: tuple[str, ...]) -> None:
     for column in columns:
         if (value := getattr(filters, column)) is not None:
             predicate.conditions.append(

@@ -13,12 +13,12 @@ from pydantic import AwareDatetime
 
 from services.intake.register.commands import RegisterSort
 from services.intake.register.filters import (
-    RegisterPredicate,
+    RegisterSqlCondition,
     format_case_is_overdue_sql,
     format_case_missed_time_limit_sql,
 )
-from services.intake.register.rows import build_register_rows
-from services.intake.search.context import load_register_context
+from services.intake.register.rows import build_case_register_rows
+from services.intake.search.context import load_register_projection_context
 from services.intake.search.projections import SearchCondition
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.projections import is_case_event
@@ -83,8 +83,8 @@ REGISTER_PROJECTION = Projection(
     "register",
     CREATE_TABLE_SQL,
     is_case_event,
-    load_register_context,
-    build_register_rows,
+    load_register_projection_context,
+    build_case_register_rows,
     person_column="person",
     inputs_version=get_all_calendar_data_versions,
 )
@@ -140,7 +140,7 @@ DISTINCT_EXECUTORS_SQL = """with recursive e as (
 """Lists the distinct executors by skipping through an index, so its cost does not grow with the number of cases."""
 
 
-class RegisterRows(NamedTuple):
+class PageOfRegisterRows(NamedTuple):
     """A page of rows, the number of all matches, and the cursor of the next page."""
 
     rows: list[EventRow]
@@ -149,8 +149,8 @@ class RegisterRows(NamedTuple):
 
 
 async def fetch_register_page(
-    store: EventStore, predicate: RegisterPredicate, sort: RegisterSort, cursor: str | None, limit: int
-) -> RegisterRows:
+    store: EventStore, predicate: RegisterSqlCondition, sort: RegisterSort, cursor: str | None, limit: int
+) -> PageOfRegisterRows:
     """Fetch one page of the register's cases and count all matches, in one statement so that both agree.
 
     Raises InvalidPaginationCursor.
@@ -169,7 +169,7 @@ async def fetch_register_page(
     found = await store.pool.fetch(statement, *bound.params)
     rows = [row for row in found if row["subject"]]
     last = rows[limit - 1] if len(rows) > limit else None
-    return RegisterRows(rows[:limit], found[0]["total"], _encode_cursor(last, sort) if last else None)
+    return PageOfRegisterRows(rows[:limit], found[0]["total"], _encode_cursor(last, sort) if last else None)
 
 
 def _encode_cursor(row: EventRow, sort: RegisterSort) -> str:
@@ -177,7 +177,7 @@ def _encode_cursor(row: EventRow, sort: RegisterSort) -> str:
     return encode_cursor(row["subject"]) if sort == "applicant" else encode_cursor(row["sort_key"], row["subject"])
 
 
-def _format_after_cursor_sql(predicate: RegisterPredicate, sort: RegisterSort, cursor: str) -> str:
+def _format_after_cursor_sql(predicate: RegisterSqlCondition, sort: RegisterSort, cursor: str) -> str:
     order = SORT_ORDERS[sort]
     if sort == "applicant":
         subject = predicate.bind(str(decode_cursor(cursor, tuple[UUID])[0]))
@@ -188,7 +188,7 @@ def _format_after_cursor_sql(predicate: RegisterPredicate, sort: RegisterSort, c
     return f"({order.key_sql}, subject) {order.after_operator} ({key}, {subject})"
 
 
-async def count_cases_by_status(store: EventStore, predicate: RegisterPredicate, now: datetime) -> dict[str, int]:
+async def count_cases_by_status(store: EventStore, predicate: RegisterSqlCondition, now: datetime) -> dict[str, int]:
     """Count the matching cases by outcome, and count those that are overdue, late, unanswered or in a hearing."""
     counted = predicate.copy()
     now_placeholder = counted.bind(now)
@@ -200,14 +200,14 @@ async def count_cases_by_status(store: EventStore, predicate: RegisterPredicate,
     return {row["name"]: row["count"] for row in await store.pool.fetch(statement, *counted.params)}
 
 
-async def count_cases_matching_filters(store: EventStore, predicate: RegisterPredicate) -> int:
+async def count_cases_matching_filters(store: EventStore, predicate: RegisterSqlCondition) -> int:
     return int(
         await store.pool.fetchval(f"select count(*) from views.register where {predicate.sql}", *predicate.params)
     )
 
 
 async def fetch_ids_of_matching_cases(
-    store: EventStore, predicate: RegisterPredicate, sort: RegisterSort, named_sql: str
+    store: EventStore, predicate: RegisterSqlCondition, sort: RegisterSort, named_sql: str
 ) -> tuple[list[str], list[str]]:
     """Return two lists of case ids: all matching cases in sort order, and the subset that also meets `named_sql`.
 
@@ -227,7 +227,7 @@ async def list_executors(store: EventStore, providers: Sequence[str]) -> list[UU
     return [row["executor"] for row in await store.pool.fetch(DISTINCT_EXECUTORS_SQL, providers)]
 
 
-def add_search_condition(predicate: RegisterPredicate, search: SearchCondition) -> None:
+def add_search_condition(predicate: RegisterSqlCondition, search: SearchCondition) -> None:
     found_sql = search.sql_template.format(predicate.bind(search.value))
     predicate.conditions.append(SEARCH_CONDITION_SQL.format(found=found_sql))
     predicate.has_search = True

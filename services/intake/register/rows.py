@@ -12,10 +12,10 @@ from services.intake.register.filters import RegisterOutcome
 from services.intake.search.context import RegisterProjectionContext
 from services.intake.search.projections import list_open_steps_by_deadline
 from shared.calendar.calendar import Calendar
-from shared.calendar.explanation import days_between
+from shared.calendar.explanation import list_dates_in_inclusive_range
 from shared.case.action_times import list_action_durations
 from shared.case.annulment import is_annulled
-from shared.case.assignment import get_involved_offices, get_responsible_executor
+from shared.case.assignment import get_involved_offices_except_provider, get_responsible_executor
 from shared.case.benefit_calculation import calculate_benefit
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
@@ -34,7 +34,7 @@ SORT_KEY_FOR_ERASED_NAME = "\uffff"
 _SORT_CODE_BY_KAZAKH_LETTER = {ord(letter): 0x400 + place for place, letter in enumerate(KAZAKH_ALPHABET)}
 
 
-def build_register_rows(subject: str, rows: list[EventRow], context: RegisterProjectionContext) -> ReadModelRows:
+def build_case_register_rows(subject: str, rows: list[EventRow], context: RegisterProjectionContext) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
     if is_annulled(case) or find_decision_cancelled_event(case):
         return []
@@ -48,7 +48,7 @@ def build_register_rows(subject: str, rows: list[EventRow], context: RegisterPro
             "subject": subject,
             "person": case.person,
             "provider": registered.provider,
-            "offices": sorted(get_involved_offices(case)),
+            "offices": sorted(get_involved_offices_except_provider(case)),
             "procedure": registered.procedure,
             "edition": case.digest,
             "unit": registered.unit,
@@ -74,8 +74,8 @@ def _build_outcome_and_sum_columns(chain: Sequence[Case]) -> dict[str, str | Non
 
     The sum of a cancelled grant still counts until a later case makes a new grant.
     """
-    outcome = get_register_outcome(chain[-1])
-    standing = next((case for case in reversed(chain) if get_register_outcome(case) == "granted"), None)
+    outcome = get_case_status_for_register(chain[-1])
+    standing = next((case for case in reversed(chain) if get_case_status_for_register(case) == "granted"), None)
     return {
         "outcome": "granted" if standing and outcome != "running" else outcome,
         "sum": get_granted_sum(standing) if standing and not standing.is_erased else None,
@@ -103,7 +103,7 @@ def _build_action_duration_columns(case: Case) -> dict[str, list[Any]]:
     }
 
 
-def get_register_outcome(case: Case) -> RegisterOutcome:
+def get_case_status_for_register(case: Case) -> RegisterOutcome:
     """Return the case's status for the register of cases: `running`, `granted`, `refused` or `withdrawn`.
 
     A case whose contract was declined or never signed counts as withdrawn.
@@ -141,7 +141,7 @@ def _build_date_columns(case: Case) -> dict[str, datetime | date | int | None]:
 
 
 def _count_working_days(calendar: Calendar, after: date, last: date) -> int:
-    return sum(day > after and calendar.is_working_day(day) for day in days_between(after, last))
+    return sum(day > after and calendar.is_working_day(day) for day in list_dates_in_inclusive_range(after, last))
 
 
 def _build_deadline_columns(chain: Sequence[Case]) -> dict[str, Any]:

@@ -112,12 +112,14 @@ async def build_register_row_responses(
     editions = await load_regulation_editions(work.store, {row["edition"] for row in rows})
     officials = await load_names_of_officials(work, {row["executor"] for row in rows if row["executor"]})
     return [
-        _build_row(row, editions[row["edition"]].edition, officials.get(row["executor"]), reader, work.now, language)
+        _build_register_row_response(
+            row, editions[row["edition"]].edition, officials.get(row["executor"]), reader, work.now, language
+        )
         for row in rows
     ]
 
 
-def _build_row(
+def _build_register_row_response(
     row: EventRow,
     edition: RegulationEdition,
     executor: Official | None,

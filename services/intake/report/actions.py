@@ -5,7 +5,11 @@ from datetime import date, datetime, timedelta
 from typing import Any
 
 from services.intake.edition.editions import load_regulation_editions, select_current_edition
-from services.intake.register.filters import FILTER_VALUE_FOR_EMPTY_FIELD, RegisterFilters, build_register_predicate
+from services.intake.register.filters import (
+    FILTER_VALUE_FOR_EMPTY_FIELD,
+    RegisterFilters,
+    build_case_register_sql_condition,
+)
 from services.intake.report.projections import query_waiting_cases_and_median_durations
 from services.intake.report.schemas import ActionReportLine, ActionReportResponse, WaitingCasesLine
 from shared.identity.tokens import Caller
@@ -22,7 +26,7 @@ DAYS_COVERED_BY_MEDIAN_DURATIONS = 90
 """The number of recent days over which median durations are calculated. Older cases are skipped to keep the query fast."""
 
 
-async def build_report_on_procedure_actions(
+async def build_action_backlog_and_duration_report(
     work: UnitOfWork, caller: Caller, code: str, provider: str | None, language: Language
 ) -> ActionReportResponse:
     """Return how many cases wait at each action of a procedure, and each action's median duration.
@@ -34,7 +38,7 @@ async def build_report_on_procedure_actions(
         raise NotFound
     current, today = select_current_edition(editions, work.now)
     procedures = {published.digest: published.edition.procedure for published in editions}
-    predicate = await build_register_predicate(
+    predicate = await build_case_register_sql_condition(
         work, caller, RegisterFilters.model_validate({"procedure": code, "provider": provider})
     )
     providers = sorted({procedure.provider.code for procedure in procedures.values()})

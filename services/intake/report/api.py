@@ -8,8 +8,8 @@ from pydantic import BeforeValidator, Field
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.register.filters import CallerAllowedToReadRegister, RegisterFilters
-from services.intake.report.actions import build_report_on_procedure_actions
-from services.intake.report.lines import build_report
+from services.intake.report.actions import build_action_backlog_and_duration_report
+from services.intake.report.lines import build_case_statistics_report
 from services.intake.report.projections import query_grouped_report_rows
 from services.intake.report.schemas import ActionReportResponse, PublicStatisticsResponse, RegisterReportResponse
 from services.intake.report.statistics import STATISTICS_CACHE_LIFETIME, build_statistics_response
@@ -43,7 +43,7 @@ async def get_register_report(
 ) -> RegisterReportResponse:
     """Return counts and sums of the cases that the register lists under the same filters. No applicant is named."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await build_report(work, await query_grouped_report_rows(work, caller, filters), language)
+    return await build_case_statistics_report(work, await query_grouped_report_rows(work, caller, filters), language)
 
 
 @router.get(
@@ -64,7 +64,7 @@ async def get_action_report(
     Only cases that the caller can list in the register are counted. Median durations cover the last 90 days.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await build_report_on_procedure_actions(work, caller, f"{act}/{procedure}", provider, language)
+    return await build_action_backlog_and_duration_report(work, caller, f"{act}/{procedure}", provider, language)
 
 
 @router.get(
@@ -81,7 +81,7 @@ async def export_register_report(
     filters: Annotated[RegisterFilters, Query()],
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
-    report = await build_report(work, await query_grouped_report_rows(work, caller, filters), language)
+    report = await build_case_statistics_report(work, await query_grouped_report_rows(work, caller, filters), language)
     content = await asyncio.to_thread(render_report_workbook, report, filters, work.now, language)
     days = [day for day in (filters.first_day, filters.last_day) if day] or [date_in_default_zone(work.now)]
     headers = {"Content-Disposition": f"attachment; filename=report_{'_'.join(map(str, days))}.xlsx"}

@@ -48,7 +48,9 @@ MAX_CACHED_WEEK_AND_MONTH_TITLES = 2048
 """The cache size for formatted weeks and months: enough for ten years in three languages. Babel formats them slowly."""
 
 
-async def build_report(work: UnitOfWork, groups: GroupedReportRows, language: Language) -> RegisterReportResponse:
+async def build_case_statistics_report(
+    work: UnitOfWork, groups: GroupedReportRows, language: Language
+) -> RegisterReportResponse:
     rows, locale = groups.by_edition_step_executor_and_unit, BABEL_LOCALES[language]
     digests = {row["edition"] for row in (*rows, *(groups.complaints or ()))}
     editions = {p.digest: p.edition for p in await load_published_editions(work.store) if p.digest in digests}
@@ -73,11 +75,11 @@ async def build_report(work: UnitOfWork, groups: GroupedReportRows, language: La
         by_step=_list_report_lines_largest_first(running, lambda row: row["step"], titles["step"]),
         by_week=_group_rows_into_report_lines(dated, lambda row: row["week"], week_titles),
         by_month=_group_rows_into_report_lines(dated, lambda row: row["month"], month_titles),
-        complaints=None if groups.complaints is None else _build_complaint_report(groups.complaints, titles),
+        complaints=None if groups.complaints is None else _build_complaint_statistics(groups.complaints, titles),
     )
 
 
-def _build_complaint_report(rows: Sequence[EventRow], titles: Mapping[str, Mapping[str, str]]) -> ComplaintReport:
+def _build_complaint_statistics(rows: Sequence[EventRow], titles: Mapping[str, Mapping[str, str]]) -> ComplaintReport:
     def list_lines(column: str) -> list[ComplaintReportLine]:
         lines = (
             ComplaintReportLine(key=key, title=titles[column][key], **_count_complaints(rows, **{column: key}))

@@ -3,15 +3,15 @@
 from datetime import date
 from typing import NamedTuple
 
-from services.intake.complaint_register.projections import count_complaints
+from services.intake.complaint_register.projections import count_complaints_by_edition_and_state
 from services.intake.register.filters import (
     RegisterFilters,
-    RegisterPredicate,
-    build_register_predicate,
+    RegisterSqlCondition,
+    build_case_register_sql_condition,
     format_case_is_overdue_sql,
     format_case_missed_time_limit_sql,
 )
-from shared.case.read_access import CasePart, list_offices_with_readable_cases
+from shared.case.read_access import CasePart, list_offices_where_caller_reads_all_cases
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
@@ -43,7 +43,7 @@ FORCE_CUSTOM_QUERY_PLAN_SQL = f"{ALLOW_SEQSCAN_SQL}; set local plan_cache_mode =
 """Makes PostgreSQL plan each report query anew, because an index suits a short period and a table scan suits a long one."""
 MIN_DECISIONS_FOR_PUBLIC_STATISTICS = 10
 """The fewest decisions in a year for which a service's statistics are published. Fewer could identify people."""
-YEARLY_DECISIONS_SQL = f"""select extract(year from ended_on)::int as year, provider, procedure, count(*) as decisions,
+YEARLY_DECISION_STATISTICS_SQL = f"""select extract(year from ended_on)::int as year, provider, procedure, count(*) as decisions,
     count(*) filter (where outcome = 'granted') as grants, count(*) filter (where late_after is null) as on_time,
     percentile_cont(0.5) within group (order by working_days) as median_working_days
   from views.register where outcome in ('granted', 'refused')
@@ -52,7 +52,8 @@ YEARLY_DECISIONS_SQL = f"""select extract(year from ended_on)::int as year, prov
 
 COUNT_WAITING_CASES_SQL = """select edition, step, count(*) as waiting, count(*) filter (where {overdue}) as overdue
 from views.register where {predicate} and outcome = 'running' group by edition, step"""
-ACTION_MEDIANS_SQL = """select action, count(*) as completed, percentile_cont(0.5) within group (order by minutes) as minutes
+MEDIAN_ACTION_DURATIONS_SQL = """select action, count(*) as completed,
+  percentile_cont(0.5) within group (order by minutes) as minutes
 from (
   select done_actions, done_on, done_minutes from views.register where {predicate} and outcome = 'running'
   union all
@@ -76,10 +77,10 @@ class GroupedReportRows(NamedTuple):
 
 async def query_grouped_report_rows(work: UnitOfWork, caller: Caller, filters: RegisterFilters) -> GroupedReportRows:
     """Query grouped counts and sums of the cases that match the filters and that the caller may see."""
-    predicate = await build_register_predicate(work, caller, filters)
-    now, offices = predicate.bind(work.now), list_offices_with_readable_cases(caller, CasePart.SUMMARY)
+    predicate = await build_case_register_sql_condition(work, caller, filters)
+    now, offices = predicate.bind(work.now), list_offices_where_caller_reads_all_cases(caller, CasePart.SUMMARY)
     readable = "true"
-    if offices != list_offices_with_readable_cases(
+    if offices != list_offices_where_caller_reads_all_cases(
         caller, CasePart.PROGRESS
     ):  # An operator counts cases but reads no sums.
         own_offices = f"{predicate.bind(offices)}::text[]"
@@ -94,7 +95,11 @@ async def query_grouped_report_rows(work: UnitOfWork, caller: Caller, filters: R
     async with work.store.pool.acquire() as connection, connection.transaction():
         await connection.execute(FORCE_CUSTOM_QUERY_PLAN_SQL)
         rows = await connection.fetch(sql, *predicate.params)
-    complaints = await count_complaints(work, caller, filters) if filters.has_only_period_and_service_filters else None
+    complaints = (
+        await count_complaints_by_edition_and_state(work, caller, filters)
+        if filters.has_only_period_and_service_filters
+        else None
+    )
     return GroupedReportRows([row for row in rows if row["edition"]], [row for row in rows if row["week"]], complaints)
 
 
@@ -102,19 +107,19 @@ async def query_yearly_decision_statistics(store: EventStore) -> list[EventRow]:
     """Return the statistics of each service and year that has enough decisions to be published."""
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(ALLOW_SEQSCAN_SQL)
-        rows: list[EventRow] = await connection.fetch(YEARLY_DECISIONS_SQL)
+        rows: list[EventRow] = await connection.fetch(YEARLY_DECISION_STATISTICS_SQL)
     return rows
 
 
 async def query_waiting_cases_and_median_durations(
-    work: UnitOfWork, predicate: RegisterPredicate, first_day: date, last_day: date
+    work: UnitOfWork, predicate: RegisterSqlCondition, first_day: date, last_day: date
 ) -> tuple[list[EventRow], list[EventRow]]:
     """Count the running cases by edition and step, and find the median time of the actions completed in a period."""
     now, days = predicate.copy(), predicate.copy()
     waiting_sql = COUNT_WAITING_CASES_SQL.format(
         predicate=now.sql, overdue=format_case_is_overdue_sql(now.bind(work.now))
     )
-    medians_sql = ACTION_MEDIANS_SQL.format(
+    medians_sql = MEDIAN_ACTION_DURATIONS_SQL.format(
         predicate=days.sql, first_day=days.bind(first_day), last_day=days.bind(last_day)
     )
     async with work.store.pool.acquire() as connection, connection.transaction():

@@ -34,7 +34,7 @@ def render_report_workbook(
     notes = (*_describe_filters(report, filters, language), f"{texts['as-of']} {counted_at}")
     book = new_workbook()
     sheet = book.create_sheet(texts["sheet"])
-    _write_sheet_header(
+    _write_worksheet_header(
         sheet, texts["title"], notes, [texts[name] for name in (*CASE_COUNT_FIELD_NAMES, *MONEY_TOTAL_FIELD_NAMES)]
     )
     set_column_widths(
@@ -49,15 +49,15 @@ def render_report_workbook(
         for line in getattr(report, f"by_{name}"):
             _write_report_line(sheet, _capitalise_first_letter(line.title), line)
     if report.complaints:
-        _write_complaint_report(book.create_sheet(texts["complaints-sheet"]), report.complaints, notes, texts)
+        _write_complaint_statistics(book.create_sheet(texts["complaints-sheet"]), report.complaints, notes, texts)
     return workbook_to_bytes(book)
 
 
-def _write_complaint_report(
+def _write_complaint_statistics(
     sheet: Worksheet, report: ComplaintReport, notes: Sequence[str], texts: Mapping[str, str]
 ) -> None:
     headings = [texts[f"complaints-{name}"] for name in COMPLAINT_COUNT_FIELD_NAMES]
-    _write_sheet_header(sheet, texts["complaints-title"], notes, headings)
+    _write_worksheet_header(sheet, texts["complaints-title"], notes, headings)
     set_column_widths(sheet, TITLE_COLUMN_WIDTH, *[MONEY_COLUMN_WIDTH] * len(headings))
     write_row(sheet, sheet.max_row + 1, [texts["total"], *report.totals.model_dump().values()], bold=True)
     for name in ("provider", "procedure") if report.totals.all else ():
@@ -67,7 +67,7 @@ def _write_complaint_report(
             write_row(sheet, sheet.max_row + 1, [_capitalise_first_letter(line.title), *counts])
 
 
-def _write_sheet_header(sheet: Worksheet, title: str, notes: Sequence[str], headings: Sequence[str]) -> None:
+def _write_worksheet_header(sheet: Worksheet, title: str, notes: Sequence[str], headings: Sequence[str]) -> None:
     """Write a worksheet's title, notes and column headings, which stay in view when scrolling and are printed on every page."""
     sheet.cell(1, 1, title).font = Font(bold=True, size=14)
     for note in notes:

@@ -15,7 +15,11 @@ from services.intake.search.schemas import (
     build_page_response,
 )
 from shared.calendar.today import end_of_day
-from shared.case.read_access import CasePart, list_offices_with_readable_cases, list_roles_reading_all_office_cases
+from shared.case.read_access import (
+    CasePart,
+    list_offices_where_caller_reads_all_cases,
+    list_roles_reading_all_office_cases,
+)
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page
@@ -93,5 +97,5 @@ async def search_applications(
 
 async def _list_offices_readable_by_caller(work: UnitOfWork, caller: Caller, part: CasePart) -> list[str]:
     """Return the offices in whose applications the caller may read `part`, such as the progress or the summary."""
-    providers = list_offices_with_readable_cases(caller, part)
+    providers = list_offices_where_caller_reads_all_cases(caller, part)
     return await projections.list_providers(work.store) if providers is None else providers

@@ -37,7 +37,7 @@ class RegisterProjectionContext(ProjectionContext):
         return [self.get_case(case.service, subject, self.earlier_events[subject]) for subject in subjects]
 
 
-async def load_register_context(
+async def load_register_projection_context(
     store: EventStore, vault: KeyVault, rows: Sequence[EventRow]
 ) -> RegisterProjectionContext:
     earlier = await _load_events_of_replaced_cases(store, rows)

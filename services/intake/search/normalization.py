@@ -30,7 +30,7 @@ def extract_search_words(texts: Iterable[str | None]) -> list[str]:
     return sorted({_INITIAL_D_BEFORE_ZH_PATTERN.sub("", word) for word in _split_texts_into_search_words(texts)})
 
 
-def extract_indexed_words(texts: Iterable[str | None]) -> list[str]:
+def extract_words_for_search_index(texts: Iterable[str | None]) -> list[str]:
     """Return the words to store in the search index for these texts, including the alternative spellings of names."""
     words = _split_texts_into_search_words(texts)
     words |= {_INITIAL_D_BEFORE_ZH_PATTERN.sub("", word) for word in words}

@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import NamedTuple
 
-from services.intake.search.context import load_register_context
-from services.intake.search.normalization import extract_indexed_words
+from services.intake.search.context import load_register_projection_context
+from services.intake.search.normalization import extract_words_for_search_index
 from services.intake.search.refusals import TooManySearchResults
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.annulment import is_annulled
-from shared.case.assignment import get_involved_offices, get_responsible_executor
+from shared.case.assignment import get_involved_offices_except_provider, get_responsible_executor
 from shared.case.case import Case
 from shared.case.overdue import get_earliest_deadline
 from shared.case.projections import ProjectionContext, is_case_event
@@ -157,7 +157,9 @@ def list_open_steps_by_deadline(case: Case) -> list[tuple[datetime, str]]:
     )
 
 
-def build_application_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+def build_application_search_index_rows(
+    subject: str, rows: list[EventRow], context: ProjectionContext
+) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
     if is_annulled(case):
         return []
@@ -182,9 +184,9 @@ def build_application_rows(subject: str, rows: list[EventRow], context: Projecti
         "executor": get_responsible_executor(case, rows),
         "about": project_title,
         "applicant": applicant,
-        "words": extract_indexed_words([project_title, applicant, registered.number.rpartition("/")[2]]),
+        "words": extract_words_for_search_index([project_title, applicant, registered.number.rpartition("/")[2]]),
     }
-    offices = [registered.provider, *sorted(get_involved_offices(case))]
+    offices = [registered.provider, *sorted(get_involved_offices_except_provider(case))]
     return [{**row, "office": office, "earlier": offices[:index]} for index, office in enumerate(offices)]
 
 
@@ -192,8 +194,8 @@ APPLICATIONS_PROJECTION = Projection(
     "applications",
     CREATE_TABLE_SQL,
     is_case_event,
-    load_register_context,
-    build_application_rows,
+    load_register_projection_context,
+    build_application_search_index_rows,
     person_column="person",
     fold_version=3,
     inputs_version=get_all_calendar_data_versions,

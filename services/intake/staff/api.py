@@ -17,7 +17,7 @@ from services.intake.staff import commands, handlers
 from services.intake.staff.lookup import (
     build_official_summaries,
     must_hide_name_and_email_of_account,
-    search_by_iin_or_bin,
+    search_accounts_by_iin_or_bin,
     search_officials,
 )
 from services.intake.staff.posts import list_required_staff_positions
@@ -101,7 +101,7 @@ async def search_accounts(
     matching name. An operator does not get a citizen's name.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
-    matches = await search_by_iin_or_bin(work, get_installation_secret(request), command.who)
+    matches = await search_accounts_by_iin_or_bin(work, get_installation_secret(request), command.who)
     if matches is None:
         return await search_officials(work, language, command.who, None, None, 50)
     await log_data_access(request, caller, [account.account for account in matches])

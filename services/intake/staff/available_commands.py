@@ -30,7 +30,7 @@ EVALUATED_STATE_BODIES_URL = "/api/scoring/v1/bodies"
 """The URL at which the scoring service lists the evaluated state bodies and the roles that can be granted for each."""
 
 
-def build_open_account_command(editions: Iterable[RegulationEdition], language: Language) -> CandidateCommand:
+def build_command_to_create_account(editions: Iterable[RegulationEdition], language: Language) -> CandidateCommand:
     editions = list(editions)
     grants_schema = _build_role_selection_schema(
         [*list_required_staff_positions(editions), *INSTALLATION_WIDE_ROLE_GRANTS], editions, language

@@ -7,8 +7,8 @@ from fastapi import APIRouter, Depends, Request
 from services.intake.access import INTAKE_API_PREFIX, OperatorOrAuditorCaller
 from services.intake.account import accounts
 from services.intake.staff.available_commands import (
+    build_command_to_create_account,
     build_import_staff_command,
-    build_open_account_command,
     list_account_commands,
 )
 from services.intake.staff.lookup import must_hide_name_and_email_of_account
@@ -27,7 +27,9 @@ async def get_account_collection_commands(
     request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    open_account = build_open_account_command(await load_regulation_edition_contents(work.store, work.now), language)
+    open_account = build_command_to_create_account(
+        await load_regulation_edition_contents(work.store, work.now), language
+    )
     return await filter_available_commands(request, [open_account, build_import_staff_command()])
 
 

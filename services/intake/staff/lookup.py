@@ -36,7 +36,7 @@ async def search_officials(
     )
 
 
-async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str) -> list[Account] | None:
+async def search_accounts_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str) -> list[Account] | None:
     """Find the account whose IIN or BIN is the search text, and return it in a list.
 
     The list is empty if there is no such account. Return None if the text is not a number at all. Raise

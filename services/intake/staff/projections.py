@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from uuid import UUID
 
-from services.intake.search.normalization import extract_indexed_words, extract_search_words
+from services.intake.search.normalization import extract_search_words, extract_words_for_search_index
 from shared.contracts.intake import OfficialNamed
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -47,7 +47,7 @@ async def load_decryption_keys(_: EventStore, vault: KeyVault, rows: Sequence[Ev
     return await vault.load_keys_to_decrypt_texts(r.data for r in rows)
 
 
-def build_official_rows(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
+def build_official_name_rows(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
     """Build the read model row that holds an official's latest name.
 
     Return no row if the official's data was erased.
@@ -56,7 +56,10 @@ def build_official_rows(subject: str, rows: list[EventRow], keys: KeyRing) -> Re
     official_name = OfficialNamed.model_validate_json(last.data, context=keys).called
     if official_name.text is None:
         return []
-    name, words = " ".join(official_name.text.casefold().split()), " ".join(extract_indexed_words([official_name.text]))
+    name, words = (
+        " ".join(official_name.text.casefold().split()),
+        " ".join(extract_words_for_search_index([official_name.text])),
+    )
     return [{"subject": subject, "person": official_name.person, "sorted": name, "words": words}]
 
 
@@ -65,7 +68,7 @@ OFFICIALS_PROJECTION = Projection(
     CREATE_TABLE_SQL,
     is_official_named_event,
     load_decryption_keys,
-    build_official_rows,
+    build_official_name_rows,
     person_column="person",
     fold_version=2,
 )

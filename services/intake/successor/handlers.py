@@ -43,7 +43,7 @@ async def cancel_refusal(work: UnitOfWork, acting: ActorContext, application: UU
     at = command.at or work.now
     _require_cancellable_decision(case, on_complaint=False)
     _require_time_not_before_case_ended(case, at, work.now)
-    return (await _cancel_and_register_again(work, case, command.reason, None, at)).subject
+    return (await _cancel_decision_and_replace_case(work, case, command.reason, None, at)).subject
 
 
 async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, complaint: UUID, at: datetime) -> None:
@@ -60,7 +60,7 @@ async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, c
     _require_cancellable_decision(case, on_complaint=True)
     assert ended
     case.require_time_not_in_future(at, work.now)
-    await _cancel_and_register_again(work, case, reason, complaint, max(at, ended.at))
+    await _cancel_decision_and_replace_case(work, case, reason, complaint, max(at, ended.at))
 
 
 async def cancel_decision_if_complaint_succeeded(work: UnitOfWork, case: Case) -> None:
@@ -73,10 +73,12 @@ async def cancel_decision_if_complaint_succeeded(work: UnitOfWork, case: Case) -
         return
     if decided := find_pending_decision_cancellation(case):
         reason = decided.reasons.text if decided.reasons else None
-        await _cancel_and_register_again(work, case, reason, decided.complaint, max(decided.happened_at, ended.at))
+        await _cancel_decision_and_replace_case(
+            work, case, reason, decided.complaint, max(decided.happened_at, ended.at)
+        )
 
 
-async def _cancel_and_register_again(
+async def _cancel_decision_and_replace_case(
     work: UnitOfWork, case: Case, reason: str | None, complaint: UUID | None, at: datetime
 ) -> Case:
     """Cancel an ended case's decision, register a new case for the same application, and return the new case.

@@ -29,11 +29,15 @@ async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[P
     last, since = FIRST_PAGE_KEY, now - load_mail_retry_settings().max_message_age
     while rows := await fetch_unsent_account_mail(node.store, since, last):
         for row in rows:
-            yield PendingMail(row["message"], str(row["message"]), partial(compose_account_email, pending=row))
+            yield PendingMail(
+                row["message"], str(row["message"]), partial(compose_email_about_account_change, pending=row)
+            )
         last = rows[-1]["recorded_at"], rows[-1]["message"]
 
 
-async def compose_account_email(work: UnitOfWork, settings: MailSettings, pending: EventRow) -> EmailMessage | None:
+async def compose_email_about_account_change(
+    work: UnitOfWork, settings: MailSettings, pending: EventRow
+) -> EmailMessage | None:
     """Compose the e-mail about one change to an account. Return None if the account holder's data was erased."""
     row = next(row for row in await work.load_events(pending["subject"]) if row.id == pending["notice"])
     notice = work.parse_event(AccountChanged, row)

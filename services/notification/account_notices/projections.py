@@ -27,20 +27,20 @@ SELECT_UNSENT_MAIL_SQL = """select recorded_at, subject, message, notice, addres
   order by recorded_at, message limit 200"""
 
 
-def is_account_notice(row: EventRow) -> bool:
+def is_account_changed_event(row: EventRow) -> bool:
     return row.type == AccountChanged.name()
 
 
 def build_account_mail_rows(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
     return [
         {"subject": subject, "message": uuid5(row.id, str(i)), "notice": row.id, "address": i, "recorded_at": row.at}
-        for row in filter(is_account_notice, rows)
+        for row in filter(is_account_changed_event, rows)
         for i in range(len(from_json(row.data)["emails"]))
     ]
 
 
 ACCOUNT_MAIL_PROJECTION = Projection(
-    "account_mail", CREATE_TABLE_SQL, is_account_notice, load_empty_projection_context, build_account_mail_rows
+    "account_mail", CREATE_TABLE_SQL, is_account_changed_event, load_empty_projection_context, build_account_mail_rows
 )
 
 

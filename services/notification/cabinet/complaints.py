@@ -51,11 +51,15 @@ def select_complaint_message(case: Case, event: CaseEvent) -> tuple[str, Mapping
             return "complaint-registered", {**params, "answer_by": local(body.answer_by), **missed}
         case ComplaintPassedOn():
             to = {"to": body.to.text} if body.to else {}
-            return "complaint-passed-on", {**params, **_build_answer_deadline_params(case, event, complaint), **to}
+            return "complaint-passed-on", {
+                **params,
+                **_build_complaint_deadline_message_params(case, event, complaint),
+                **to,
+            }
         case ComplaintExtended():
             return "complaint-extended", {**params, "answer_by": local(body.answer_by), "reason": body.reason.text}
         case ComplaintDecisionRetracted():
-            due = _build_answer_deadline_params(case, event, complaint)
+            due = _build_complaint_deadline_message_params(case, event, complaint)
             return "complaint-decision-retracted", {**params, **due, "reason": body.reason.text}
         case ComplaintDecided():
             texts = describe_complaint_decision(case, body)
@@ -65,7 +69,7 @@ def select_complaint_message(case: Case, event: CaseEvent) -> tuple[str, Mapping
             return "complaint-decided", {**params, "outcome": texts.pop("title"), **texts, **reasons}
 
 
-def _build_answer_deadline_params(case: Case, event: CaseEvent, complaint: CaseComplaint) -> dict[str, str]:
+def _build_complaint_deadline_message_params(case: Case, event: CaseEvent, complaint: CaseComplaint) -> dict[str, str]:
     """Return the message parameter `answer_by`: the complaint's deadline just after this event, if it was still open.
 
     Later events are ignored, so that a message does not change after it was sent.

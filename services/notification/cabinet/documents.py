@@ -16,7 +16,7 @@ from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.result import ResultIssued
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.hearing import add_stored_objection_answers
+from shared.documents.hearing import attach_objection_answers
 from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import build_applicant_template_values, format_date_in_case_time_zone
@@ -82,7 +82,7 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
     }
     document = PdfDocument("notice", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
     is_refusal = _find_outcome_announced_to_applicant(case.events[UUID(event_id)]) == "refused"
-    return add_stored_objection_answers(document, case) if is_refusal else document
+    return attach_objection_answers(document, case) if is_refusal else document
 
 
 def describe_how_to_complain_or_reapply(case: Case, event_id: UUID) -> dict[str, TextByLanguage] | None:

@@ -18,7 +18,7 @@ from services.notification.cabinet import projections
 from services.notification.cabinet.access import choose_readable_case_part
 from services.notification.cabinet.dispatch import ApplicationUpdatesDispatcher, ApplicationUpdatesSubscriber
 from services.notification.cabinet.mailbox import WebSocketOutgoingQueue, decode_cursor_text
-from services.notification.cabinet.progress_only import hide_unreadable_state_fields
+from services.notification.cabinet.progress_only import hide_state_fields_user_may_not_read
 from services.notification.cabinet.projections import SERVICE_NAME, ApplicationStateRow
 from services.notification.cabinet.schemas import ApplicationStateResponse, render_application_state
 from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart
@@ -187,7 +187,7 @@ class ApplicationStateSender:
             )
         state = row.rendered_states[self.language]
         if self.access.part is not CasePart.WAY_OF_PAYMENT:
-            state = to_json(hide_unreadable_state_fields(from_json(state), self.access.part)).decode()
+            state = to_json(hide_state_fields_user_may_not_read(from_json(state), self.access.part)).decode()
         cursor = self.mailbox.get_cursor_after_sending(row).encode(self.store_id)
         frame = f'{{"application":"{row.application}","version":{row.version},"state":{state},"cursor":"{cursor}"}}'
         attributes = {"reglament.version": row.version}

@@ -12,19 +12,19 @@ from uuid import uuid5
 from services.notification.cabinet.complaints import select_complaint_message
 from services.notification.cabinet.hearing import select_hearing_message
 from services.notification.cabinet.notice_params import (
-    build_decision_notice_params,
+    build_decision_params,
     build_how_to_complain_params,
     get_decision_maker_title,
 )
 from services.notification.cabinet.payment_messages import (
-    find_trigger_of_bank_account_request,
-    format_sum,
+    find_event_prompting_bank_account_request,
+    format_money_for_message,
     select_payment_message,
 )
 from services.notification.cabinet.succession import select_message_about_cancelled_decision
 from services.notification.cabinet.titles import get_action_title, get_benefit_stop_reason_title, join_document_titles
 from shared.case.annulment import is_annulment_pending_or_done, is_event_about_annulment
-from shared.case.applicant_turns import StartedApplicantStep, iter_steps_started_for_applicant
+from shared.case.applicant_turns import StartedApplicantStep, iter_started_applicant_document_steps
 from shared.case.case import Case
 from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent, get_event_time_sort_key
@@ -98,7 +98,7 @@ def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict
     ]
     entries += [
         (turn.started_by, True, _build_document_request_message(case, turn))
-        for turn in iter_steps_started_for_applicant(case)
+        for turn in iter_started_applicant_document_steps(case)
     ]
     entries.sort(key=lambda entry: (get_event_time_sort_key(entry[0]), entry[1]))
     return [(trigger, message) for trigger, _, message in entries if message]
@@ -125,7 +125,7 @@ def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | Non
     Usually this is `event` itself. The message about a new contract waits until the contract can be signed.
     """
     if isinstance(event.body, PaymentHeld):
-        return find_trigger_of_bank_account_request(case, event)
+        return find_event_prompting_bank_account_request(case, event)
     if not isinstance(event.body, ContractDrawn):
         return event
     candidates, step = [event], case.get_current_step(SIGN_CONTRACT_STEP_KIND)
@@ -173,7 +173,7 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
         case RegistrationCorrected():
             return _build_registration_correction_message(case, event)
         case ApplicantNotified():
-            return body.template if body.template in load_built_in_messages() else "told", build_decision_notice_params(
+            return body.template if body.template in load_built_in_messages() else "told", build_decision_params(
                 case, body
             )
         case RepresentativeNamed(representative=None):
@@ -230,7 +230,7 @@ def _build_unpaid_fee_message(case: Case, event: CaseEvent) -> tuple[str, Messag
     Such a refusal ends the case at once, so the applicant gets no separate notice of it.
     """
     if isinstance(event.body, ApplicationRefused) and event.body.ends:
-        return "check-refused", build_decision_notice_params(case, event.body)
+        return "check-refused", build_decision_params(case, event.body)
     if is_unpaid_fee_reported_after_admission(case, event):
         return "fee-unpaid", {"number": case.registered.number}
     return None
@@ -353,13 +353,13 @@ def _build_message_about_commission_event(
         case GrantResumed():
             return "grant-resumed", {}
         case MoneyReturned():
-            return "money-returned", {"sum": format_sum(body.sum), **build_amount_owed_params(case, body.owed)}
+            return "money-returned", {
+                "sum": format_money_for_message(body.sum),
+                **build_amount_owed_params(case, body.owed),
+            }
         case ResultIssued():
             registered = {"registered": ", ".join(body.numbers.values())} if body.numbers else {}
-            return f"result-{_get_main_result_document_code(body)}", {
-                **build_decision_notice_params(case, body),
-                **registered,
-            }
+            return f"result-{_get_main_result_document_code(body)}", {**build_decision_params(case, body), **registered}
     return None
 
 

@@ -22,7 +22,7 @@ from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
 
 
-def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]:
+def build_decision_params(case: Case, notice: CaseFact) -> dict[str, Any]:
     """Return the template parameters for a notice about the current decisions on an application.
 
     They are the legal ground for refusal, the reasons, the benefit and the protocol (minutes). If the official's

@@ -5,7 +5,7 @@ from typing import Any
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.payment_details import get_registered_payment_details
+from shared.case.payment_details import get_payment_details_filed_with_application
 from shared.case.payment_status import get_granted_benefit, is_granted_in_kind
 from shared.contracts.commission import PaymentMade, PaymentSentBack
 from shared.contracts.common import CaseFact
@@ -18,18 +18,18 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
     """Return the template and parameters of the applicant's message about a payment event, or None for any other event."""
     match body:
         case PaymentMade(to=to):
-            params = {"sum": format_sum(body.sum)}
+            params = {"sum": format_money_for_message(body.sum)}
             if is_granted_in_kind(case):
                 return "goods-handed-over", params
             if to and to.iban:
                 return "payment-made", {**params, "account": to.account_ending}
             return ("payment-in-cash" if to.cash else "payment-recorded") if to else "payment-made", params
         case PaymentSentBack():
-            return "payment-sent-back", {"sum": format_sum(body.sum)}
+            return "payment-sent-back", {"sum": format_money_for_message(body.sum)}
         case PaymentConfirmed():
-            return "payment-confirmed", {"sum": format_sum(body.sum), "day": body.on.isoformat()}
+            return "payment-confirmed", {"sum": format_money_for_message(body.sum), "day": body.on.isoformat()}
         case ContractPaymentReturned():
-            return "grant-payment-returned", {"sum": format_sum(body.sum)}
+            return "grant-payment-returned", {"sum": format_money_for_message(body.sum)}
         case PaymentDetailsChanged(payment=details):
             return ("cash-chosen", {}) if details.cash else ("account-changed", {"account": details.account_ending})
         case PaymentHeld():
@@ -37,12 +37,12 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
     return None
 
 
-def format_sum(amount: str) -> str | None:
+def format_money_for_message(amount: str) -> str | None:
     """Format an amount of money for a message. Return None if the amount was erased with the applicant's personal data."""
     return format_money(amount) if amount else None
 
 
-def find_trigger_of_bank_account_request(case: Case, held: CaseEvent) -> CaseEvent | None:
+def find_event_prompting_bank_account_request(case: Case, held: CaseEvent) -> CaseEvent | None:
     """Return the event that triggers the message asking the applicant for a bank account, or None if none is sent.
 
     The message waits until the case ends, because it would reveal the decision early. It is not sent if the payment
@@ -50,7 +50,11 @@ def find_trigger_of_bank_account_request(case: Case, held: CaseEvent) -> CaseEve
     already says what to do.
     """
     ended = case.progress.ended
-    if not (ended and get_granted_benefit(case)) or is_granted_in_kind(case) or get_registered_payment_details(case):
+    if (
+        not (ended and get_granted_benefit(case))
+        or is_granted_in_kind(case)
+        or get_payment_details_filed_with_application(case)
+    ):
         return None
     is_needless = any(
         (isinstance(event.body, PaymentDetailsChanged) and event.at < ended.at)

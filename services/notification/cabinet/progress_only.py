@@ -18,7 +18,7 @@ STATE_FIELDS_WITHOUT_PERSONAL_DATA = frozenset(
 """The fields of an application's state that hold no personal data. An operator sees a new field only once it is listed here."""
 
 
-def hide_unreadable_state_fields(state: dict[str, Any], part: CasePart) -> dict[str, Any]:
+def hide_state_fields_user_may_not_read(state: dict[str, Any], part: CasePart) -> dict[str, Any]:
     """Return an application's state without the fields that lie outside the `part` of the case that the user may read."""
     if part is CasePart.PROGRESS:
         return withhold_personal_data(state)

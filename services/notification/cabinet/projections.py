@@ -161,7 +161,7 @@ def build_application_read_model_row(subject: str, rows: list[EventRow], context
     ]
 
 
-def get_projection_inputs_version() -> str:
+def get_calendar_and_display_names_version() -> str:
     """Return a version string for the calendar data and display names that are copied into the read model.
 
     When it changes, the read model is rebuilt.
@@ -177,7 +177,7 @@ APPLICATION_STATE_PROJECTION = Projection(
     build_application_read_model_row,
     person_column="person",
     fold_version=21,
-    inputs_version=get_projection_inputs_version,
+    inputs_version=get_calendar_and_display_names_version,
 )
 
 

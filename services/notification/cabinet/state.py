@@ -26,9 +26,9 @@ from services.notification.deadline.domain import is_step_escalated
 from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.annulment import is_annulled
-from shared.case.assignment import get_involved_offices
+from shared.case.assignment import get_involved_offices_except_provider
 from shared.case.award import get_granted_sum_if_applicant_notified
-from shared.case.carry_out import describe_payment_deadline
+from shared.case.carry_out import build_payment_deadline_response_fields
 from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons
 from shared.case.complaints import is_overpayment_debt_disputed
 from shared.case.completed_steps import (
@@ -43,11 +43,15 @@ from shared.case.limits import find_decision_deadline, list_time_limits
 from shared.case.outcome_deadlines import serialize_outcome_deadlines
 from shared.case.overdue import was_reopened_step_completed_on_time
 from shared.case.payment_details import find_payment_hold_reason
-from shared.case.payment_status import calculate_overpayment_debt, calculate_paid_sums, calculate_payment_status
+from shared.case.payment_status import (
+    calculate_overpayment_debt,
+    calculate_paid_sums_by_month,
+    calculate_payment_status,
+)
 from shared.case.progress import OpenStep
 from shared.case.reports import ReportHistory, collect_reports, list_report_attachments
 from shared.case.representation import get_representative, get_representative_name
-from shared.case.step_states import describe_case_path
+from shared.case.step_states import describe_case_step_states_and_ending
 from shared.case.timeline import build_action_timeline, list_case_deadlines, list_filed_application_documents
 from shared.case.total_deadline import get_overall_case_deadline
 from shared.case.withdrawal import list_unanswered_withdrawal_requests
@@ -74,7 +78,7 @@ def build_application_state(case: Case) -> JsonObject:
     return {
         **_build_registration_fields(case),
         "status": build_application_status(case),
-        "withdrawal": build_pending_withdrawal(case),
+        "withdrawal": build_pending_withdrawal_request_json(case),
         "corrections_asked": build_pending_correction_request(case),
         "hearing": describe_hearing(case),
         "open_complaint": describe_open_complaint(case),
@@ -85,13 +89,13 @@ def build_application_state(case: Case) -> JsonObject:
         "succession": describe_predecessor_and_successor_cases(case),
         "sitting": build_scheduled_sitting_json(case),
         "way": build_action_timeline(case, build_display_name_placeholder),
-        "path": describe_case_path(case),
+        "path": describe_case_step_states_and_ending(case),
         "documents": list_filed_application_documents(case, build_display_name_placeholder),
-        "reports": build_case_reports_json(case),
+        "reports": build_examination_reports_json(case),
         "awarded": get_granted_sum_if_applicant_notified(case),
         "standing": describe_competition_result(case),
         "grant_payment": describe_grant_payment(case),
-        "given": build_granted_benefit(case),
+        "given": build_granted_benefit_json(case),
         "payment": describe_payment_details(case),
         "people": build_recipient_list_summary(case),
         "open": [build_open_step_json(case, o) for o in progress.open_steps],
@@ -99,7 +103,7 @@ def build_application_state(case: Case) -> JsonObject:
             build_completed_action_json(case, a) for a in list_completed_actions(case.procedure, events, progress)
         ],
         "timeline": [build_timeline_entry(case, e) for e in build_timeline(case.procedure, events, progress)],
-        "offices": sorted(get_involved_offices(case)),
+        "offices": sorted(get_involved_offices_except_provider(case)),
         "reopened": list(progress.reopened),
         "escalations": build_escalation_history(case),
         "messages": build_display_name_placeholder("messages"),
@@ -113,7 +117,9 @@ def _build_registration_fields(case: Case) -> JsonObject:
     applied.
     """
     registered, corrected = case.registered, case.corrected_fields
-    project = {name: corrected.get(f"project.{name}", text) for name, text in _get_form_answers(case).items()}
+    project = {
+        name: corrected.get(f"project.{name}", text) for name, text in _get_application_form_answers(case).items()
+    }
     return {
         "id": case.subject,
         "number": registered.number,
@@ -185,7 +191,7 @@ def build_application_status(case: Case) -> JsonObject:
     }
 
 
-def build_pending_withdrawal(case: Case) -> JsonObject | None:
+def build_pending_withdrawal_request_json(case: Case) -> JsonObject | None:
     """Return the applicant's request to withdraw the application, if it has not been answered yet.
 
     An answered request is not returned: the answer appears as a message or ends the case.
@@ -216,12 +222,12 @@ def build_scheduled_sitting_json(case: Case) -> JsonObject | None:
     return {"id": str(newest.sitting), "starts_at": case.format_local_time(newest.starts_at), "place": newest.place}
 
 
-def build_case_reports_json(case: Case) -> list[JsonObject]:
+def build_examination_reports_json(case: Case) -> list[JsonObject]:
     """Return the current version of each report that officials filed on the case."""
-    return [_build_case_report_json(case, step, report) for step, report in collect_reports(case).items()]
+    return [_build_examination_report_json(case, step, report) for step, report in collect_reports(case).items()]
 
 
-def _build_case_report_json(case: Case, code: str, report: ReportHistory) -> JsonObject:
+def _build_examination_report_json(case: Case, code: str, report: ReportHistory) -> JsonObject:
     outcome = {"outcome": report.outcome, "outcome_title": build_display_name_placeholder("outcome", report.outcome)}
     step, body = _build_step_identity_fields(code, case.get_step_action(code).code, case), report.latest
     income = body.income and {**body.income.model_dump(exclude={"per_head"}), "per_head": body.income.per_head.text}
@@ -239,7 +245,7 @@ def _build_case_report_json(case: Case, code: str, report: ReportHistory) -> Jso
     }
 
 
-def build_granted_benefit(case: Case) -> JsonObject | None:
+def build_granted_benefit_json(case: Case) -> JsonObject | None:
     """Return the granted benefit with its payments and debt. Return None until the case has ended with a grant."""
     determined = case.get_latest_event(ApplicationDetermined)
     if determined is None or determined.gives is None or case.progress.ended is None or is_annulled(case):
@@ -249,12 +255,12 @@ def build_granted_benefit(case: Case) -> JsonObject | None:
         "gives": build_benefit_placeholder(determined.gives),
         "goods": determined.in_kind and determined.in_kind.text,
         "payments": list_benefit_payments(case),
-        "pay_by": describe_payment_deadline(case, build_deadline_reason_placeholders),
+        "pay_by": build_payment_deadline_response_fields(case, build_deadline_reason_placeholders),
         "held": find_payment_hold_reason(case) if status.due and not determined.in_kind else None,
         "stopped": status.ground
         and {"title": build_display_name_placeholder("stop", status.ground), "since": str(status.since)},
         "disputed": is_overpayment_debt_disputed(case),
-        **calculate_overpayment_debt(status, calculate_paid_sums(case, determined.gives)),
+        **calculate_overpayment_debt(status, calculate_paid_sums_by_month(case, determined.gives)),
     }
 
 
@@ -391,7 +397,7 @@ def build_case_result_json(case: Case) -> JsonObject | None:
     return fields
 
 
-def _get_form_answers(case: Case) -> dict[str, str]:
+def _get_application_form_answers(case: Case) -> dict[str, str]:
     """Return the answers to the application form, by field name."""
     project = case.registered.project
     return {**project.model_dump(exclude={"other"}, exclude_none=True), **project.other}

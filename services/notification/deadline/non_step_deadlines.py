@@ -18,7 +18,7 @@ from shared.case.complaints import CaseComplaint, is_benefit_resumption_awaited,
 from shared.case.events import CaseEvent
 from shared.contracts.complaints import ComplaintDecisionRetracted, ComplaintExtended, ComplaintRegistered
 from shared.identity.roles import Role
-from shared.procedure.general_law import find_rule_for_carrying_out_decision
+from shared.procedure.general_law import find_time_limit_to_carry_out_decision
 from shared.procedure.kinds import DeadlineBesideStepsCode
 
 
@@ -87,7 +87,7 @@ def _find_benefit_resumption_deadline(case: Case, complaint: CaseComplaint) -> C
     if case.is_erased or not is_benefit_resumption_awaited(case, complaint):
         return None
     decided = complaint.decisions[-1]
-    if (rule := find_rule_for_carrying_out_decision(case.calendar.to_local_date(decided.happened_at))) is None:
+    if (rule := find_time_limit_to_carry_out_decision(case.calendar.to_local_date(decided.happened_at))) is None:
         return None
     since, causes = decided.happened_at, tuple(e for e in case.events.values() if e.body is decided)
     deadline = compute_deadline(since, rule.term, case.calendar)

@@ -13,14 +13,14 @@ from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.hearing import find_latest_hearing
 from shared.case.hearing_periods import calculate_last_day_to_announce_refusal
-from shared.case.limits import OVERALL_TIME_LIMIT_CODE, find_outcome_deadline, list_time_limits
+from shared.case.limits import OVERALL_TIME_LIMIT_CODE, find_deadline_for_step_outcome, list_time_limits
 from shared.case.policies import Policy, PolicySettings
 from shared.case.progress import is_step_unreachable
 from shared.case.refusing_steps import list_steps_that_finalise_refusal
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.procedure.format import ProcedureStep
-from shared.procedure.general_law import find_hearing_rule
+from shared.procedure.general_law import find_hearing_time_limits
 
 MAX_EXPECTED_CASE_DURATION = timedelta(days=365)
 """The longest time expected between an application's registration and the deadline for refusing it."""
@@ -53,7 +53,10 @@ def build_refusal_hearing_schedule(case: Case) -> dict[str, Any] | None:
             "waived": hearing.waiver is not None,
         }
     # Skip a case that was registered long before the law began to require hearings.
-    if find_hearing_rule(case.calendar.to_local_date(case.registered.happened_at) + MAX_EXPECTED_CASE_DURATION) is None:
+    if (
+        find_hearing_time_limits(case.calendar.to_local_date(case.registered.happened_at) + MAX_EXPECTED_CASE_DURATION)
+        is None
+    ):
         return None
     step = _find_next_step_that_can_refuse(case)
     due = _find_refusal_deadline(case, step) if step else None
@@ -83,7 +86,7 @@ def _find_refusal_deadline(case: Case, step: ProcedureStep) -> datetime | None:
     """
     limits = list_time_limits(case) if case.procedure.total else []
     totals = [limit.due for limit in limits if limit.action == OVERALL_TIME_LIMIT_CODE]
-    return min(filter(None, [find_outcome_deadline(case, step, "refused"), *totals]), default=None)
+    return min(filter(None, [find_deadline_for_step_outcome(case, step, "refused"), *totals]), default=None)
 
 
 def list_hearing_replies(case: Case) -> list[CaseEvent]:

@@ -21,7 +21,7 @@ create index on {table}(deputy, until)"""
 SELECT_ABSENT_COLLEAGUES_SQL = "select subject from views.deputies where deputy = $1 and since <= $2 and until > $2"
 
 
-async def fetch_absent_colleagues(store: EventStore, deputy: UUID, now: datetime) -> list[UUID]:
+async def fetch_absent_officials_covered_by_deputy(store: EventStore, deputy: UUID, now: datetime) -> list[UUID]:
     """Return the absent officials for whom this account acts as deputy today, by the clock used for legal deadlines."""
     return [
         UUID(row["subject"])
@@ -29,7 +29,7 @@ async def fetch_absent_colleagues(store: EventStore, deputy: UUID, now: datetime
     ]
 
 
-async def fetch_newly_absent_colleagues(
+async def fetch_officials_newly_covered_by_deputy(
     store: EventStore, deputy: UUID, now: datetime, since: datetime, until: datetime
 ) -> list[UUID]:
     """Return the absent officials whose tasks passed to this deputy between `since` and `until` (system time)."""

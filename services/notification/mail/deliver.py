@@ -9,7 +9,7 @@ from uuid import UUID
 
 from services.notification.cabinet.projections import SERVICE_NAME
 from services.notification.mail.domain import DELIVERY_OUTCOMES, EmailDelivery
-from services.notification.mail.pending import PendingMail, PendingMailSource
+from services.notification.mail.pending import PendingMail, PendingMailIteratorFactory
 from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import EmailSendFailed, MailServerUnavailable, SmtpConnection
 from services.notification.settings import MailSettings
@@ -32,7 +32,10 @@ MAIL_COUNTERS_BY_OUTCOME = {outcome: MAIL_ATTEMPTS.labels(SERVICE_NAME, outcome)
 
 
 async def run_mail_loop(
-    node: ServiceNode, settings: MailSettings, sources: Sequence[PendingMailSource], period: float = POLL_SECONDS
+    node: ServiceNode,
+    settings: MailSettings,
+    sources: Sequence[PendingMailIteratorFactory],
+    period: float = POLL_SECONDS,
 ) -> None:
     """Send pending e-mails forever, backing off while the mail server is unavailable."""
     pause, not_before = period, dict[UUID, datetime]()
@@ -49,7 +52,7 @@ async def run_mail_loop(
 async def send_pending_mail(
     node: ServiceNode,
     settings: MailSettings,
-    sources: Sequence[PendingMailSource],
+    sources: Sequence[PendingMailIteratorFactory],
     now: datetime,
     not_before: dict[UUID, datetime] | None = None,
 ) -> int:
@@ -119,7 +122,7 @@ class PendingEmailSender:
 
         Raise MailServerUnavailable.
         """
-        await work.prepare_to_record_events(pending.subject)
+        await work.load_stream_version_before_append(pending.subject)
         mail = await pending.compose(work, self.settings)
         server = await SmtpConnection.connect(self.settings) if mail else None
         try:
@@ -163,7 +166,7 @@ class PendingEmailSender:
         self, pending: PendingMail, apply_outcome: Callable[[EmailDelivery], None]
     ) -> None:
         async def save_delivery_outcome(work: UnitOfWork) -> str:
-            await work.prepare_to_record_events(pending.subject)
+            await work.load_stream_version_before_append(pending.subject)
             delivery = await work.load_aggregate(EmailDelivery, EmailDelivery.create_id(pending.message_id))
             apply_outcome(delivery)
             work.save_aggregate(delivery)

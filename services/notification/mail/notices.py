@@ -13,7 +13,7 @@ from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.projections import FIRST_PAGE_KEY, fetch_unsent_messages
-from services.notification.mail.result_rules import is_case_result_invalidated
+from services.notification.mail.result_rules import is_emailing_case_result_forbidden
 from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
@@ -29,7 +29,7 @@ from shared.contracts.offices import OfficeDetailsSet
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.result import ResultIssued
 from shared.contracts.result_mail import ResultCopyOrdered
-from shared.documents.complaint_notes import load_and_add_appeal_body
+from shared.documents.complaint_notes import load_and_add_appeal_authority_to_texts
 from shared.documents.issuing import build_pdf_file_name
 from shared.documents.result_copies import MAX_MAILED_RESULT_MEGABYTES, load_result_files_from_events
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -79,7 +79,7 @@ async def compose_email_to_applicant(
     if not address or content is None:
         return None
     rendered = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone)).render(content)
-    remedies = await load_and_add_appeal_body(
+    remedies = await load_and_add_appeal_authority_to_texts(
         work, case.edition, describe_how_to_complain_or_reapply(case, message) or {}
     )
     paragraphs = [
@@ -101,7 +101,7 @@ async def _compose_result_email(
     address, language = await load_applicant_contact(work, case)
     if (
         not address
-        or is_case_result_invalidated(case)
+        or is_emailing_case_result_forbidden(case)
         or (files := await load_result_files_from_events(work, order)) is None
     ):
         return None

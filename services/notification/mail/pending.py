@@ -28,5 +28,5 @@ class PendingMail:
     member: UUID | None = None
 
 
-PendingMailSource = Callable[[ServiceNode, datetime], AsyncIterator[PendingMail]]
+PendingMailIteratorFactory = Callable[[ServiceNode, datetime], AsyncIterator[PendingMail]]
 """A function that yields the e-mails to be sent at a given system time."""

@@ -36,7 +36,7 @@ def find_service_storing_result_documents(case: Case) -> ResultIssuer | None:
     If a commission's decision has no document of its own, the notice to the applicant serves as the result.
     """
     ended = case.progress.ended
-    if ended is None or ended.outcome in OUTCOMES_WITHOUT_RESULT_DOCUMENTS or is_case_result_invalidated(case):
+    if ended is None or ended.outcome in OUTCOMES_WITHOUT_RESULT_DOCUMENTS or is_emailing_case_result_forbidden(case):
         return None
     bodies = [event.body for event in case.progress.effective_events]
     if any(isinstance(body, ApplicationRefused) for body in (*bodies, ended.ending_event.body)):
@@ -46,7 +46,7 @@ def find_service_storing_result_documents(case: Case) -> ResultIssuer | None:
     return "notification" if find_decision_notice(case) else None
 
 
-def find_open_result_mail_request(case: Case) -> CaseEvent | None:
+def find_pending_request_to_email_result(case: Case) -> CaseEvent | None:
     """Return the applicant's pending request to get the case's result by e-mail.
 
     Return None if there is no request, if it was withdrawn, or if sending has already begun.
@@ -58,7 +58,7 @@ def find_open_result_mail_request(case: Case) -> CaseEvent | None:
     return None if order and order.choice == request.id else request
 
 
-def is_case_result_invalidated(case: Case) -> bool:
+def is_emailing_case_result_forbidden(case: Case) -> bool:
     """Return whether a case's result must not be e-mailed: the decision is cancelled, data is erased, or the IIN was wrong."""
     return (
         case.is_erased
@@ -73,7 +73,7 @@ def get_result_mail_state(case: Case, now: datetime) -> ResultMailState:
     A request counts as `not-asked` if the case ended without a valid result. It counts as `failed` if its e-mail is
     still unsent after the maximum message age, so that the applicant can ask again.
     """
-    if find_open_result_mail_request(case) and (
+    if find_pending_request_to_email_result(case) and (
         case.progress.ended is None or find_service_storing_result_documents(case)
     ):
         return "asked"
@@ -82,7 +82,7 @@ def get_result_mail_state(case: Case, now: datetime) -> ResultMailState:
     order = orders[-1]
     if any(e.body.message == order.id for e in case.events.values() if isinstance(e.body, NoticeDelivered)):
         return "sent"
-    if is_case_result_invalidated(case):
+    if is_emailing_case_result_forbidden(case):
         return "not-asked"
     is_given_up = any(
         e.body.message == order.id for e in case.events.values() if isinstance(e.body, NoticeNotDelivered)

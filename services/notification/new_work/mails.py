@@ -6,7 +6,10 @@ from email.message import EmailMessage
 from functools import partial
 from uuid import UUID, uuid5
 
-from services.notification.deputies.projections import fetch_absent_colleagues, fetch_newly_absent_colleagues
+from services.notification.deputies.projections import (
+    fetch_absent_officials_covered_by_deputy,
+    fetch_officials_newly_covered_by_deputy,
+)
 from services.notification.mail import contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.smtp import compose_email
@@ -94,12 +97,12 @@ async def _fetch_new_tasks(work: UnitOfWork, recipient: NewTasksEmailRecipient, 
     scope = build_work_queue_filter(
         recipient.account,
         recipient.grants,
-        await fetch_absent_colleagues(work.store, recipient.account, work.now),
+        await fetch_absent_officials_covered_by_deputy(work.store, recipient.account, work.now),
         party_keys,
     )
     inherited_scope = build_deputy_task_filter(
         recipient.grants,
-        await fetch_newly_absent_colleagues(work.store, recipient.account, work.now, recipient.since, until),
+        await fetch_officials_newly_covered_by_deputy(work.store, recipient.account, work.now, recipient.since, until),
         party_keys,
     )
     rows = await fetch_new_tasks(work.store, scope, recipient.since, until) + await fetch_new_tasks(

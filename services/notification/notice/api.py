@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Request
 
 from services.notification.notice import handlers
 from services.notification.notice.commands import RecordApplicantNotification
-from services.notification.result_mail.available_commands import build_result_mail_command
+from services.notification.result_mail.available_commands import build_choose_result_by_email_command
 from shared.case.loading import load_case
 from shared.case.notice_channels import build_notice_channel_choices
 from shared.identity.roles import ACCOUNT_ROLES, Role
@@ -57,5 +57,7 @@ async def list_application_commands(
     command_offer = CandidateCommand(
         "notify", send_notice_to_applicant, {"application": application}, choices=choices, step_kind="notify"
     )
-    mailing = [await build_result_mail_command(work, case)] if "mail" in get_service_node(request).loops else []
+    mailing = (
+        [await build_choose_result_by_email_command(work, case)] if "mail" in get_service_node(request).loops else []
+    )
     return await filter_available_commands(request, [command_offer, *mailing], case)

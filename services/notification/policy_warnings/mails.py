@@ -31,11 +31,11 @@ async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[P
         event = PolicySet.model_validate_json(row.data)
         for account in event.notify if row.at > oldest else ():
             message = uuid5(row.id, str(account))
-            compose = partial(compose_policy_warning, event=event, account=account, message=message)
+            compose = partial(compose_email_about_disabled_policy, event=event, account=account, message=message)
             yield PendingMail(message, str(message), compose)
 
 
-async def compose_policy_warning(
+async def compose_email_about_disabled_policy(
     work: UnitOfWork, settings: MailSettings, event: PolicySet, account: UUID, message: UUID
 ) -> EmailMessage | None:
     """Compose the e-mail that warns of a switched-off policy, or return None if the recipient has no e-mail address."""

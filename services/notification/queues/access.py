@@ -11,7 +11,7 @@ from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.projections import OfficeRoleTaskSelector, WorkQueueFilter
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID
 from shared.case.officials import load_iins_of_officials
-from shared.case.parties import find_recipient_lists_naming_person
+from shared.case.parties import find_cases_listing_person_as_recipient
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -35,7 +35,7 @@ async def load_ids_that_make_official_a_party(work: UnitOfWork, account: UUID) -
     with the column `parties` of the work queue.
     """
     numbers = await load_iins_of_officials(work, [account])
-    return [str(account), *numbers.values(), *await find_recipient_lists_naming_person(work.store, account)]
+    return [str(account), *numbers.values(), *await find_cases_listing_person_as_recipient(work.store, account)]
 
 
 def build_work_queue_filter(

@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import AwareDatetime
 
-from services.notification.deputies.projections import fetch_absent_colleagues
+from services.notification.deputies.projections import fetch_absent_officials_covered_by_deputy
 from services.notification.queues.access import (
     build_deputy_task_filter,
     build_work_queue_filter,
@@ -49,7 +49,7 @@ async def load_open_tasks_page(
     Tasks that are done at sittings are excluded, because the commission service lists them.
     """
     now, day_ends = work.now, end_of_day(work.now)
-    colleagues = await fetch_absent_colleagues(work.store, caller.account, now)
+    colleagues = await fetch_absent_officials_covered_by_deputy(work.store, caller.account, now)
     party_keys = await load_ids_that_make_official_a_party(work, caller.account)
     scope = build_work_queue_filter(caller.account, caller.grants, colleagues, party_keys, include_sittings=False)
     deputy_scope = build_deputy_task_filter(caller.grants, colleagues, party_keys)

@@ -18,7 +18,7 @@ from datetime import UTC, datetime
 from typing import Literal, NamedTuple, cast
 from uuid import UUID
 
-from services.notification.cabinet.projections import get_projection_inputs_version
+from services.notification.cabinet.projections import get_calendar_and_display_names_version
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID, build_task_read_model_rows
 from shared.case.projections import is_case_event, load_projection_context
 from shared.identity.roles import Role
@@ -84,11 +84,11 @@ SELECT_TASKS_SQL_TEMPLATE = (
 )
 ALL_TASKS_FILTER_SQL = "true"
 OVERDUE_FILTER_SQL = "first < $8"
-ANY_CASE_DEADLINE_PASSED_FILTER_SQL = "earliest < $8"
+CASE_HAS_OVERDUE_DEADLINE_FILTER_SQL = "earliest < $8"
 DUE_TODAY_FILTER_SQL = "first >= $8 and first < $9"
 COUNT_TASKS_SQL = "select " + ",\n".join(
     f"(select count(*) from {VISIBLE_TASKS_SQL_TEMPLATE.format(own=tab, escalated=f'{tab} and missed < $8')} counted)"
-    for tab in (ALL_TASKS_FILTER_SQL, OVERDUE_FILTER_SQL, ANY_CASE_DEADLINE_PASSED_FILTER_SQL, DUE_TODAY_FILTER_SQL)
+    for tab in (ALL_TASKS_FILTER_SQL, OVERDUE_FILTER_SQL, CASE_HAS_OVERDUE_DEADLINE_FILTER_SQL, DUE_TODAY_FILTER_SQL)
 )
 NEWLY_ESCALATED_FILTER_SQL = "alarmed > $8 and alarmed <= $9"
 NEW_TASK_FILTER_SQL = f"(came > $8 and came <= $9 or provider = any($6::text[]) and {NEWLY_ESCALATED_FILTER_SQL})"
@@ -124,7 +124,7 @@ WORK_QUEUE_PROJECTION = Projection(
     build_task_read_model_rows,
     person_column="person",
     fold_version=14,
-    inputs_version=get_projection_inputs_version,
+    inputs_version=get_calendar_and_display_names_version,
 )
 
 

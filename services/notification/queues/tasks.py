@@ -33,7 +33,7 @@ from shared.case.events import CaseEvent
 from shared.case.limits import TimeLimit, get_time_limit_title, list_time_limits, list_time_limits_without_open_step
 from shared.case.outcome_deadlines import serialize_deadline_reasons, serialize_outcome_deadlines
 from shared.case.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
-from shared.case.parties import get_accounts_of_case_parties, get_iins_of_parties_without_linked_account
+from shared.case.parties import get_applicant_and_representative_accounts, get_iins_of_parties_without_linked_account
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext
 from shared.contracts.common import CaseFact
@@ -120,7 +120,7 @@ def _build_task_columns_from_case(case: Case) -> dict[str, object]:
         "parties": sorted(
             {
                 case.subject,
-                *map(str, get_accounts_of_case_parties(case)),
+                *map(str, get_applicant_and_representative_accounts(case)),
                 *get_iins_of_parties_without_linked_account(case),
             }
         ),

@@ -6,11 +6,11 @@ from fastapi import APIRouter, Depends, Request
 
 from services.notification.cabinet.access import ApplicantCaller
 from services.notification.received import projections
-from services.notification.received.payment_details import describe_payment_to_listed_recipient
+from services.notification.received.payment_details import build_payment_fields_for_listed_recipient
 from services.notification.received.schemas import (
     ReceivedBenefitResponse,
-    build_benefit_from_own_application,
-    build_benefit_from_recipient_list,
+    build_benefit_response_for_applicant,
+    build_benefit_response_for_listed_recipient,
 )
 from shared.case.loading import load_case
 from shared.case.payment_status import get_granted_benefit
@@ -45,8 +45,8 @@ async def list_my_benefits(
             if not is_case_within_login_scope(case, caller.counter_scope):
                 continue
             if row["gives"]:
-                payment = await describe_payment_to_listed_recipient(work, case, row)
-                benefits.append(build_benefit_from_recipient_list(case, row, payment, language))
+                payment = await build_payment_fields_for_listed_recipient(work, case, row)
+                benefits.append(build_benefit_response_for_listed_recipient(case, row, payment, language))
             elif gives := get_granted_benefit(case):
-                benefits.append(build_benefit_from_own_application(case, gives, language))
+                benefits.append(build_benefit_response_for_applicant(case, gives, language))
     return benefits

@@ -18,7 +18,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 
 
-def describe_applicant_payment(case: Case) -> dict[str, Any]:
+def build_payment_fields_for_applicant(case: Case) -> dict[str, Any]:
     """Return the response fields `payment`, `paid_on`, `paid_to` and `held` of an applicant's own benefit."""
     paid = case.get_latest_event(PaymentMade)
     return {
@@ -29,7 +29,7 @@ def describe_applicant_payment(case: Case) -> dict[str, Any]:
     }
 
 
-async def describe_payment_to_listed_recipient(work: UnitOfWork, case: Case, benefit: EventRow) -> dict[str, Any]:
+async def build_payment_fields_for_listed_recipient(work: UnitOfWork, case: Case, benefit: EventRow) -> dict[str, Any]:
     """Return the response fields `payment`, `paid_on`, `paid_to` and `held` for a person on a list of recipients.
 
     `benefit` is that person's row in the read model of received benefits.
@@ -53,11 +53,11 @@ async def describe_payment_to_listed_recipient(work: UnitOfWork, case: Case, ben
     current = (
         {**(describe_payment_destination(details) or {}), "changes": changes} if details.iban or details.cash else None
     )
-    paid_on = _find_treasury_payment_day(work, rows, benefit["person"])
+    paid_on = _find_day_treasury_paid_recipient(work, rows, benefit["person"])
     return {"payment": current, "paid_on": paid_on, "paid_to": describe_payment_destination(paid_to), "held": held}
 
 
-def _find_treasury_payment_day(work: UnitOfWork, batch_rows: Iterable[EventRow], person: UUID) -> date | None:
+def _find_day_treasury_paid_recipient(work: UnitOfWork, batch_rows: Iterable[EventRow], person: UUID) -> date | None:
     """Return the day on which the treasury paid a person on a list of benefit recipients, unless the money was returned."""
     day = None
     for row in batch_rows:

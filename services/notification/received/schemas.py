@@ -8,7 +8,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.notification.cabinet.payment_details import PaymentDestinationResponse, PaymentDetailsResponse
-from services.notification.received.payment_details import describe_applicant_payment
+from services.notification.received.payment_details import build_payment_fields_for_applicant
 from shared.case.benefit_texts import calculate_max_benefit_payment, describe_benefit, get_benefit_definition
 from shared.case.case import Case
 from shared.case.complaints import is_overpayment_debt_disputed
@@ -16,7 +16,7 @@ from shared.case.payment_details import PaymentHoldReason
 from shared.case.payment_status import (
     ZERO_TENGE,
     calculate_overpayment_debt,
-    calculate_paid_sums,
+    calculate_paid_sums_by_month,
     calculate_payment_status,
     get_titles_of_reasons_to_stop_benefit,
 )
@@ -80,7 +80,7 @@ class ReceivedBenefitResponse(BaseModel):
     disputed: bool = Field(False, description="The debt is not claimed, because the stop is under complaint")
 
 
-def build_benefit_from_recipient_list(
+def build_benefit_response_for_listed_recipient(
     case: Case, row: EventRow, payment: dict[str, Any], language: Language
 ) -> ReceivedBenefitResponse:
     gives, paid = Giving.model_validate_json(row["gives"]), case.get_latest_event(ListPaid)
@@ -103,7 +103,7 @@ def build_benefit_from_recipient_list(
     )
 
 
-def build_benefit_from_own_application(case: Case, gives: Giving, language: Language) -> ReceivedBenefitResponse:
+def build_benefit_response_for_applicant(case: Case, gives: Giving, language: Language) -> ReceivedBenefitResponse:
     status, paid, returned_payment = (
         calculate_payment_status(case, gives),
         case.get_latest_event(PaymentMade),
@@ -112,7 +112,7 @@ def build_benefit_from_own_application(case: Case, gives: Giving, language: Lang
     is_due_again = returned_payment is not None and returned_payment.month in status.due
     paid_at = paid.happened_at if paid and not is_due_again else None
     extra_fields: dict[str, Any] = {"application": case.application, "day": None, "sent_back": is_due_again}
-    extra_fields |= describe_applicant_payment(case) | {"disputed": is_overpayment_debt_disputed(case)}
+    extra_fields |= build_payment_fields_for_applicant(case) | {"disputed": is_overpayment_debt_disputed(case)}
     if replacement := find_grant_replaced_event(case):
         extra_fields |= {"replaced_by": replacement.number}
     return _build_received_benefit_response(
@@ -122,7 +122,7 @@ def build_benefit_from_own_application(case: Case, gives: Giving, language: Lang
         paid_at,
         language,
         **extra_fields,
-        **calculate_overpayment_debt(status, calculate_paid_sums(case, gives)),
+        **calculate_overpayment_debt(status, calculate_paid_sums_by_month(case, gives)),
     )
 
 

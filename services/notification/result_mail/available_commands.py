@@ -9,7 +9,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.available_commands.offer import CandidateCommand
 
 
-async def build_result_mail_command(work: UnitOfWork, case: Case) -> CandidateCommand:
+async def build_choose_result_by_email_command(work: UnitOfWork, case: Case) -> CandidateCommand:
     """Return the command that requests the case's result by e-mail, or that cancels a pending request.
 
     The command is offered even if the applicant has no e-mail address. Its error then explains how to add one.

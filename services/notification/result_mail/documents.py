@@ -7,7 +7,9 @@ from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def load_mailed_documents(work: UnitOfWork, case: Case, secret: bytes, specimen: bool) -> dict[str, PdfDocument]:
+async def load_result_email_attachments(
+    work: UnitOfWork, case: Case, secret: bytes, specimen: bool
+) -> dict[str, PdfDocument]:
     """Return the documents to attach to the e-mail with a case's result."""
     notice = find_decision_notice(case)
     assert notice, "this service is the issuer only if the case has such a notice"

@@ -5,7 +5,7 @@ from uuid import UUID, uuid4
 
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.result_rules import (
-    find_open_result_mail_request,
+    find_pending_request_to_email_result,
     find_service_storing_result_documents,
     get_result_mail_state,
     list_case_events_of_type,
@@ -75,7 +75,7 @@ def request_result_files_for_email_if_due(work: UnitOfWork, case: Case) -> None:
     """Ask the service that holds the result for its files, if the case has ended and the applicant wants them by e-mail."""
     if (
         case.progress.ended
-        and (request := find_open_result_mail_request(case))
+        and (request := find_pending_request_to_email_result(case))
         and (issuer := find_service_storing_result_documents(case))
     ):
         order = ResultCopyOrdered(happened_at=work.now, choice=request.id, issuer=issuer, files=uuid4())

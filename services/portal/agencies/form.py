@@ -45,7 +45,7 @@ def build_agency_request_body(typed: Mapping[str, Any]) -> dict[str, Any]:
     return body | {"keys": _parse_json_web_key_set(typed["keys"]) if typed["keys"] else None}
 
 
-def build_agency_update_body(typed: Mapping[str, Any], agency: Mapping[str, Any]) -> dict[str, Any]:
+def build_agency_update_payload(typed: Mapping[str, Any], agency: Mapping[str, Any]) -> dict[str, Any]:
     """Return the request body that updates an agency.
 
     If the agency loses a permission, the fields of that permission are left out, so that the API removes them.

@@ -95,7 +95,7 @@ async def _change_agency(visit: PortalRequestContext) -> Response:
     headers = {"Idempotency-Key": await _read_idempotency_key(visit), "If-Match": f'"{version}"'}
     try:
         await visit.api.send_request(
-            "PATCH", _build_agency_api_path(visit), headers, json=form.build_agency_update_body(typed, agency)
+            "PATCH", _build_agency_api_path(visit), headers, json=form.build_agency_update_payload(typed, agency)
         )
     except ApiError as error:
         if error.status in (401, 403):

@@ -76,7 +76,7 @@ async def download_case_file(visit: PortalRequestContext) -> Response:
     name = re.sub(r"[^A-Za-z0-9]+", "-", case["number"])
     headers = FILE_RESPONSE_HEADERS | {"Content-Disposition": f'attachment; filename="{name}.zip"'}
     return StreamingResponse(
-        stream_archive(visit, case, documents, cancelled), media_type="application/zip", headers=headers
+        stream_case_documents_zip(visit, case, documents, cancelled), media_type="application/zip", headers=headers
     )
 
 
@@ -97,7 +97,7 @@ async def _fetch_from_first_permitted_api(visit: PortalRequestContext, path: str
     return None
 
 
-async def stream_archive(
+async def stream_case_documents_zip(
     visit: PortalRequestContext,
     case: dict[str, Any],
     documents: Sequence[dict[str, Any]],

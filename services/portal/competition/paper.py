@@ -7,7 +7,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import ApiError
 from services.portal.competition.points_form import Json, are_any_points_entered, parse_points_from_form
-from services.portal.sitting.page import SITTINGS_PATH
+from services.portal.sitting.page import SITTINGS_API_PATH
 from services.portal.visit import PortalRequestContext
 
 
@@ -30,7 +30,7 @@ async def render_score_sheet_form(
     They are sorted by application number, which is easier to match with the paper sheet than their place in the
     ranking.
     """
-    ranking = await visit.api.get(f"{SITTINGS_PATH}/{sitting_id}/ranking")
+    ranking = await visit.api.get(f"{SITTINGS_API_PATH}/{sitting_id}/ranking")
     if member not in ranking["members"]:
         raise ApiError(404, {})
     return visit.render_page(
@@ -50,7 +50,7 @@ async def render_score_sheet_form(
 async def submit_score_sheet_form(visit: PortalRequestContext, form: Json, typed: Mapping[str, str]) -> Response:
     """Record the points of all filled-in rows in one command. Applications whose rows are empty can be scored later."""
     sitting_id, member = form["sitting"], form["member"]
-    ranking = await visit.api.get(f"{SITTINGS_PATH}/{sitting_id}/ranking")
+    ranking = await visit.api.get(f"{SITTINGS_API_PATH}/{sitting_id}/ranking")
     rows, errors = [], dict[str, str]()
     for application in (row["application"] for row in ranking["rows"]):
         if are_any_points_entered(ranking["criteria"], typed, application):
@@ -62,7 +62,7 @@ async def submit_score_sheet_form(visit: PortalRequestContext, form: Json, typed
         return await render_score_sheet_form(visit, sitting_id, member, typed, errors, problem, 422)
     try:
         await visit.api.send_command(
-            "POST", f"{SITTINGS_PATH}/{sitting_id}/points", typed.get("key", ""), json={"rows": rows}
+            "POST", f"{SITTINGS_API_PATH}/{sitting_id}/points", typed.get("key", ""), json={"rows": rows}
         )
     except ApiError as refused:
         if refused.status == 401:

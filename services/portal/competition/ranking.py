@@ -7,7 +7,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import ApiError
 from services.portal.award.pages import CALLS_FOR_APPLICATIONS_API_PATH
-from services.portal.sitting.page import SITTINGS_PATH
+from services.portal.sitting.page import SITTINGS_API_PATH
 from services.portal.visit import PortalRequestContext
 
 
@@ -24,7 +24,9 @@ async def close_ranking_page(visit: PortalRequestContext) -> Response:
     headers = {"Idempotency-Key": str(submitted.get("key", "")), "If-Match": f'"{version}"'}
     silent = [str(member) for member in submitted.getlist("silent")]
     try:
-        await visit.api.send_request("POST", f"{SITTINGS_PATH}/{sitting_id}/ranking", headers, json={"silent": silent})
+        await visit.api.send_request(
+            "POST", f"{SITTINGS_API_PATH}/{sitting_id}/ranking", headers, json={"silent": silent}
+        )
     except ApiError as refused:
         if refused.status == 401:
             raise
@@ -38,7 +40,7 @@ async def _render_ranking(
     visit: PortalRequestContext, template: str, problem: Mapping[str, Any] | None = None, status: int = 200
 ) -> Response:
     sitting_id = visit.request.path_params["sitting"]
-    ranking = await visit.api.get(f"{SITTINGS_PATH}/{sitting_id}/ranking")
+    ranking = await visit.api.get(f"{SITTINGS_API_PATH}/{sitting_id}/ranking")
     is_editable = (
         "secretary" in visit.roles and bool(ranking["members"] and ranking["rows"]) and not ranking["is_final"]
     )

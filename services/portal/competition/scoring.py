@@ -8,7 +8,7 @@ from starlette.responses import Response
 from services.portal.api_client import ApiError
 from services.portal.case import fetch_case_state
 from services.portal.competition.points_form import Json, parse_points_from_form
-from services.portal.sitting.page import SITTINGS_PATH
+from services.portal.sitting.page import SITTINGS_API_PATH
 from services.portal.visit import PortalRequestContext
 
 
@@ -28,7 +28,7 @@ async def render_scoring_page(
     problem: Mapping[str, Any] | None = None,
     status: int = 200,
 ) -> Response:
-    own = await visit.api.get(f"{SITTINGS_PATH}/{sitting_id}/points")
+    own = await visit.api.get(f"{SITTINGS_API_PATH}/{sitting_id}/points")
     chosen = next((item for item in own["items"] if item["application"] == application), None)
     item = chosen or next((item for item in own["items"] if item["is_awaited"]), None)
     recorded = {f"{item['application']}.{code}": n for code, n in (item["points"] or {}).items()} if item else {}
@@ -52,7 +52,7 @@ async def submit_commission_member_points(
 ) -> Response:
     """Record the commission member's points for one application, and go on to the next application."""
     sitting_id, application = form["sitting"], form["item"]
-    path = f"{SITTINGS_PATH}/{sitting_id}"
+    path = f"{SITTINGS_API_PATH}/{sitting_id}"
     own = await visit.api.get(f"{path}/points")
     points, errors = parse_points_from_form(visit, own["criteria"], typed, application)
     if errors:

@@ -19,7 +19,7 @@ COMMANDS_WITH_INLINE_FORM = (
     "add-note",
 )
 MISTAKE_CORRECTION_COMMANDS = ("correct-registration", "remove-scan", "annul-registration", "register-again")
-COMMANDS_IN_OWN_SECTIONS = frozenset((*COMMANDS_WITH_INLINE_FORM, *MISTAKE_CORRECTION_COMMANDS))
+COMMANDS_SHOWN_IN_OWN_PAGE_SECTIONS = frozenset((*COMMANDS_WITH_INLINE_FORM, *MISTAKE_CORRECTION_COMMANDS))
 """The commands that the case page shows in sections of their own instead of its general list of commands."""
 
 

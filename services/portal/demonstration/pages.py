@@ -13,7 +13,7 @@ from services.portal import session
 from services.portal.api_client import ApiError, encode_path_segment
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
-DEMONSTRATION_API = "/api/demonstration/v1"
+DEMO_API_PATH = "/api/demonstration/v1"
 SAMPLE_CASES_PROGRESS_PAGE_PATH = "/demonstration/filling"
 EXAMPLE_CASES_PAGE_PATH = "/demonstration/examples"
 EXAMPLE_CASE_PLAYBACK_ACTIONS = ("step", "resume", "stop")
@@ -25,7 +25,7 @@ async def detect_demo_installation(visit: PortalRequestContext) -> None:
     if hasattr(app_state, "demonstration"):
         return
     try:
-        await visit.api.get(f"{DEMONSTRATION_API}/clock")
+        await visit.api.get(f"{DEMO_API_PATH}/clock")
         app_state.demonstration = True
     except ApiError as problem:
         if problem.status == 404:
@@ -49,36 +49,34 @@ async def _prepare_demo_office_and_log_in(visit: PortalRequestContext, handle: s
 
     An example case that is still playing is stopped, because both would need to move the demo clock.
     """
-    office, plays = await asyncio.gather(
-        *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in ("office", "plays"))
-    )
+    office, plays = await asyncio.gather(*(visit.api.get(f"{DEMO_API_PATH}/{path}") for path in ("office", "plays")))
     is_example_office = handle in [role["handle"] for role in (office["example_office"] or {}).get("roles", ())]
     if not is_example_office and handle not in [role["handle"] for role in office["roles"]]:
         return _render_not_found(visit)
     for play in plays:
         if play["state"] == "playing":
-            await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{play['id']}/stop")
+            await visit.api.send_request("POST", f"{DEMO_API_PATH}/plays/{play['id']}/stop")
     wanted = {"cases": office["cases"], "example_office": is_example_office}
-    filling = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/fillings", json=wanted)
+    filling = await visit.api.send_request("POST", f"{DEMO_API_PATH}/fillings", json=wanted)
     await _log_in_as_demo_user(visit, handle)
     return visit.redirect(
-        _choose_office_start_page(visit) if filling.json()["state"] == "ended" else SAMPLE_CASES_PROGRESS_PAGE_PATH
+        _get_start_page_path_for_demo_user(visit)
+        if filling.json()["state"] == "ended"
+        else SAMPLE_CASES_PROGRESS_PAGE_PATH
     )
 
 
 async def _log_in_as_demo_user(visit: PortalRequestContext, handle: str) -> None:
-    path = f"{DEMONSTRATION_API}/people/{encode_path_segment(handle)}/sessions"
+    path = f"{DEMO_API_PATH}/people/{encode_path_segment(handle)}/sessions"
     await session.start_session(visit, (await visit.api.send_request("POST", path)).json())
 
 
-def _choose_office_start_page(visit: PortalRequestContext) -> str:
+def _get_start_page_path_for_demo_user(visit: PortalRequestContext) -> str:
     return "/overview" if "head" in visit.roles else "/"
 
 
 async def _render_demo_start_page(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:
-    office, clock = await asyncio.gather(
-        *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in ("office", "clock"))
-    )
+    office, clock = await asyncio.gather(*(visit.api.get(f"{DEMO_API_PATH}/{path}") for path in ("office", "clock")))
     visit.api.now = clock["now"]
     status, details = (problem.status, visit.describe_error(problem)) if problem else (200, None)
     return visit.render_page("demonstration/first.html", status, problem=details, office=office)
@@ -88,8 +86,8 @@ async def sample_cases_progress_page(visit: PortalRequestContext) -> Response:
     """Show the progress of creating the demo's sample cases, and redirect to the user's start page once that is done."""
     if not visit.is_demonstration:
         return _render_not_found(visit)
-    office = await visit.api.get(f"{DEMONSTRATION_API}/office")
-    filling, start_page = office["filling"], _choose_office_start_page(visit)
+    office = await visit.api.get(f"{DEMO_API_PATH}/office")
+    filling, start_page = office["filling"], _get_start_page_path_for_demo_user(visit)
     if filling is None or filling["state"] == "failed":
         return await _render_demo_start_page(visit)
     if filling["state"] == "ended":
@@ -120,7 +118,7 @@ async def _stop_example_case_and_log_in(visit: PortalRequestContext, play: str, 
 
     The applicant and the head are redirected to the case's page, and everybody else to their start page.
     """
-    stopped = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{encode_path_segment(play)}/stop")
+    stopped = await visit.api.send_request("POST", f"{DEMO_API_PATH}/plays/{encode_path_segment(play)}/stop")
     await _log_in_as_demo_user(visit, handle)
     application = stopped.json()["application"]
     return visit.redirect(f"/cases/{application}" if application and {"applicant", "head"} & {*visit.roles} else "/")
@@ -132,22 +130,22 @@ async def _run_demo_page_action(visit: PortalRequestContext, form: Mapping[str, 
     Return the id of the page section that shows the result.
     """
     if "by" in form:
-        await visit.api.send_request("POST", f"{DEMONSTRATION_API}/clock/moves", json={"by": form["by"]})
+        await visit.api.send_request("POST", f"{DEMO_API_PATH}/clock/moves", json={"by": form["by"]})
         return "clock"
     if form.get("do") in EXAMPLE_CASE_PLAYBACK_ACTIONS:
         play = encode_path_segment(form.get("play"))
-        await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{play}/{form['do']}")
+        await visit.api.send_request("POST", f"{DEMO_API_PATH}/plays/{play}/{form['do']}")
     else:
         procedure, _, case = form.get("case", "").rpartition(":")
         body = {"procedure": procedure, "case": case, "by_itself": True}
-        await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays", json=body)
+        await visit.api.send_request("POST", f"{DEMO_API_PATH}/plays", json=body)
     return "play"
 
 
 async def _render_example_cases_page(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:
     paths = ("people", "clock", "clock/next", "cases", "plays")
     people, clock, coming, cases, plays = await asyncio.gather(
-        *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in paths)
+        *(visit.api.get(f"{DEMO_API_PATH}/{path}") for path in paths)
     )
     visit.api.now = clock["now"]
     values: dict[str, Any] = {"people": people, "coming": coming, "cases": cases, "play": next(iter(plays), None)}

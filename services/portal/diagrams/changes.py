@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from services.portal.diagrams.editions import DIAGRAMS_ADAPTER
-from services.portal.diagrams.figure import render_inline_figure
+from services.portal.diagrams.figure import render_diagram_html_with_inline_svg
 from services.portal.formatting import PageFormatter
 from services.portal.visit import PortalRequestContext
 from shared.diagrams.marks import Mark
@@ -21,7 +21,7 @@ async def render_procedure_previews(
         figures = []
         for diagram in DIAGRAMS_ADAPTER.validate_python(preview["diagrams"]):
             marks = highlight_changed_diagram_boxes(say, diagram, preview["changes"])
-            figures.append((diagram, await asyncio.to_thread(render_inline_figure, diagram, marks)))
+            figures.append((diagram, await asyncio.to_thread(render_diagram_html_with_inline_svg, diagram, marks)))
         rendered.append({**preview, "figures": figures})
     return rendered
 

@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from markupsafe import Markup
 
-from services.portal.diagrams.pictures import LAYOUTS, Picture, build_picture_urls
+from services.portal.diagrams.pictures import LAYOUTS, Picture, build_diagram_image_urls
 from services.portal.visit import TEMPLATES, TRANSLATIONS, PortalRequestContext
 from shared.diagrams.legend import build_legend_of_step_states, build_symbol_legend
 from shared.diagrams.marks import Mark, Marks
@@ -19,7 +19,7 @@ IMAGE_HTML = Markup('<img src="{address}" width="{width}" height="{height}" alt=
 MAX_CACHED_IMAGE_SIZES = 1024
 
 
-async def render_figure(visit: PortalRequestContext, diagram: Diagram, picture: Picture) -> Markup:
+async def render_published_diagram_html(visit: PortalRequestContext, diagram: Diagram, picture: Picture) -> Markup:
     """Return the HTML figure of a published diagram. The browser loads the drawing separately, as an image.
 
     Each image states its size, so that the page does not jump when it arrives. Computing the size is slow, so it is
@@ -32,13 +32,13 @@ async def render_figure(visit: PortalRequestContext, diagram: Diagram, picture: 
         for code, mark in picture.marks.items()
     )
     sizes = await asyncio.to_thread(_measure_diagram_images, diagram, marks_without_numbers)
-    for layout, address in build_picture_urls(visit, picture).items():
+    for layout, address in build_diagram_image_urls(visit, picture).items():
         width, height = sizes[layout]
         images[layout] = IMAGE_HTML.format(address=address, width=width, height=height, title=diagram.title)
     return _render_figure_html(diagram, picture.marks, images)
 
 
-def render_inline_figure(diagram: Diagram, marks: Marks) -> Markup:
+def render_diagram_html_with_inline_svg(diagram: Diagram, marks: Marks) -> Markup:
     """Return the HTML figure of an unpublished diagram. It has no URL, so its SVG is embedded in the page."""
     pictures = {layout: render_svg(diagram, marks, narrow=layout == "narrow") for layout in LAYOUTS}
     return _render_figure_html(diagram, marks, pictures)

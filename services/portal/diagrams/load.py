@@ -8,7 +8,7 @@ from typing import Any
 
 from services.portal.api_client import INTAKE_API_PATH
 from services.portal.diagrams.editions import fetch_diagrams
-from services.portal.diagrams.figure import render_figure
+from services.portal.diagrams.figure import render_published_diagram_html
 from services.portal.diagrams.pictures import Picture
 from services.portal.formatting import PageFormatter
 from services.portal.visit import PortalRequestContext
@@ -18,7 +18,7 @@ from shared.diagrams.model import Diagram
 MIN_WAITING_CASES_FOR_BOTTLENECK = 2
 
 
-async def fetch_service_workload(
+async def fetch_public_service_workload(
     visit: PortalRequestContext, scope: Mapping[str, str], reports: Sequence[Mapping[str, Any]]
 ) -> dict[str, Any] | None:
     """Return one public service's workload: its report of waiting cases per action, and the diagram that shows them.
@@ -40,7 +40,7 @@ async def fetch_service_workload(
     if diagrams := await fetch_diagrams(visit, procedure, report["edition"]):
         marks = _build_workload_highlights(say, diagrams[0], report["actions"])
         picture = Picture(procedure=procedure, edition=report["edition"], language=visit.language, marks=marks)
-        figure = await render_figure(visit, diagrams[0], picture)
+        figure = await render_published_diagram_html(visit, diagrams[0], picture)
     return {**report, "services": services, "figure": figure}
 
 

@@ -8,13 +8,13 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.diagrams.editions import fetch_diagrams
-from services.portal.diagrams.figure import render_figure
+from services.portal.diagrams.figure import render_published_diagram_html
 from services.portal.diagrams.pictures import Picture, serve_picture
 from services.portal.visit import PageRoute, PortalRequestContext
 from shared.diagrams.model import Diagram
 
 
-async def render_service_figures(
+async def render_public_service_diagrams(
     visit: PortalRequestContext, service: Mapping[str, Any]
 ) -> list[tuple[Diagram, Markup]]:
     procedure, edition, figures = service["code"], service["edition"], []
@@ -22,7 +22,7 @@ async def render_service_figures(
         picture = Picture(
             procedure=procedure, edition=edition, kind=diagram.kind, language=visit.language, with_contradictions=True
         )
-        figures.append((diagram, await render_figure(visit, diagram, picture)))
+        figures.append((diagram, await render_published_diagram_html(visit, diagram, picture)))
     return figures
 
 

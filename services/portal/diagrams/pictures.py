@@ -40,7 +40,7 @@ class Picture(BaseModel):
         return replace(diagram, nodes=nodes, contradictions=())
 
 
-def build_picture_urls(visit: PortalRequestContext, picture: Picture) -> dict[str, str]:
+def build_diagram_image_urls(visit: PortalRequestContext, picture: Picture) -> dict[str, str]:
     """Return the URL of a diagram's image for each layout (wide and narrow)."""
     encrypted = visit.cipher.encrypt(visit.account_id, picture.model_dump_json(exclude_defaults=True))
     return {layout: f"/diagrams/{layout}.svg?picture={encrypted}" for layout in LAYOUTS}

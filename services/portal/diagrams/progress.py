@@ -8,7 +8,7 @@ from typing import Any
 from markupsafe import Markup
 
 from services.portal.diagrams.editions import fetch_diagrams
-from services.portal.diagrams.figure import render_figure
+from services.portal.diagrams.figure import render_published_diagram_html
 from services.portal.diagrams.pictures import Picture
 from services.portal.formatting import PageFormatter
 from services.portal.visit import PortalRequestContext
@@ -17,7 +17,7 @@ from shared.diagrams.model import END_NODE_KINDS, Diagram, Node
 from shared.texts.texts import format_value_in_language
 
 
-async def render_case_figure(visit: PortalRequestContext, state: Mapping[str, Any]) -> Markup | None:
+async def render_case_progress_diagram(visit: PortalRequestContext, state: Mapping[str, Any]) -> Markup | None:
     """Return the HTML diagram of a case's progress, or None if the diagram or the case's step history is not available."""
     if not state.get("path"):
         return None
@@ -26,7 +26,7 @@ async def render_case_figure(visit: PortalRequestContext, state: Mapping[str, An
         return None
     marks = CaseProgressHighlighter(state, diagrams[0], visit.build_formatter()).build_node_highlights()
     picture = Picture(procedure=procedure, edition=state["edition"], language=visit.language, marks=marks)
-    return await render_figure(visit, diagrams[0], picture)
+    return await render_published_diagram_html(visit, diagrams[0], picture)
 
 
 @dataclass(frozen=True)
@@ -49,10 +49,10 @@ class CaseProgressHighlighter:
         }
         return {code: mark for code, mark in marks.items() if mark}
 
-    def _list_box_steps_in_states(self, box: Node, *states: str) -> list[Mapping[str, Any]]:
+    def _filter_diagram_box_steps_by_state(self, box: Node, *states: str) -> list[Mapping[str, Any]]:
         return [step for step in self.state["path"]["steps"] if step["step"] in box.steps and step["state"] in states]
 
-    def _list_box_deadlines(self, box: Node, *, running: bool) -> list[Mapping[str, Any]]:
+    def _list_deadlines_of_diagram_box(self, box: Node, *, running: bool) -> list[Mapping[str, Any]]:
         return [d for d in self.state["deadlines"] if d["action"] == box.action and d["running"] == running]
 
     def _format_date_of_latest_step(self, steps: Sequence[Mapping[str, Any]]) -> str:
@@ -67,17 +67,17 @@ class CaseProgressHighlighter:
         is_first = box is next(node for node in self.diagram.nodes if node.action == box.action)
         missed = [
             self._describe_deadline("diagram-due-missed", d)
-            for d in self._list_box_deadlines(box, running=False)
+            for d in self._list_deadlines_of_diagram_box(box, running=False)
             if is_first
         ]
-        if self._list_box_steps_in_states(box, "open"):
+        if self._filter_diagram_box_steps_by_state(box, "open"):
             return self._build_highlight_for_open_step(box, missed)
-        if stopped := self._list_box_steps_in_states(box, "stopped"):
+        if stopped := self._filter_diagram_box_steps_by_state(box, "stopped"):
             code = self.state["status"]["code"] if "status" in self.state else self.state["state"]
             status = format_value_in_language(code, self.say.language, "statuses")
             return Mark("stopped", (f"{status}, {self._format_date_of_latest_step(stopped)}", *missed))
-        done = self._list_box_steps_in_states(box, "done")
-        if len(self._list_box_steps_in_states(box, "done", "not-taken")) == len(box.steps):
+        done = self._filter_diagram_box_steps_by_state(box, "done")
+        if len(self._filter_diagram_box_steps_by_state(box, "done", "not-taken")) == len(box.steps):
             return (
                 Mark("done", (self._format_date_of_latest_step(done), *missed))
                 if done
@@ -99,7 +99,10 @@ class CaseProgressHighlighter:
             notes.append(self.say.translate("diagram-paused", self.say.format_numeric_date(pause["end"])))
         if overdue := self._find_overdue_deadline(box):
             return Mark("overdue", (self._describe_deadline("diagram-due-was", overdue), *notes))
-        due = [*self._list_box_deadlines(box, running=True), *(s for s in self.state["open"] if s["step"] in box.steps)]
+        due = [
+            *self._list_deadlines_of_diagram_box(box, running=True),
+            *(s for s in self.state["open"] if s["step"] in box.steps),
+        ]
         upcoming = [d for d in due if d["due"] and self.say.get_deadline_urgency(d["due"]) != "late"]
         return Mark("current", (*(self._describe_deadline("diagram-due-until", d) for d in upcoming[:1]), *notes))
 
@@ -110,7 +113,9 @@ class CaseProgressHighlighter:
         steps.
         """
         passed = [
-            d for d in self._list_box_deadlines(box, running=True) if self.say.get_deadline_urgency(d["due"]) == "late"
+            d
+            for d in self._list_deadlines_of_diagram_box(box, running=True)
+            if self.say.get_deadline_urgency(d["due"]) == "late"
         ]
         passed += [step for step in self.state["open"] if step["step"] in box.steps and step.get("overdue")]
         return passed[0] if passed else None

@@ -6,7 +6,7 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 from shared.texts.pasted import remove_separators_from_pasted_number
 
-INCOMPLETE_PACKAGES_PATH = f"{INTAKE_API_PATH}/incomplete-packages"
+INCOMPLETE_APPLICATIONS_API_PATH = f"{INTAKE_API_PATH}/incomplete-packages"
 
 
 async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
@@ -15,7 +15,7 @@ async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
     The search form uses POST, so that the person's identification number never appears in a URL.
     """
     if visit.request.method != "POST":
-        found = await visit.api.get(INCOMPLETE_PACKAGES_PATH, cursor=visit.request.query_params.get("from"))
+        found = await visit.api.get(INCOMPLETE_APPLICATIONS_API_PATH, cursor=visit.request.query_params.get("from"))
         return visit.render_page("incomplete/list.html", found=found, sought="", is_wrong=False)
     async with visit.request.form() as form:
         sought, cursor = (
@@ -24,7 +24,9 @@ async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
         )
     try:
         search = {"number": sought, "cursor": cursor}
-        found = (await visit.api.send_request("POST", f"{INCOMPLETE_PACKAGES_PATH}/searches", json=search)).json()
+        found = (
+            await visit.api.send_request("POST", f"{INCOMPLETE_APPLICATIONS_API_PATH}/searches", json=search)
+        ).json()
     except ApiError as problem:
         if problem.status != 422:
             raise
@@ -33,12 +35,14 @@ async def incomplete_packages_page(visit: PortalRequestContext) -> Response:
 
 
 async def incomplete_package_page(visit: PortalRequestContext) -> Response:
-    package = await visit.api.get(f"{INCOMPLETE_PACKAGES_PATH}/{visit.request.path_params['package']}")
+    package = await visit.api.get(f"{INCOMPLETE_APPLICATIONS_API_PATH}/{visit.request.path_params['package']}")
     return visit.render_page("incomplete/package.html", package=package)
 
 
 async def download_missing_documents_list(visit: PortalRequestContext) -> Response:
-    return await visit.proxy_file_download(f"{INCOMPLETE_PACKAGES_PATH}/{visit.request.path_params['package']}/paper")
+    return await visit.proxy_file_download(
+        f"{INCOMPLETE_APPLICATIONS_API_PATH}/{visit.request.path_params['package']}/paper"
+    )
 
 
 ROUTES: tuple[PageRoute, ...] = (

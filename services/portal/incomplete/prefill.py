@@ -9,7 +9,7 @@ from typing import Any
 from services.portal.forms import SubmittedForm, list_chosen_files
 
 
-def prefill_incomplete_application_form(register: Mapping[str, Any], submitted: SubmittedForm) -> dict[str, list[Any]]:
+def prefill_missing_documents_form(register: Mapping[str, Any], submitted: SubmittedForm) -> dict[str, list[Any]]:
     """Return the initial values of the form that turns an application away: the applicant and the missing documents.
 
     A required document counts as missing if the registration form had neither a number of sheets nor a file for it.

@@ -10,7 +10,7 @@ from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 POLICIES_API_PATH = f"{INTAKE_API_PATH}/policies"
-ROLES_WARNED_ABOUT_POLICIES = {"head", "auditor"}
+ROLES_WARNED_OF_SWITCHED_OFF_POLICIES = {"head", "auditor"}
 
 
 async def policies_page(visit: PortalRequestContext) -> Response:
@@ -30,7 +30,7 @@ async def switch_policy_on_or_off(visit: PortalRequestContext) -> Response:
 
 async def fetch_recently_switched_off_policies(visit: PortalRequestContext) -> list[dict[str, Any]]:
     """Return the recently switched-off policies, for a warning on a head's or auditor's start page. Other users get none."""
-    if ROLES_WARNED_ABOUT_POLICIES.isdisjoint(visit.roles):
+    if ROLES_WARNED_OF_SWITCHED_OFF_POLICIES.isdisjoint(visit.roles):
         return []
     policies = await none_if_service_down(none_if_forbidden_or_not_found(visit.api.get(POLICIES_API_PATH))) or []
     return [policy for policy in policies if policy["switched_off"] and policy["switched_off"]["is_recent"]]

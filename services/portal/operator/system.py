@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from services.portal.agencies.pages import AGENCIES_API_PATH, is_event_delivery_interrupted
 from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, encode_path_segment
-from services.portal.award.pages import BUDGETS_PATH
+from services.portal.award.pages import BUDGETS_API_PATH
 from services.portal.formatting import PageFormatter
 from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH, find_understaffed_commissions
 from services.portal.operator.people import find_roles_with_no_user
@@ -32,7 +32,7 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
         COMMISSIONS_AND_COUNCILS_API_PATH,
         f"{COMMISSIONS_AND_COUNCILS_API_PATH}/commands",
         POLICIES_API_PATH,
-        BUDGETS_PATH,
+        BUDGETS_API_PATH,
         AGENCIES_API_PATH,
     )
     services, backups, lists = await asyncio.gather(

@@ -14,8 +14,8 @@ from urllib.parse import urlencode
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
-from services.portal.award.pages import BUDGETS_PATH
-from services.portal.diagrams.load import fetch_service_workload
+from services.portal.award.pages import BUDGETS_API_PATH
+from services.portal.diagrams.load import fetch_public_service_workload
 from services.portal.formatting import DEFAULT_TIME_ZONE, PageFormatter
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.policies import fetch_recently_switched_off_policies
@@ -24,7 +24,7 @@ from services.portal.overview.chart import CASE_OUTCOMES_IN_CHART, build_chart
 from services.portal.overview.periods import Period, list_preset_periods, parse_period
 from services.portal.visit import PageRoute, PortalRequestContext
 
-REPORT_PATH = f"{INTAKE_API_PATH}/register/report"
+CASE_STATISTICS_REPORT_API_PATH = f"{INTAKE_API_PATH}/register/report"
 REPORT_FILTER_NAMES = ("from", "to", "by", "provider")
 
 
@@ -32,8 +32,8 @@ async def overview_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     scope = {"provider": query["provider"]} if query.get("provider") else {}
     running, unanswered, payers, switched_off = await asyncio.gather(
-        visit.api.get(REPORT_PATH, **scope, outcome="running"),
-        visit.api.get(REPORT_PATH, **scope, unanswered="true"),
+        visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, outcome="running"),
+        visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, unanswered="true"),
         _fetch_if_available(visit, PAYMENTS_PATH),
         fetch_recently_switched_off_policies(visit),
     )
@@ -45,8 +45,8 @@ async def overview_page(visit: PortalRequestContext) -> Response:
     by = "ended" if query.get("by") == "ended" else "received"
     budget_holders = [p["provider"] for p in payers or () if p["provider"] == scope.get("provider", p["provider"])]
     received, ended, own_work, budgets, grant_budgets = await asyncio.gather(
-        visit.api.get(REPORT_PATH, **scope, **period.filters),
-        visit.api.get(REPORT_PATH, **scope, **period.filters, by="ended"),
+        visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, **period.filters),
+        visit.api.get(CASE_STATISTICS_REPORT_API_PATH, **scope, **period.filters, by="ended"),
         _count_users_own_tasks(visit, payers or []),
         asyncio.gather(*(_fetch_budget(visit, provider, today, running) for provider in budget_holders)),
         _fetch_grant_budgets(visit, scope),
@@ -62,12 +62,12 @@ async def overview_page(visit: PortalRequestContext) -> Response:
         chart=build_chart(report, period, today, visit.language) if report["by_week"] else None,
         budgets=[*filter(None, budgets), *grant_budgets],
         switched_off=switched_off,
-        load=await fetch_service_workload(visit, scope, (running, received, ended)),
-        link_rows=partial(_build_register_url, scope),
+        load=await fetch_public_service_workload(visit, scope, (running, received, ended)),
+        link_rows=partial(_build_filtered_case_list_url, scope),
     )
 
 
-def _build_register_url(*filters: Mapping[str, str], **more_filters: str) -> str:
+def _build_filtered_case_list_url(*filters: Mapping[str, str], **more_filters: str) -> str:
     """Return the URL of the register of applications with these filters. A later value for a filter overrides an earlier one."""
     return "/cases?" + urlencode({name: value for part in (*filters, more_filters) for name, value in part.items()})
 
@@ -122,7 +122,7 @@ async def _fetch_grant_budgets(visit: PortalRequestContext, scope: Mapping[str, 
     A provider that has set no budget is included only if the user is its head.
     """
     entries = []
-    for holder in await _fetch_if_available(visit, BUDGETS_PATH) or ():
+    for holder in await _fetch_if_available(visit, BUDGETS_API_PATH) or ():
         this_year, provider = holder["years"][0], holder["provider"]
         amounts = this_year["amounts"]
         is_wanted = amounts or ("head" in visit.roles and provider in visit.provider_codes)
@@ -135,7 +135,7 @@ async def _fetch_grant_budgets(visit: PortalRequestContext, scope: Mapping[str, 
 async def download_report(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     filters = {name: query[name] for name in REPORT_FILTER_NAMES if query.get(name)}
-    return await visit.proxy_file_download(f"{REPORT_PATH}/export", params=filters)
+    return await visit.proxy_file_download(f"{CASE_STATISTICS_REPORT_API_PATH}/export", params=filters)
 
 
 async def statistics_page(visit: PortalRequestContext) -> Response:

@@ -10,7 +10,7 @@ from babel.dates import format_date, format_interval
 from shared.calendar.reason import BABEL_LOCALES
 from shared.texts.languages import Language
 
-TITLE_PATTERNS_BY_MONTH_COUNT = {
+PERIOD_TITLE_FORMATS_BY_LENGTH_IN_MONTHS = {
     1: {"kk": "y 'жылғы' MMMM", "ru": "LLLL y 'года'", "en": "MMMM y"},
     3: {"kk": "y 'жылғы' QQQQ", "ru": "QQQQ y 'года'", "en": "QQQQ 'of' y"},
     12: {"kk": "y 'жыл'", "ru": "y 'год'", "en": "y"},
@@ -38,7 +38,7 @@ class Period(NamedTuple):
     def format_title(self, language: Language) -> str:
         """Name the period as a month, quarter or year if it is one, and otherwise by its days."""
         locale = BABEL_LOCALES[language]
-        for month_count, patterns in TITLE_PATTERNS_BY_MONTH_COUNT.items():
+        for month_count, patterns in PERIOD_TITLE_FORMATS_BY_LENGTH_IN_MONTHS.items():
             if self == Period.around(self.first, month_count):
                 return format_date(self.first, patterns[language], locale=locale)
         if self.first == self.last:

@@ -60,7 +60,7 @@ class RegionalValuesForm:
         line: dict[str, Any] | None = self.after["lines"].get(key) or self.before["lines"].get(key)
         return line
 
-    def list_changes(self) -> list[tuple[str, Any, Any]]:
+    def list_changed_regional_values(self) -> list[tuple[str, Any, Any]]:
         """Return each regional value that the operator changed, as (key, old description or None, new description or None)."""
         old, new = self.before["lines"], self.after["lines"]
         changed = (
@@ -74,7 +74,7 @@ def _find_regional_value(shown: Mapping[str, Any], key: str) -> Any:
     return shown["values"][part].get(code) if code else shown["values"][part]
 
 
-async def continue_copying_act_for_region(visit: PortalRequestContext) -> Response:
+async def show_second_page_of_copy_legal_act_form(visit: PortalRequestContext) -> Response:
     """Validate the first page of the form that copies a legal act for another region, and show the second page.
 
     On the second page, the operator edits the act's amounts, time limits and documents. Nothing is published yet.
@@ -152,7 +152,7 @@ async def _render_form_to_copy_act_for_region(
 
 
 async def _publish_regional_values(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Any:
-    (code, values), *others = _read_values_of_all_procedures(subject, typed).items()
+    (code, values), *others = _parse_regional_values_by_procedure(subject, typed).items()
     headers = {"Idempotency-Key": subject["key"]}
     body: dict[str, Any] = {"values": values}
     if "takeover" in subject:
@@ -201,7 +201,7 @@ async def _fetch_regional_values_form(
     path, takeover = f"{_build_procedure_api_path(subject, code)}/values/checks", subject.get("takeover")
     request = {"takeover": True, "since": takeover["since"]} if takeover else {}
     before = (await visit.api.send_request("POST", path, json=request)).json()
-    original = value_form.convert_values_to_inputs(before["values"], visit.language)
+    original = value_form.convert_regional_values_to_form_inputs(before["values"], visit.language)
     if not select_inputs_by_name_prefix(typed, code):
         return RegionalValuesForm(code, before, before, value_form.collapse_rows(original))
     opened = typed.get(EXPAND_BUTTON_NAME, "").removeprefix(f"{code}/")
@@ -211,7 +211,7 @@ async def _fetch_regional_values_form(
     request = {
         "since": typed.get("since") or None,
         **request,
-        "values": value_form.convert_inputs_to_values(form.inputs),
+        "values": value_form.convert_form_inputs_to_regional_values(form.inputs),
     }
     try:
         form.after = (await visit.api.send_request("POST", path, json=request)).json()
@@ -229,15 +229,16 @@ def _select_inputs_of_procedure(typed: Inputs, code: str) -> Inputs:
     return select_inputs_by_name_prefix(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
 
 
-def _read_values_of_all_procedures(subject: Mapping[str, Any], typed: Inputs) -> dict[str, Values]:
+def _parse_regional_values_by_procedure(subject: Mapping[str, Any], typed: Inputs) -> dict[str, Values]:
     return {
-        code: value_form.convert_inputs_to_values(_select_inputs_of_procedure(typed, code)) for code in subject["codes"]
+        code: value_form.convert_form_inputs_to_regional_values(_select_inputs_of_procedure(typed, code))
+        for code in subject["codes"]
     }
 
 
 def _compute_values_digest(subject: Mapping[str, Any], typed: Inputs) -> str:
     """Return a digest of the form's values, to detect an edit that the operator made after reviewing them."""
-    values = [{**values, "compared": None} for values in _read_values_of_all_procedures(subject, typed).values()]
+    values = [{**values, "compared": None} for values in _parse_regional_values_by_procedure(subject, typed).values()]
     return sha256(json.dumps([values, typed.get("since", "")], sort_keys=True).encode()).hexdigest()
 
 
@@ -246,6 +247,6 @@ def _build_procedure_api_path(subject: Mapping[str, Any], code: str) -> str:
 
 
 ROUTES: tuple[PageRoute, ...] = (
-    ("/services/{act}/{procedure}/take-over-act", continue_copying_act_for_region, ("POST",)),
+    ("/services/{act}/{procedure}/take-over-act", show_second_page_of_copy_legal_act_form, ("POST",)),
     ("/acts/{act}/{procedure}/values", regional_values_page, GET_AND_POST),
 )

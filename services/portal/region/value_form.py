@@ -26,7 +26,7 @@ COLLAPSIBLE_SECTIONS = ("gives", "documents")
 COLLAPSED_ROW_INPUTS = ("row", "amount", "unit", "valid.count", "valid.unit", "required")
 
 
-def convert_values_to_inputs(values: Values, language: Language) -> Inputs:
+def convert_regional_values_to_form_inputs(values: Values, language: Language) -> Inputs:
     rows = {f"{part}/{code}": row for part in MULTI_ROW_SECTIONS for code, row in values.get(part, {}).items()}
     rows |= {part: values[part] or {} for part in SINGLE_ROW_SECTIONS if part in values}
     return {
@@ -85,7 +85,7 @@ def list_rows(inputs: Inputs, part: str) -> list[str]:
     return [key for key in keys if not _is_unused_new_row(select_inputs_by_name_prefix(inputs, key))]
 
 
-def convert_inputs_to_values(inputs: Inputs) -> Values:
+def convert_form_inputs_to_regional_values(inputs: Inputs) -> Values:
     values: Values = {"compared": "compared" in inputs}
     for part in MULTI_ROW_SECTIONS:
         rows = {

@@ -8,7 +8,7 @@ from services.portal.api_client import INTAKE_API_PATH
 from services.portal.register.filters import describe_filters, is_period_valid
 from services.portal.visit import PortalRequestContext
 
-FILTER_NAMES_SHARED_WITH_REGISTER = ("from", "to", "by", "provider", "procedure", "unit")
+FILTER_NAMES_SHARED_WITH_CASE_LIST = ("from", "to", "by", "provider", "procedure", "unit")
 FILTER_BY_TAB = {
     "all": {},
     **{state: {"state": state} for state in ("open", "satisfied", "dismissed", "unconsidered")},
@@ -20,7 +20,7 @@ ROWS_PER_PAGE = 30
 
 async def complaints_page(visit: PortalRequestContext) -> Response:
     query, register = visit.request.query_params, f"{INTAKE_API_PATH}/register"
-    shared = {name: query[name] for name in FILTER_NAMES_SHARED_WITH_REGISTER if query.get(name)}
+    shared = {name: query[name] for name in FILTER_NAMES_SHARED_WITH_CASE_LIST if query.get(name)}
     if not is_period_valid(shared):
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))
     chosen = {name: query[name] for name in ("state", "late") if query.get(name)}

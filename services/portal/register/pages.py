@@ -19,7 +19,7 @@ from services.portal.register.filters import (
 )
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
-REGISTER_PATH = f"{INTAKE_API_PATH}/register"
+CASE_REGISTER_API_PATH = f"{INTAKE_API_PATH}/register"
 ROWS_PER_PAGE = 30
 ROWS_PER_PRINT_REQUEST = 200
 MAX_PRINTED_ROWS = 5_000
@@ -41,9 +41,11 @@ async def register_page(visit: PortalRequestContext) -> Response:
     has_valid_period = is_period_valid(asked)
     filters = asked if has_valid_period else {name: asked[name] for name in asked.keys() - {"from", "to"}}
     found, counts, choices = await asyncio.gather(
-        _fetch_register_page(visit, search_text, {**filters, "cursor": query.get("cursor"), "limit": ROWS_PER_PAGE}),
+        _fetch_page_of_registered_cases(
+            visit, search_text, {**filters, "cursor": query.get("cursor"), "limit": ROWS_PER_PAGE}
+        ),
         _fetch_counts_per_tab(visit, search_text, filters),
-        visit.api.get(f"{REGISTER_PATH}/choices"),
+        visit.api.get(f"{CASE_REGISTER_API_PATH}/choices"),
     )
     if search_text and found["total"] == 1 and set(query) == {"search"}:
         return visit.redirect(f"/cases/{found['items'][0]['id']}")
@@ -70,13 +72,14 @@ async def printed_register_page(visit: PortalRequestContext) -> Response:
     if not is_period_valid(filters):
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))
     page, choices = await asyncio.gather(
-        _fetch_register_page(visit, search_text, {**filters, "limit": 1}), visit.api.get(f"{REGISTER_PATH}/choices")
+        _fetch_page_of_registered_cases(visit, search_text, {**filters, "limit": 1}),
+        visit.api.get(f"{CASE_REGISTER_API_PATH}/choices"),
     )
     if page["total"] > MAX_PRINTED_ROWS:
         return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-too-long"))
     rows = page["items"]
     while cursor := page["next"]:
-        page = await _fetch_register_page(
+        page = await _fetch_page_of_registered_cases(
             visit, search_text, {**filters, "cursor": cursor, "limit": ROWS_PER_PRINT_REQUEST}
         )
         rows += page["items"]
@@ -92,23 +95,25 @@ async def printed_register_page(visit: PortalRequestContext) -> Response:
 
 
 async def download_register(visit: PortalRequestContext) -> Response:
-    return await visit.proxy_file_download(f"{REGISTER_PATH}/export", params=read_filters(visit.request.query_params))
+    return await visit.proxy_file_download(
+        f"{CASE_REGISTER_API_PATH}/export", params=read_filters(visit.request.query_params)
+    )
 
 
 def _read_search_text(visit: PortalRequestContext) -> str:
     return visit.read_encrypted_cookie(SEARCH_TEXT_COOKIE) if "search" in visit.request.query_params else ""
 
 
-async def _fetch_register_page(
+async def _fetch_page_of_registered_cases(
     visit: PortalRequestContext, search_text: str, filters: Mapping[str, Any]
 ) -> dict[str, Any]:
     """Fetch one page of the register. If the search text is invalid, return an empty page with the problem."""
     params = {name: value for name, value in filters.items() if value}
     if not search_text:
-        return dict(await visit.api.get(REGISTER_PATH, **params))
+        return dict(await visit.api.get(CASE_REGISTER_API_PATH, **params))
     try:
         response = await visit.api.send_request(
-            "POST", f"{REGISTER_PATH}/searches", json={"sought": search_text, **params}
+            "POST", f"{CASE_REGISTER_API_PATH}/searches", json={"sought": search_text, **params}
         )
     except ApiError as problem:
         if problem.status != 422:
@@ -122,7 +127,7 @@ async def _fetch_counts_per_tab(visit: PortalRequestContext, search_text: str, f
     if search_text:
         return None
     shared_filters = {name: value for name, value in filters.items() if name not in (*TAB_FILTER_NAMES, "sort")}
-    return await visit.api.get(f"{REGISTER_PATH}/counts", **shared_filters)
+    return await visit.api.get(f"{CASE_REGISTER_API_PATH}/counts", **shared_filters)
 
 
 async def _handle_search(visit: PortalRequestContext) -> Response:

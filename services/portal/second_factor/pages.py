@@ -7,7 +7,7 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
-MY_SECOND_FACTOR_PATH = f"{INTAKE_API_PATH}/accounts/me/second-factor"
+MY_SECOND_FACTOR_API_PATH = f"{INTAKE_API_PATH}/accounts/me/second-factor"
 SETTINGS_PAGE_PATH = "/account/second-factor"
 
 
@@ -38,17 +38,17 @@ async def second_factor_settings_page(visit: PortalRequestContext) -> Response:
 
 async def _change_second_factor(visit: PortalRequestContext, change: str | None, proof: dict[str, str]) -> Response:
     if change == "remove":
-        await visit.api.send_request("POST", f"{MY_SECOND_FACTOR_PATH}/removal", json=proof)
+        await visit.api.send_request("POST", f"{MY_SECOND_FACTOR_API_PATH}/removal", json=proof)
         return visit.redirect_with_message(visit.translate("factor-removed"), SETTINGS_PAGE_PATH)
     if change == "recovery-codes":
-        response = await visit.api.send_request("POST", f"{MY_SECOND_FACTOR_PATH}/recovery-codes", json=proof)
+        response = await visit.api.send_request("POST", f"{MY_SECOND_FACTOR_API_PATH}/recovery-codes", json=proof)
         return visit.render_page("second_factor/recovery_codes.html", to=SETTINGS_PAGE_PATH, **response.json())
-    response = await visit.api.send_request("POST", f"{MY_SECOND_FACTOR_PATH}/tickets", json=proof)
+    response = await visit.api.send_request("POST", f"{MY_SECOND_FACTOR_API_PATH}/tickets", json=proof)
     return await render_second_factor_step(visit, "enrol", response.json()["ticket"], to=SETTINGS_PAGE_PATH)
 
 
 async def _render_settings(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:
-    factor, me = await visit.api.get(MY_SECOND_FACTOR_PATH), await visit.api.get(f"{INTAKE_API_PATH}/accounts/me")
+    factor, me = await visit.api.get(MY_SECOND_FACTOR_API_PATH), await visit.api.get(f"{INTAKE_API_PATH}/accounts/me")
     status, details = (problem.status, visit.describe_error(problem)) if problem else (200, None)
     return visit.render_page("second_factor/settings.html", status, factor=factor, me=me, problem=details)
 

@@ -32,7 +32,7 @@ MAX_SELECTED_CASES = 50
 CASES_FETCHED_AT_ONCE = 3
 """How many selected cases are fetched concurrently. Each takes five API requests, so more would crowd out other users."""
 RETURN_URL_PATTERN = re.compile(r"/(cases|work)?(\?[!-~]*)?")
-BULK_ACTION_ABORT_STATUSES = (401, 429, 503)
+HTTP_STATUSES_THAT_ABORT_BULK_ACTION = (401, 429, 503)
 """A bulk action stops after one of these HTTP statuses, because the remaining cases would fail in the same way."""
 
 
@@ -120,7 +120,7 @@ async def _run_bulk_action(visit: PortalRequestContext, submitted: dict[str, lis
     if visit.api.token is None:
         return await session.render_login(visit, 401, to="/selection", kept=submitted)
     action = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
-    fields = await build_form_fields(action["form"], _fetch_empty_drop_down_choices)
+    fields = await build_form_fields(action["form"], _fetch_drop_down_choices_stub)
     body = build_request_body(action["form"], fields, submitted, action["zone"])
     done, errors = await _send_commands(visit, action, body, submitted.get("key", [""])[0])
     statuses = {error.status for error in errors.values()}
@@ -128,7 +128,7 @@ async def _run_bulk_action(visit: PortalRequestContext, submitted: dict[str, lis
         return await session.render_login(visit, 401, to="/selection", kept=submitted)
     first = next(iter(errors.values()), None)
     if first and not done and statuses == {422} and first.details.get("errors"):
-        return await _render_form_again(visit, action, submitted, first)
+        return await _render_bulk_action_form_with_errors(visit, action, submitted, first)
     failed = [
         {**case, "problem": visit.describe_error(errors[case["id"]])}
         for case in action["cases"]
@@ -160,11 +160,11 @@ async def _send_commands(
             done.append(case)
         except ApiError as error:
             errors[case["id"]] = error
-            outage = error if error.status in BULK_ACTION_ABORT_STATUSES else None
+            outage = error if error.status in HTTP_STATUSES_THAT_ABORT_BULK_ACTION else None
     return done, errors
 
 
-async def _render_form_again(
+async def _render_bulk_action_form_with_errors(
     visit: PortalRequestContext, action: Json, submitted: Mapping[str, list[Any]], error: ApiError
 ) -> Response:
     """Show the bulk action's form again with its validation errors, after the input was rejected for every case."""
@@ -183,7 +183,7 @@ async def _render_form_again(
     )
 
 
-async def _fetch_empty_drop_down_choices(_: str) -> list[Any]:
+async def _fetch_drop_down_choices_stub(_: str) -> list[Any]:
     """Return no drop-down options. This stub replaces the API call, because parsing a form needs no options."""
     return []
 

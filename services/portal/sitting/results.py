@@ -9,12 +9,12 @@ from starlette.responses import Response
 
 from services.portal.api_client import ApiError
 from services.portal.session import render_login
-from services.portal.sitting.page import SITTINGS_PATH, render_sitting
+from services.portal.sitting.page import SITTINGS_API_PATH, render_sitting
 from services.portal.sitting.table_form import (
     Json,
     SittingResultsInput,
     expand_to_individual_member_votes,
-    list_refusals_without_ground,
+    list_applications_refused_without_ground,
     replace_row_numbers_in_errors,
 )
 from services.portal.visit import PortalRequestContext
@@ -58,7 +58,7 @@ async def restore_results_form_after_login(visit: PortalRequestContext, kept: Ma
 async def _render_results_preview(
     visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, seal: str
 ) -> Response:
-    path = f"{SITTINGS_PATH}/{sitting_id}/results"
+    path = f"{SITTINGS_API_PATH}/{sitting_id}/results"
     table = await visit.api.get(path)
     request = typed.build_request(table)
     errors = [
@@ -74,7 +74,7 @@ async def _render_results_preview(
         return await _render_results_table_with_errors(visit, sitting_id, typed, request, refused, errors)
     errors += [
         _build_row_error(visit, row, "ground", "ground-not-chosen")
-        for row in list_refusals_without_ground(request, preview)
+        for row in list_applications_refused_without_ground(request, preview)
     ]
     if errors:
         return await render_sitting(visit, sitting_id, typed, {"errors": errors}, 422)
@@ -104,7 +104,7 @@ async def _record_results(
     visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, submitted: Mapping[str, Any]
 ) -> Response:
     """Send the results that the secretary confirmed in the preview. An idempotency key makes resubmitting the page harmless."""
-    path, key = f"{SITTINGS_PATH}/{sitting_id}", str(submitted.get("key", ""))
+    path, key = f"{SITTINGS_API_PATH}/{sitting_id}", str(submitted.get("key", ""))
     request = visit.signer.verify(visit.account_id, str(submitted.get("request", "")))
     try:
         await visit.api.send_command("POST", f"{path}/results", key, json=request)

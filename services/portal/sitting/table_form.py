@@ -120,7 +120,7 @@ def _get_proposal_form_values(item: Json) -> dict[str, str]:
     return {"sum": item["sum"].removesuffix(".00")} if item["sum"] else {}
 
 
-def list_refusals_without_ground(request: Json, preview: Json) -> list[str]:
+def list_applications_refused_without_ground(request: Json, preview: Json) -> list[str]:
     """Return the applications that the entered results refuse without naming the legal ground for the refusal."""
     submitted = {row["application"] for row in request["items"]}
     refused = (i["application"] for i in preview["sitting"]["items"] if i["state"] == "refused" and not i["ground"])
@@ -155,7 +155,7 @@ def replace_row_numbers_in_errors(problem: Mapping[str, Any], request: Json) -> 
     }
 
 
-def list_row_errors(problem: Mapping[str, Any]) -> dict[str, list[Json]]:
+def group_errors_by_application(problem: Mapping[str, Any]) -> dict[str, list[Json]]:
     """Return the errors of each row, by application. `field` is the request's field that an error points to."""
     errors: dict[str, list[Json]] = {}
     for error in problem.get("errors") or ():
@@ -164,7 +164,7 @@ def list_row_errors(problem: Mapping[str, Any]) -> dict[str, list[Json]]:
     return errors
 
 
-def list_table_errors(problem: Mapping[str, Any], sitting: Json) -> list[tuple[str, str]]:
+def summarize_form_errors(problem: Mapping[str, Any], sitting: Json) -> list[tuple[str, str]]:
     """Return (element id, message) for the summary above the table. A row is named by its applicant or project."""
     names = {
         item["application"]: (item["title"] if item["amount"] else item["applicant"]) or item["number"]

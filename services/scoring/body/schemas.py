@@ -32,7 +32,7 @@ def build_state_body_option(body: StateBodyResponse, language: Language) -> Stat
     return StateBodyDropdownOption(const=str(body.id), title=getattr(body.name, language))
 
 
-def build_role_option(body: StateBodyResponse, language: Language) -> StateBodyRoleDropdownOption:
+def build_state_body_role_dropdown_option(body: StateBodyResponse, language: Language) -> StateBodyRoleDropdownOption:
     grant = AccountRoleGrant(role=Role.EVALUATED_BODY, body=body.id)
     return StateBodyRoleDropdownOption(
         const=grant.model_dump(mode="json", exclude_none=True),

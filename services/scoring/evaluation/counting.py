@@ -88,7 +88,7 @@ async def compute_sheet_from_read_model(
         listed_groups = [
             group for group in groups[row.number] if is_listed(group.this_year_result, group.last_year_result)
         ]
-        listed_by_row[row.number] = await projections.fetch_first_organisations_with_results(
+        listed_by_row[row.number] = await projections.fetch_first_organisations_matching_results(
             connection, evaluation.evaluation, row_index, listed_groups, max_listed
         )
         if row_outcome is None:

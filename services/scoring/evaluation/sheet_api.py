@@ -23,10 +23,10 @@ from services.scoring.evaluation.handlers import require_known_sheet_part
 from services.scoring.evaluation.sheet_schemas import (
     EvaluationSheetResponse,
     SheetPartDropdownOption,
-    build_blank_printable_sheet_part,
-    build_printable_sheet,
-    build_sheet_part_option,
-    build_sheet_response,
+    build_blank_printable_evaluation_sheet,
+    build_evaluation_part_dropdown_option,
+    build_evaluation_sheet_response,
+    build_printable_evaluation_sheet,
 )
 from services.scoring.papers.charts import YearlyTotalScore, render_points_chart, render_yearly_scores_chart
 from services.scoring.papers.form import PrintableSheet
@@ -68,7 +68,7 @@ async def get_evaluation_sheet(
     number: VersionQuery = None,
 ) -> EvaluationSheetResponse:
     work, aggregate = await _load_fully_visible_evaluation(request, caller, evaluation)
-    return await build_sheet_response(work, aggregate, number, language)
+    return await build_evaluation_sheet_response(work, aggregate, number, language)
 
 
 @router.get(
@@ -194,7 +194,7 @@ async def get_points_chart(
     dependencies=[REQUIRE_SCORING_READ_ROLE],
 )
 async def list_sheet_parts(language: RequestLanguage) -> list[SheetPartDropdownOption]:
-    return [build_sheet_part_option(code, language) for code in known_parts()]
+    return [build_evaluation_part_dropdown_option(code, language) for code in known_parts()]
 
 
 @router.get("/comparison", name="comparison", summary="List a body's approved results in one part, by period")
@@ -255,7 +255,7 @@ async def _load_printable_sheet(
     request: Request, caller: Caller, evaluation: UUID, number: int | None, lang: Language | None
 ) -> PrintableSheet:
     work, aggregate = await _load_fully_visible_evaluation(request, caller, evaluation)
-    return await build_printable_sheet(work, aggregate, number, lang or caller.language)
+    return await build_printable_evaluation_sheet(work, aggregate, number, lang or caller.language)
 
 
 async def _load_all_printable_sheet_parts(
@@ -278,9 +278,9 @@ async def _load_all_printable_sheet_parts(
     }
     return [
         await (
-            build_printable_sheet(work, part_evaluation, None, language)
+            build_printable_evaluation_sheet(work, part_evaluation, None, language)
             if part_evaluation
-            else build_blank_printable_sheet_part(work, aggregate, part, language)
+            else build_blank_printable_evaluation_sheet(work, aggregate, part, language)
         )
         for part, part_evaluation in evaluations_by_part.items()
     ]

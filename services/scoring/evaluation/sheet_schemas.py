@@ -19,7 +19,7 @@ from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import ApprovedSheetVersion, SignedEvaluationSheet
 from services.scoring.evaluation.handlers import get_installed_scoring_rules_editions, get_sheet_part_titles
 from services.scoring.evaluation.refusals import ApprovedSheetVersionNotFound
-from services.scoring.organisation.projections import count_organisations_not_in_read_model
+from services.scoring.organisation.projections import count_organisations_awaiting_projection
 from services.scoring.papers.form import PrintableSheet, SheetMetadata, build_sheet_view_model
 from services.scoring.sheet.result import ComputedSheetPart, SheetRow
 from services.scoring.sheet.schemas import MissingReportedFactResponse, RowShown
@@ -32,7 +32,7 @@ MAX_ORGANISATIONS_LISTED_IN_DRAFT_ROW = 5_000
 """How many organisations per row a draft evaluation document may list, before the scores are computed and stored."""
 
 
-class SheetVersion(NamedTuple):
+class EvaluationSheetVersion(NamedTuple):
     """One stored version of an evaluation sheet's scores. `approval` is None if they are not approved yet."""
 
     signed: SignedEvaluationSheet
@@ -81,7 +81,7 @@ class EvaluationSheetResponse(BaseModel):
     digest: str | None
 
 
-def build_sheet_part_option(part: str, language: Language) -> SheetPartDropdownOption:
+def build_evaluation_part_dropdown_option(part: str, language: Language) -> SheetPartDropdownOption:
     title, short = (
         getattr(get_sheet_part_titles()[part], language),
         {c: n.render(language, {}) for c, n in load_display_names("sheet-in-short").items()},
@@ -96,20 +96,20 @@ def build_sheet_part_option(part: str, language: Language) -> SheetPartDropdownO
     return SheetPartDropdownOption(const=part, title=title, short=short.get(part, title), criteria=criteria)
 
 
-async def build_sheet_response(
+async def build_evaluation_sheet_response(
     work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
 ) -> EvaluationSheetResponse:
     """Return the approved version of the evaluation sheet with this number. Raises ApprovedSheetVersionNotFound.
 
     Without a number, return the stored scores. If none are stored yet, calculate them from the facts reported so far.
     """
-    version = _select_sheet_version(evaluation, number)
+    version = _select_evaluation_sheet_version(evaluation, number)
     if version:
         sheet, organisations, behind_count = version.sheet, version.signed.figures.organisations, 0
     else:
         edition = await load_scoring_rules_edition(work, evaluation.edition)
         async with open_read_snapshot(work.store.pool) as connection:
-            behind_count = await count_organisations_not_in_read_model(connection, evaluation.evaluation)
+            behind_count = await count_organisations_awaiting_projection(connection, evaluation.evaluation)
             counted_sheet = await compute_sheet_from_read_model(connection, edition, evaluation)
         sheet, organisations = counted_sheet.sheet, counted_sheet.organisations
     return EvaluationSheetResponse(
@@ -129,22 +129,24 @@ async def build_sheet_response(
     )
 
 
-async def build_printable_sheet(
+async def build_printable_evaluation_sheet(
     work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
 ) -> PrintableSheet:
     """Return the evaluation sheet in its official layout, for rendering.
 
-    The version is chosen as in `build_sheet_response`.
+    The version is chosen as in `build_evaluation_sheet_response`.
     """
     edition, version = (
         await load_scoring_rules_edition(work, evaluation.edition),
-        _select_sheet_version(evaluation, number),
+        _select_evaluation_sheet_version(evaluation, number),
     )
     part, zone = edition.get_sheet_part(evaluation.part), ZoneInfo(edition.evaluation.act.zone)
     if version:
-        return build_sheet_view_model(version.sheet, part, _build_sheet_metadata(evaluation, version, zone), language)
+        return build_sheet_view_model(
+            version.sheet, part, _build_evaluation_sheet_metadata(evaluation, version, zone), language
+        )
     async with open_read_snapshot(work.store.pool) as connection:
-        behind_count = await count_organisations_not_in_read_model(connection, evaluation.evaluation)
+        behind_count = await count_organisations_awaiting_projection(connection, evaluation.evaluation)
         counted_sheet = await compute_sheet_from_read_model(
             connection, edition, evaluation, MAX_ORGANISATIONS_LISTED_IN_DRAFT_ROW
         )
@@ -153,7 +155,7 @@ async def build_printable_sheet(
     return build_sheet_view_model(counted_sheet.sheet, part, metadata, language)
 
 
-async def build_blank_printable_sheet_part(
+async def build_blank_printable_evaluation_sheet(
     work: UnitOfWork, sibling: Evaluation, part: str, language: Language
 ) -> PrintableSheet:
     """Return a blank printable form for a part of the evaluation sheet for which no evaluation was opened.
@@ -168,7 +170,9 @@ async def build_blank_printable_sheet_part(
     )
 
 
-def _build_sheet_metadata(evaluation: Evaluation, version: SheetVersion, zone: ZoneInfo) -> SheetMetadata:
+def _build_evaluation_sheet_metadata(
+    evaluation: Evaluation, version: EvaluationSheetVersion, zone: ZoneInfo
+) -> SheetMetadata:
     """Return the metadata of a stored version of the evaluation sheet.
 
     The state body's name comes from the signed text.
@@ -181,7 +185,7 @@ def _build_sheet_metadata(evaluation: Evaluation, version: SheetVersion, zone: Z
     return SheetMetadata(body=name, drawn=day, approved=day, digest=approval.digest, version=approval.number)
 
 
-def _select_sheet_version(evaluation: Evaluation, number: int | None) -> SheetVersion | None:
+def _select_evaluation_sheet_version(evaluation: Evaluation, number: int | None) -> EvaluationSheetVersion | None:
     """Choose the version of the evaluation sheet to show.
 
     In order of preference: the requested version, the currently approved one, or the unapproved computed scores. Return
@@ -193,8 +197,8 @@ def _select_sheet_version(evaluation: Evaluation, number: int | None) -> SheetVe
         if approval is None:
             raise ApprovedSheetVersionNotFound
     if approval:
-        return SheetVersion(approval.signed_sheet, approval.digest, approval)
+        return EvaluationSheetVersion(approval.signed_sheet, approval.digest, approval)
     if evaluation.figures is None:
         return None
     signed = evaluation.signed_sheet
-    return SheetVersion(signed, signed.digest, None)
+    return EvaluationSheetVersion(signed, signed.digest, None)

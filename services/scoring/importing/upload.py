@@ -32,7 +32,11 @@ from shared.tables.check import TableHasInvalidRows, TableValidationResult, iter
 from shared.tables.check_process import validate_table_in_subprocess
 from shared.texts.languages import Language
 from shared.web.commands import ActorContext
-from shared.web.table_uploads import TableRemarks, build_remarks_on_ignored_columns, save_upload
+from shared.web.table_uploads import (
+    SpreadsheetImportRemarks,
+    build_remarks_on_ignored_columns,
+    save_upload_and_compute_sha256,
+)
 
 ROWS_PER_BATCH = 20
 """Rows saved per command. With 50, concurrent requests waited 0.3 s (p99); with 20, 0.04 s, at the same total time."""
@@ -43,7 +47,7 @@ class FileImportResponse(ImportedFileSummary):
     """Result of importing a file."""
 
     again: bool = Field(False, description="The file was already imported, so nothing changed")
-    remarks: TableRemarks = Field(default_factory=list)
+    remarks: SpreadsheetImportRemarks = Field(default_factory=list)
 
 
 @dataclass(frozen=True)
@@ -69,7 +73,7 @@ class ReportedDataFileUpload:
         reporting_side = get_reporting_party(resolve_reporting_actor(self.acting, evaluation))
         with TemporaryDirectory(prefix="reglament-import-") as folder:
             file = Path(folder) / "table"
-            file_digest = await asyncio.to_thread(save_upload, uploaded.file, file)
+            file_digest = await asyncio.to_thread(save_upload_and_compute_sha256, uploaded.file, file)
             await uploaded.close()
             if earlier := evaluation.imported_files.get((reporting_side, file_digest)):
                 return FileImportResponse(**earlier.model_dump(), again=True)

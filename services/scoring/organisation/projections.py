@@ -87,7 +87,7 @@ HAS_MISSING_REPORTED_DATA_SQL = f"""select asked, exists(
     where now or exists(select {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} \
 and substr(standings, place, 1) = '{CHAR_BY_CRITERION_RESULT["against"]}')) as lacks
   from unnest($1::uuid[]) asked, lateral (select {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} limit 1) one"""
-COUNT_ORGANISATIONS_NOT_IN_READ_MODEL_SQL = """select count(*) from (
+COUNT_ORGANISATIONS_AWAITING_PROJECTION_SQL = """select count(*) from (
     select stream, max(version) as head from events where stream > $1 and stream < $2 group by stream
   ) told left join views.organisations o on o.subject = told.stream where o.version is distinct from told.head"""
 ORGANISATIONS_WITH_FAILED_EVENTS_SQL = """select split_part(subject, ':', 3) as bin from held
@@ -207,7 +207,7 @@ async def list_organisations(
     """
     numbers, compared_rows = (
         [row.number for row in part],
-        await find_rows_needing_last_year_data(pool, evaluation, part),
+        await find_criteria_needing_last_year_data(pool, evaluation, part),
     )
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
     standings = build_regex_to_filter_by_results(numbers, filters.standing, filters.row, compared_rows)
@@ -251,7 +251,7 @@ async def count_organisations_by_result(
     return groups_by_row
 
 
-async def find_rows_needing_last_year_data(
+async def find_criteria_needing_last_year_data(
     connection: DbPoolOrConnection, evaluation: UUID, rows: Sequence[ScoredRowDefinition]
 ) -> set[str]:
     """Return the numbers of the evaluation sheet rows that cannot be scored without last year's facts.
@@ -266,7 +266,7 @@ async def find_rows_needing_last_year_data(
     }
 
 
-async def get_version_in_read_model(connection: DbPoolOrConnection, organisation: str) -> int | None:
+async def fetch_organisation_version_in_read_model(connection: DbPoolOrConnection, organisation: str) -> int | None:
     """Return the organisation's stream version in the read model, or None if it is not projected yet."""
     version: int | None = await connection.fetchval(VERSION_IN_READ_MODEL_SQL, organisation)
     return version
@@ -282,15 +282,15 @@ async def require_read_model_up_to_date(connection: DbPoolOrConnection, evaluati
         ORGANISATIONS_WITH_FAILED_EVENTS_SQL, *_get_organisation_stream_name_range(evaluation)
     ):
         raise ReportedDataProcessingFailed(organisations=[r["bin"] for r in dead_letters])
-    if behind_count := await count_organisations_not_in_read_model(connection, evaluation):
+    if behind_count := await count_organisations_awaiting_projection(connection, evaluation):
         raise ReadModelNotUpToDate(organisations=behind_count)
 
 
-async def count_organisations_not_in_read_model(connection: DbPoolOrConnection, evaluation: UUID) -> int:
+async def count_organisations_awaiting_projection(connection: DbPoolOrConnection, evaluation: UUID) -> int:
     """Return the number of organisations with reported facts that the read model does not include yet."""
     return int(
         await connection.fetchval(
-            COUNT_ORGANISATIONS_NOT_IN_READ_MODEL_SQL, *_get_organisation_stream_name_range(evaluation)
+            COUNT_ORGANISATIONS_AWAITING_PROJECTION_SQL, *_get_organisation_stream_name_range(evaluation)
         )
     )
 
@@ -312,7 +312,7 @@ async def hash_all_reported_data(connection: DbConnection, evaluation: UUID) -> 
     return hasher.hexdigest()
 
 
-async def fetch_first_organisations_with_results(
+async def fetch_first_organisations_matching_results(
     connection: DbPoolOrConnection,
     evaluation: UUID,
     row_index: int,

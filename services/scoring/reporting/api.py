@@ -168,7 +168,7 @@ async def get_organisation(
     history = await work.store.read_stream(ManagedOrganisation.create_id(evaluation, bin))
     response.headers["ETag"] = format_etag(organisation.version)
     edition = await load_scoring_rules_edition(work, aggregate.edition)
-    compared_rows = await projections.find_rows_needing_last_year_data(
+    compared_rows = await projections.find_criteria_needing_last_year_data(
         work.store.pool, evaluation, edition.get_scored_rows(aggregate.part)
     )
     return build_organisation_response(organisation, edition, history, compared_rows, language)

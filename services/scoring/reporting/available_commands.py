@@ -26,7 +26,7 @@ from shared.web.available_commands.offer import CandidateCommand
 
 EXAMPLE_BUSINESS_ID = "010140000004"
 """A valid business identification number (BIN) that belongs to no real organisation."""
-STATE_CONTROL_COLUMN_CODE = "state-controlled"
+IS_STATE_CONTROLLED_COLUMN_CODE = "state-controlled"
 MONEY_FIELD_SCHEMA = {"format": "money"}
 MULTILINE_FIELD_SCHEMA = {"maxLength": 8000}
 FIELD_SCHEMA_BY_CELL_READER: Mapping[str, Mapping[str, Any]] = {
@@ -139,7 +139,9 @@ def _build_reported_data_form_schema(
         )
         for column in required.columns.columns:
             cells[column.code] = _build_field_schema(column, previous.get(column.code), language)
-    must_answer = [STATE_CONTROL_COLUMN_CODE] if STATE_CONTROL_COLUMN_CODE in cells and not current_facts else []
+    must_answer = (
+        [IS_STATE_CONTROLLED_COLUMN_CODE] if IS_STATE_CONTROLLED_COLUMN_CODE in cells and not current_facts else []
+    )
     return {
         "date": {"type": "string", "format": "date", "default": today.isoformat()},
         "cells": {"type": "object", "properties": cells, **({"required": must_answer} if must_answer else {})},

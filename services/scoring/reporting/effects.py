@@ -53,7 +53,10 @@ async def simulate_reported_data_change(
         raise OrganisationExcludedFromEvaluation(organisation=bin)
     edition = await load_scoring_rules_edition(work, aggregate.edition)
     async with open_read_snapshot(work.store.pool) as connection:
-        if await projections.get_version_in_read_model(connection, organisation.id) != organisation.version:
+        if (
+            await projections.fetch_organisation_version_in_read_model(connection, organisation.id)
+            != organisation.version
+        ):
             raise ReadModelNotUpToDate(organisations=1)
         groups = await projections.count_organisations_by_result(
             connection, evaluation, edition.get_scored_rows(aggregate.part), max_listed=0

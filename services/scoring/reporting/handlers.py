@@ -127,7 +127,7 @@ async def import_batch(
         aggregate.begin_import(file, rows, work.now)
     for organisation in new:
         _save_if_changed(work, acting, aggregate, organisation)
-    work.lock_aggregate_version(aggregate)
+    work.require_aggregate_unchanged_at_commit(aggregate)
     work.actor = resolve_reporting_actor(acting, aggregate)
     work.save_aggregate(aggregate)
     return " ".join(organisation.bin for organisation in new)
@@ -246,7 +246,7 @@ def _save_if_changed(
     work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, organisation: ManagedOrganisation
 ) -> str:
     if organisation.pending_events:
-        work.lock_aggregate_version(evaluation)
+        work.require_aggregate_unchanged_at_commit(evaluation)
         work.actor = resolve_reporting_actor(acting, evaluation, organisation.bin)
         work.save_aggregate(organisation)
     return organisation.bin

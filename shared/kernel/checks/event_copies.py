@@ -57,7 +57,7 @@ class EventRange:
         return hashlib.sha256("".join(event.digest for event in self.events).encode()).hexdigest()
 
 
-async def read_event_range(
+async def read_range_of_event_digests(
     store: EventStore, source: str, after: StreamVersion, until: StreamVersion | None, limit: int
 ) -> EventRange:
     """Return a range of the integration events that the service `source` published, from this service's event store.

@@ -68,10 +68,15 @@ async def find_missing_event_handler_results(
             if problems:
                 await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the reaction may be just about to run
                 problems = await _find_missing_handler_results_by_subject(node, read_only_store, sorted(problems))
-    return [*await _report_dead_letters(node, subjects), *(d for wrong in problems.values() for d in wrong)], last
+    return [
+        *await _list_dead_letters_as_consistency_problems(node, subjects),
+        *(d for wrong in problems.values() for d in wrong),
+    ], last
 
 
-async def _report_dead_letters(node: ServiceNode, subjects: Sequence[str]) -> list[ConsistencyProblem]:
+async def _list_dead_letters_as_consistency_problems(
+    node: ServiceNode, subjects: Sequence[str]
+) -> list[ConsistencyProblem]:
     dead_letters = [
         h
         for h in await held_events.list_held_back_events(node.store)
@@ -83,11 +88,15 @@ async def _report_dead_letters(node: ServiceNode, subjects: Sequence[str]) -> li
 async def _find_missing_handler_results_by_subject(
     node: ServiceNode, store: EventStore, subjects: Iterable[str]
 ) -> dict[str, list[ConsistencyProblem]]:
-    problems_by_subject = {subject: await _rerun_event_handlers(node, store, subject) for subject in subjects}
+    problems_by_subject = {
+        subject: await _dry_run_handlers_to_find_missing_results(node, store, subject) for subject in subjects
+    }
     return {subject: wrong for subject, wrong in problems_by_subject.items() if wrong}
 
 
-async def _rerun_event_handlers(node: ServiceNode, store: EventStore, subject: str) -> list[ConsistencyProblem]:
+async def _dry_run_handlers_to_find_missing_results(
+    node: ServiceNode, store: EventStore, subject: str
+) -> list[ConsistencyProblem]:
     """Run the event handlers (reactions) again for one subject, such as an application, and report missing results.
 
     If a handler matches several of the subject's events, it runs only for the newest one. A handler's result depends on

@@ -22,7 +22,9 @@ RECHECK_ATTEMPTS = 5
 RECHECK_DELAY_SECONDS = 0.2
 
 
-async def check_read_model(projector: Projector, after: str, limit: int) -> tuple[list[ConsistencyProblem], str | None]:
+async def compare_read_model_with_events(
+    projector: Projector, after: str, limit: int
+) -> tuple[list[ConsistencyProblem], str | None]:
     """Compare a read model with its events, for one page of subjects such as applications.
 
     Return the differences and the cursor of the next page, or None after the last page.

@@ -4,23 +4,24 @@ from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS, Cons
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 
-ISSUED_FILES_SQL = """select data::jsonb ->> 'place' as place, data::jsonb ->> 'file' as file,
+SELECT_ISSUED_DOCUMENT_FILES_SQL = """select data::jsonb ->> 'place' as place, data::jsonb ->> 'file' as file,
     (data::jsonb ->> 'owner')::uuid as owner from events where type = 'paper.issued'"""
-FILED_SCANS_SQL = """select filed.stream, file #>> '{}', (first.data::jsonb #>> '{registration,applicant,person}')::uuid
+SELECT_APPLICATION_SCANS_SQL = """select filed.stream, file #>> '{}',
+    (first.data::jsonb #>> '{registration,applicant,person}')::uuid
   from events filed join events first on first.stream = filed.stream and first.type = 'application.registered',
     unnest(array['$.registration.documents[*].digest', '$.registration.documents[*].more_digests[*]',
       '$.documents[*].digest', '$.documents[*].more_digests[*]', '$.digests[*]']::jsonpath[]) path,
     jsonb_path_query(filed.data::jsonb, path) file
   where filed.type in ('application.registered', 'application.package-corrected', 'application.brought',
     'application.representative-named', 'application.sent')"""
-CONTRACT_SCANS_SQL = f"""select signed.stream, scan #>> '{{}}', issued.owner
-  from events signed join ({ISSUED_FILES_SQL}) issued on issued.place = replace(signed.stream, ':', '/'),
+SELECT_CONTRACT_SCANS_SQL = f"""select signed.stream, scan #>> '{{}}', issued.owner
+  from events signed join ({SELECT_ISSUED_DOCUMENT_FILES_SQL}) issued on issued.place = replace(signed.stream, ':', '/'),
     unnest(array['$.signature.scan', '$.signature.more_scans[*]']::jsonpath[]) path,
     jsonb_path_query(signed.data::jsonb, path) scan
   where signed.type = 'contract.signed'"""
 """Selects the scans of contracts that were signed on paper. They have the same owner as the contract's document."""
 SELECT_MISSING_FILES_SQL = f"""select distinct place, owner
-  from ({ISSUED_FILES_SQL} union all {FILED_SCANS_SQL} union all {CONTRACT_SCANS_SQL}) files
+  from ({SELECT_ISSUED_DOCUMENT_FILES_SQL} union all {SELECT_APPLICATION_SCANS_SQL} union all {SELECT_CONTRACT_SCANS_SQL}) files
   where file is not null and not exists(select from documents where person = owner and digest = file)
   and place > $1 order by place limit $2"""
 

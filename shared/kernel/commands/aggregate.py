@@ -50,7 +50,7 @@ class Aggregate(BaseAggregate[str]):
 
     A subclass may set these attributes:
 
-    - `is_lockable`: a command that only reads this aggregate may lock it with `UnitOfWork.lock_aggregate_version`.
+    - `is_lockable`: a command that only reads this aggregate may lock it with `UnitOfWork.require_aggregate_unchanged_at_commit`.
       Commands that change the aggregate then wait for that command.
     - `is_cached`: the process caches the aggregate and replays only newer events. Use it if many commands read the
       aggregate.

@@ -18,10 +18,10 @@ from uuid import UUID
 from shared.kernel.commands.aggregate import Aggregate, AggregateT, DomainEvent, replay_events
 from shared.kernel.commands.snapshot import AggregateSnapshot
 from shared.kernel.store.event_store import EventRow, NewEventRow
-from shared.kernel.store.vault import KeyRing, extract_person_ids
+from shared.kernel.store.vault import KeyRing, find_person_ids_in_encrypted_values
 
 EventT = TypeVar("EventT")
-CACHE_GENERATION_SECONDS = 30.0
+CACHE_ROTATION_INTERVAL_SECONDS = 30.0
 """How often unused entries are removed from the event and aggregate cache.
 
 Each removal starts a new period (generation). An entry that nobody reads is dropped at the second removal.
@@ -60,7 +60,7 @@ def get_cached_or_parse_event(row: EventRow, keys: KeyRing | None, validate: Cal
         return validate()
     caller_keys, cached = keys or EMPTY_KEY_RING, _get_cached_event(row)
     if cached is None or not caller_keys.contains_all_keys_of(cached.keys):
-        event, person_ids = validate(), extract_person_ids([row.data])
+        event, person_ids = validate(), find_person_ids_in_encrypted_values([row.data])
         if len(person_ids) > MAX_PERSONS_PER_CACHED_EVENT or not all(map(caller_keys.has_key, person_ids)):
             evict_from_cache(row.id)
             return event
@@ -77,14 +77,14 @@ def find_person_ids_in_events(rows: Iterable[EventRow]) -> set[UUID]:
             person_ids |= cached.keys.person_ids
         else:
             texts.append(row.data)
-    return person_ids | extract_person_ids(texts)
+    return person_ids | find_person_ids_in_encrypted_values(texts)
 
 
 def get_cached_snapshot(stream: str) -> AggregateSnapshot | None:
     return _current_cache_generation.get(stream) or _previous_cache_generation.get(stream)
 
 
-def build_aggregate(
+def replay_aggregate_using_snapshot_cache(
     cls: type[AggregateT],
     snapshot: AggregateSnapshot | None,
     rows: Sequence[EventRow],
@@ -114,7 +114,10 @@ def build_aggregate(
 
 def cache_committed_aggregate(aggregate: Aggregate, rows: Sequence[NewEventRow], keys: KeyRing) -> None:
     """Cache an aggregate whose new events were just committed, for the next command. Do not modify it afterwards."""
-    snapshot, person_ids = get_cached_snapshot(aggregate.id), extract_person_ids(row.data for row in rows)
+    snapshot, person_ids = (
+        get_cached_snapshot(aggregate.id),
+        find_person_ids_in_encrypted_values(row.data for row in rows),
+    )
     if snapshot and snapshot.aggregate.version == rows[0].version - 1:
         person_ids |= snapshot.persons
     elif rows[0].version > 1:
@@ -160,7 +163,7 @@ def _start_cache_rotation_thread() -> Thread:
 
     def rotate_cache_forever() -> None:
         while True:
-            sleep(CACHE_GENERATION_SECONDS)
+            sleep(CACHE_ROTATION_INTERVAL_SECONDS)
             rotate_cache_generations()
 
     thread = Thread(target=rotate_cache_forever, name="lately", daemon=True)

@@ -135,7 +135,7 @@ class UnitOfWork:
         self._prefetch_hint.streams.append(stream)
         rows = self._prefetched.pop(stream)
         self._remember_stream_head(stream, rows)
-        aggregate = cache.build_aggregate(
+        aggregate = cache.replay_aggregate_using_snapshot_cache(
             cls, self._snapshots.pop(stream, None), rows, self._keys, partial(self._get_domain_event, cls)
         )
         self._aggregates[stream] = aggregate
@@ -200,7 +200,7 @@ class UnitOfWork:
         rows = self._prefetched.pop(subject)
         if is_recording_spans():
             self._rows_for_tracing |= {r.id: r for r in rows}
-        own_stream = self._get_integration_event_stream(subject)
+        own_stream = self._get_integration_event_stream_name(subject)
         self._remember_stream_head(own_stream, [row for row in rows if row.stream == own_stream])
         return rows
 
@@ -210,11 +210,11 @@ class UnitOfWork:
             row, self._keys, lambda: cls.model_validate_json(row.data, context=self._keys)
         )
 
-    async def prepare_to_record_events(self, subject: str) -> None:
+    async def load_stream_version_before_append(self, subject: str) -> None:
         """Read the stored events about a subject (such as an application), so that new events are appended after
         them. They are read only once.
         """
-        if self._get_integration_event_stream(subject) not in self._stream_heads:
+        if self._get_integration_event_stream_name(subject) not in self._stream_heads:
             await self.load_events(subject)
 
     async def load_person_keys(self, persons: Iterable[UUID]) -> None:
@@ -234,7 +234,7 @@ class UnitOfWork:
         """The subjects, such as applications, whose events this unit of work has loaded."""
         return self._prefetch_hint.subjects
 
-    def list_applications_of_aggregates(self) -> list[str]:
+    def list_application_ids_of_loaded_aggregates(self) -> list[str]:
         """Return the ids of the applications that the loaded aggregates are about."""
         return [str(id_) for loaded in self._aggregates.values() if loaded for id_ in loaded.list_applications()]
 
@@ -244,7 +244,7 @@ class UnitOfWork:
 
     # -- writing
 
-    def lock_aggregate_version(self, aggregate: Aggregate) -> None:
+    def require_aggregate_unchanged_at_commit(self, aggregate: Aggregate) -> None:
         """Make the commit succeed only if this aggregate is still at the version that was read.
 
         The aggregate's class must set `is_lockable`, so that its writers wait for the lock.
@@ -268,7 +268,7 @@ class UnitOfWork:
 
         `subject` is what the event is about, such as an application. If it already has events, they must be read first.
         """
-        stream = self._get_integration_event_stream(subject)
+        stream = self._get_integration_event_stream_name(subject)
         if stream not in self._stream_heads:
             self._assumed_new_streams.add(stream)
         data = self._serialize_integration_event(subject, event)
@@ -281,7 +281,7 @@ class UnitOfWork:
             cast("EventObserver", self.loaded_subjects[subject]).add_event(row.id, row.version, event)
         return row.id
 
-    def record_security_entry(
+    def record_security_log_entry(
         self, kind: SecurityEntryKind, *, subject: UUID | None = None, way: LoginWay | None = None, **details: object
     ) -> None:
         """Queue a security log entry in the actor's name. It is committed together with the events, or not at all."""
@@ -325,7 +325,7 @@ class UnitOfWork:
             existing_stream := await self.store.find_existing_stream(self._assumed_new_streams)
         ):
             raise ExistingEventsNotReadBeforeWrite(
-                f"{existing_stream} isn't new: `await work.prepare_to_record_events(subject)` before recording"
+                f"{existing_stream} isn't new: `await work.load_stream_version_before_append(subject)` before recording"
             )
 
     def has_changes(self, row_count_before: int) -> bool:
@@ -363,7 +363,7 @@ class UnitOfWork:
         self._first_stream = stream
         return self.store.prefetch_hints.get_prefetch_hint(stream)
 
-    def _get_integration_event_stream(self, subject: str) -> str:
+    def _get_integration_event_stream_name(self, subject: str) -> str:
         return f"{self.service.name}:{subject}"
 
     def _get_domain_event(self, cls: type[Aggregate], row: EventRow) -> DomainEvent:

@@ -52,11 +52,11 @@ class _WatchedDatabase:
     abandoned_at: dict[ServerSession, float] = field(default_factory=dict)
     inspection: asyncio.Task[None] | None = None
 
-    def list_overdue_connections(self) -> list[WatchedConnection]:
+    def list_connections_with_overdue_query(self) -> list[WatchedConnection]:
         limit = monotonic() - QUERY_OVERDUE_AFTER_SECONDS
         return [c for c in self.connections if c.waiting_since and c.waiting_since < limit and not c.is_closed()]
 
-    def drop_closed_connections_and_old_sessions(self) -> None:
+    def forget_closed_connections_and_old_sessions(self) -> None:
         self.connections -= {c for c in self.connections if c.is_closed()}
         limit = monotonic() - FORGET_ABANDONED_SESSION_AFTER_SECONDS
         self.abandoned_at = {session: at for session, at in self.abandoned_at.items() if at > limit}
@@ -84,21 +84,21 @@ class _Watchdog:
         Inspect each database that has an overdue query or a session to end. Ping the connection that is idle longest.
         """
         for database in [*self._databases.values()]:
-            database.drop_closed_connections_and_old_sessions()
+            database.forget_closed_connections_and_old_sessions()
             if database.inspection:
                 continue
-            if database.abandoned_at or database.list_overdue_connections():
-                database.inspection = self._loop.create_task(self._inspect_database(database))
+            if database.abandoned_at or database.list_connections_with_overdue_query():
+                database.inspection = self._loop.create_task(self._end_dead_connections_and_their_sessions(database))
             elif not database.connections:
                 del self._databases[database.dsn]
-        if unused := self._list_unused_connections():
+        if unused := self._list_idle_connections_to_ping():
             min(unused, key=lambda connection: connection.last_used_at).start_ping()
         if self._databases:
             self._loop.call_later(CHECK_INTERVAL_SECONDS, self._check_connections)
         elif _WATCHDOG_BY_LOOP.get(self._loop) is self:
             del _WATCHDOG_BY_LOOP[self._loop]
 
-    def _list_unused_connections(self) -> list[WatchedConnection]:
+    def _list_idle_connections_to_ping(self) -> list[WatchedConnection]:
         limit = monotonic() - QUERY_OVERDUE_AFTER_SECONDS
         return [
             c
@@ -107,13 +107,13 @@ class _Watchdog:
             if c.waiting_since is None and c.last_used_at < limit and not (c.is_closed() or c.is_in_transaction())
         ]
 
-    async def _inspect_database(self, database: _WatchedDatabase) -> None:
+    async def _end_dead_connections_and_their_sessions(self, database: _WatchedDatabase) -> None:
         """Close the dead connections to one database, and end their sessions on the server to release their locks."""
         inspector = None
         try:
             inspector = await connect_with_overlapping_attempts(partial(_open_inspection_connection, database.dsn))
             await inspector.execute("set role none")  # sessions belong to the role that logged in
-            if dead := await _find_dead_connections(inspector, database.list_overdue_connections()):
+            if dead := await _find_dead_connections(inspector, database.list_connections_with_overdue_query()):
                 log("database-connections-dead", level=logging.WARNING, count=len(dead))
                 self._close_dead_and_idle_connections(dead)
             if sessions := [*database.abandoned_at]:
@@ -134,7 +134,7 @@ class _Watchdog:
         spare = [c for database in self._databases.values() for c in database.connections if c.is_idle_in_pool]
         for connection in (*dead, *spare):
             connection.abandon()
-        for connection in self._list_unused_connections():
+        for connection in self._list_idle_connections_to_ping():
             connection.start_ping()
 
 

@@ -142,7 +142,7 @@ class Projector:
         return await self.compute_read_model_rows(await self.load_projection_input(subjects))
 
     async def load_projection_input(self, subjects: Iterable[str]) -> ProjectionInput:
-        events_by_subject = self.filter_subject_ids_with_relevant_events(await self.load_events(subjects))
+        events_by_subject = self.keep_event_groups_relevant_to_projection(await self.load_events(subjects))
         return ProjectionInput(
             events_by_subject, await self.load_projection_context(events_by_subject, self.projection.prepare)
         )
@@ -158,7 +158,7 @@ class Projector:
             events_by_subject.setdefault(row.subject or row.stream, []).append(row)
         return events_by_subject
 
-    def filter_subject_ids_with_relevant_events(self, stored_events: EventsBySubjectId) -> EventsBySubjectId:
+    def keep_event_groups_relevant_to_projection(self, stored_events: EventsBySubjectId) -> EventsBySubjectId:
         """Keep only the subjects (such as applications) that have at least one event that this projection uses."""
         return {
             s: rows

@@ -32,7 +32,7 @@ SET_CHECKPOINT_SQL = (
     " on conflict (name) do update set tx = excluded.tx, position = excluded.position"
 )
 DELETE_HELD_BACK_EVENTS_SQL = "delete from held where reader = $1"
-REASSIGN_HELD_BACK_EVENTS_SQL = "update held set reader = $1 where reader = $2"
+MOVE_HELD_BACK_EVENTS_TO_SUBSCRIPTION_SQL = "update held set reader = $1 where reader = $2"
 SUBJECTS_PER_REBUILD_CHUNK = 200
 MAX_CONCURRENT_QUERIES = 3
 """Limits a rebuild's queries, so that connections remain for commands and readers."""
@@ -88,7 +88,7 @@ async def _build_and_swap_read_model(projector: Projector) -> int:
         await connection.execute(f"drop table if exists views.{name}")
         await connection.execute(f"alter table {shadow_table} set schema views")
         await connection.execute(DELETE_HELD_BACK_EVENTS_SQL, name)
-        await connection.execute(REASSIGN_HELD_BACK_EVENTS_SQL, name, shadow_table)
+        await connection.execute(MOVE_HELD_BACK_EVENTS_TO_SUBSCRIPTION_SQL, name, shadow_table)
         await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, name, projection.definition_fingerprint)
         await connection.execute(SET_CHECKPOINT_SQL, name, *head)
     store.notify_commit(has_new_events=False)

@@ -30,7 +30,7 @@ from shared.kernel.subscriptions.reactions import EventHandlerRunner
 from shared.kernel.subscriptions.subscription import (
     CheckpointMovedByAnotherWorker,
     SubscriptionBatch,
-    commit_batch,
+    commit_handler_results_and_checkpoint,
     get_or_create_checkpoint,
     run_subscriptions,
 )
@@ -87,7 +87,7 @@ async def run_projections(projectors: Sequence[Projector], reactor: EventHandler
     async def process_batch(batch: SubscriptionBatch) -> None:
         held_back = (
             await held_events.find_held_back_events_to_recheck(
-                store, batch.names, held_events.get_event_dependency_keys(batch.rows)
+                store, batch.names, held_events.get_event_and_subject_ids(batch.rows)
             )
             if batch.has_held_events
             else []
@@ -99,7 +99,7 @@ async def run_projections(projectors: Sequence[Projector], reactor: EventHandler
             await _apply_batch_to_read_models(store, active_projectors, replace(batch, names=names), held_back)
         if reactor and reacting:
             effect = await reactor.react_to_events(batch.rows, held_back)
-            await commit_batch(store, replace(batch, names=[reactor.name]), effect)
+            await commit_handler_results_and_checkpoint(store, replace(batch, names=[reactor.name]), effect)
         if any(row.type == ApplicantErased.name() for row in batch.rows):
             cache_module.clear_cache()
             store.pending_notifications.add(PERSON_ERASED_NOTIFY_PAYLOAD)
@@ -173,7 +173,7 @@ async def _compute_rows_per_projection(
     stored_events = await projectors[0].load_events(set().union(*subjects_by_projection.values()))
     cache_application_numbers_from_events(row for rows in stored_events.values() for row in rows)
     events_per_projector = [
-        p.filter_subject_ids_with_relevant_events(
+        p.keep_event_groups_relevant_to_projection(
             {s: stored_events[s] for s in subjects_by_projection[p.projection.name] if s in stored_events}
         )
         for p in projectors
@@ -217,7 +217,10 @@ async def _commit_read_model_changes(
     released = [(c.projection_name, subject) for c in changes for subject in c.folded_subjects]
     subscriptions, subjects = [r[0] for r in released], [r[1] for r in released]
     rows = [part for c in changes for part in (c.deleted_subjects, f"[{','.join(c.json_rows)}]")]
-    statement, has_holds = _build_commit_sql(tuple(c.projection_name for c in changes)), any(c.holds for c in changes)
+    statement, has_holds = (
+        _build_read_model_update_sql(tuple(c.projection_name for c in changes)),
+        any(c.holds for c in changes),
+    )
     failpoints.trigger_test_failpoint("follower: before effect")
     async with store.pool.acquire() as connection, connection.transaction() if has_holds else nullcontext():
         if not await connection.fetchval(
@@ -231,7 +234,7 @@ async def _commit_read_model_changes(
 
 
 @functools.cache
-def _build_commit_sql(projection_names: tuple[str, ...]) -> str:
+def _build_read_model_update_sql(projection_names: tuple[str, ...]) -> str:
     parts = [MOVE_CHECKPOINTS_SQL]
     for number, view in enumerate(projection_names):
         subjects_param, rows_param = 8 + 2 * number, 9 + 2 * number

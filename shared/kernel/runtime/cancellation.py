@@ -36,7 +36,7 @@ async def cancel_and_wait(*tasks: "asyncio.Future[Any]") -> list[Any]:
     return await asyncio.gather(*tasks, return_exceptions=True)
 
 
-async def run_until_first_exits(*loops: Coroutine[Any, Any, None]) -> None:
+async def run_until_first_coroutine_ends(*loops: Coroutine[Any, Any, None]) -> None:
     """Run the coroutines until one returns or fails, then cancel the others. Re-raise its error, if any."""
     tasks = [asyncio.create_task(loop) for loop in loops]
     try:

@@ -31,7 +31,7 @@ RESOURCE_LIMIT_EXIT_CODES = -signal.SIGXCPU, -signal.SIGABRT
 """Exit codes of a subprocess that hit the CPU limit, or hit the memory limit inside native code."""
 MAX_SUBPROCESS_MESSAGE_BYTES = 1_000_000
 SubprocessMessageSender = Callable[..., None]
-MessageHandler = Callable[[list[Any]], Awaitable[None]]
+SubprocessMessageHandler = Callable[[list[Any]], Awaitable[None]]
 
 
 class ResourceLimits(NamedTuple):
@@ -49,7 +49,7 @@ class SubprocessFailed(Exception):
     """The subprocess ended without a result. Either it hit a bug, whose location is logged, or it was killed."""
 
 
-async def run_in_subprocess(job: partial[None], on_message: MessageHandler, limits: ResourceLimits) -> None:
+async def run_in_subprocess(job: partial[None], on_message: SubprocessMessageHandler, limits: ResourceLimits) -> None:
     """Run `job` in a subprocess and pass each message that it sends to `on_message`.
 
     `job` must have every argument bound except the last, the function that sends a message. Raises
@@ -74,7 +74,7 @@ async def run_in_subprocess(job: partial[None], on_message: MessageHandler, limi
         await process.communicate()
 
 
-async def _read_subprocess_messages(process: Process, on_message: MessageHandler) -> None:
+async def _read_subprocess_messages(process: Process, on_message: SubprocessMessageHandler) -> None:
     assert process.stdout
     async for line in process.stdout:
         match json.loads(line):

@@ -42,7 +42,7 @@ class RecordedAgency(BaseModel):
     ground: str = Field(examples=["Agreement 7 of 2026"])
 
 
-class AgencyReader(RecordedAgency):
+class AgencyReadingPersonalData(RecordedAgency):
     """An outside agency that is reading personal data in the current request. `account` comes from its access token."""
 
     account: UUID = Field(exclude=True)
@@ -87,7 +87,7 @@ async def record_personal_data_access(
 
 async def record_agency_access(
     pool: DbPool,
-    agency: AgencyReader,
+    agency: AgencyReadingPersonalData,
     people_by_subject: Mapping[UUID, Collection[UUID] | None],
     route: str,
     at: datetime | None = None,

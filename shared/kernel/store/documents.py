@@ -22,7 +22,7 @@ SELECT_DOCUMENT_INFO_SQL = (
     "select digest, media_type, size from documents where person = $1 and digest = any($2::text[])"
 )
 DELETE_DOCUMENT_SQL = "delete from documents where person = $1 and digest = $2"
-DELETE_DOCUMENTS_SQL = "delete from documents where person = $1"
+DELETE_ALL_DOCUMENTS_OF_PERSON_SQL = "delete from documents where person = $1"
 
 MAX_DOCUMENT_BATCH_BYTES = 10_000_000
 """The maximum total size of the documents that are encrypted and inserted as one batch."""
@@ -129,7 +129,9 @@ async def store_documents(pool: DbPool, keys: KeyRing, documents: Sequence[tuple
         await connection.executemany(INSERT_DOCUMENT_SQL, [(p, *document, sealed) for p, document, sealed in encrypted])
 
 
-async def find_stored_documents(pool: DbPool, person: UUID, digests: list[str]) -> dict[str, StoredDocumentMetadata]:
+async def find_document_metadata_by_digest(
+    pool: DbPool, person: UUID, digests: list[str]
+) -> dict[str, StoredDocumentMetadata]:
     """Return the metadata of this person's stored documents among `digests`, keyed by digest."""
     rows = await pool.fetch(SELECT_DOCUMENT_INFO_SQL, person, digests) if digests else []
     return {r["digest"]: StoredDocumentMetadata(r["digest"], r["media_type"], r["size"]) for r in rows}
@@ -148,9 +150,9 @@ async def delete_document(pool: DbPool, person: UUID, digest: str) -> None:
     await pool.execute(DELETE_DOCUMENT_SQL, person, digest)
 
 
-async def delete_documents(pool: DbPool, person: UUID) -> None:
+async def delete_all_documents_of_person(pool: DbPool, person: UUID) -> None:
     """Delete every document of a person."""
-    await pool.execute(DELETE_DOCUMENTS_SQL, person)
+    await pool.execute(DELETE_ALL_DOCUMENTS_OF_PERSON_SQL, person)
 
 
 def _build_metadata_and_encrypt_document(

@@ -308,7 +308,7 @@ class EventStore:
             return error
         return None
 
-    async def read_events_after(
+    async def read_events_after_position(
         self, after: EventStorePosition, event_filter: str = ALL_EVENTS_FILTER, limit: int = 500
     ) -> list[EventRow]:
         return await self.pool.fetch(READ_AFTER_POSITION_SQL % event_filter, *after, limit)

@@ -36,11 +36,11 @@ class GroupCommit(Generic[WriteItemT]):
         self._queue: list[tuple[WriteItemT, asyncio.Future[None]]] = []
         self._flush_task: asyncio.Task[None] | None = None
 
-    def register_command(self, command: object) -> None:
+    def mark_command_started(self, command: object) -> None:
         """Record that a command has started and will probably write soon."""
         self._running_commands[command] = monotonic()
 
-    def unregister_command(self, command: object) -> None:
+    def mark_command_finished(self, command: object) -> None:
         self._running_commands.pop(command, None)
 
     def write(self, item: WriteItemT) -> "asyncio.Future[None]":

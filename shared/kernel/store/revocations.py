@@ -73,7 +73,7 @@ class Revocation(BaseModel):
         return caller
 
 
-def _list_revocation_lookup_ids(caller: Caller) -> tuple[UUID, ...]:
+def _list_ids_to_check_for_revocation(caller: Caller) -> tuple[UUID, ...]:
     """Return the ids to look up when checking whether the caller's token is revoked.
 
     These are the account id and, for a user of another agency's portal, the session id.
@@ -113,7 +113,7 @@ class RevocationList:
 
         Raises TokenRevoked.
         """
-        for key in _list_revocation_lookup_ids(caller):
+        for key in _list_ids_to_check_for_revocation(caller):
             for revocation in self._by_account.get(key, ()):
                 caller = revocation.apply_to(caller)
         return caller
@@ -125,7 +125,7 @@ class RevocationList:
         One task polls the database for all watched callers.
         """
         wakeup = asyncio.Event()
-        self._wakeups[wakeup] = _list_revocation_lookup_ids(caller)
+        self._wakeups[wakeup] = _list_ids_to_check_for_revocation(caller)
         self._poll_task = self._poll_task or asyncio.create_task(self._poll_for_revocations())
         try:
             yield wakeup

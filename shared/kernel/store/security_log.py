@@ -155,7 +155,7 @@ async def write_security_entry(
 ) -> None:
     """Write a security log entry immediately, for an action that commits no event, such as a login.
 
-    A command handler uses `UnitOfWork.record_security_entry` instead, because it may run twice or as a dry run.
+    A command handler uses `UnitOfWork.record_security_log_entry` instead, because it may run twice or as a dry run.
     """
     entry = build_security_entry(kind, actor, subject, way, details)
     await pool.execute(INSERT_SECURITY_ENTRIES_SQL % 1, serialize_security_entries([entry]))

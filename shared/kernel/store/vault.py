@@ -33,8 +33,8 @@ INSERT_KEY_SQL = "insert into keys(person, key) values($1, $2) on conflict do no
 INSERT_KEYS_SQL = "insert into keys(person, key) select * from unnest($1::uuid[], $2::bytea[]) on conflict do nothing"
 DELETE_KEY_SQL = "delete from keys where person = $1"
 # Without this, PostgreSQL copies sample keys into its statistics. Setting the type drops the samples that it has.
-DISABLE_KEY_STATISTICS_SQL = "alter table keys alter key type bytea, alter key set statistics 0"
-HAS_KEY_STATISTICS_SQL = (
+DISABLE_KEY_COLUMN_STATISTICS_SQL = "alter table keys alter key type bytea, alter key set statistics 0"
+HAS_KEY_COLUMN_STATISTICS_SQL = (
     "select attstattarget is distinct from 0 from pg_attribute where attrelid = 'keys'::regclass and attname = 'key'"
 )
 SELECT_NEXT_TRANSACTION_ID_SQL = "select pg_snapshot_xmax(pg_current_snapshot())::text"
@@ -50,7 +50,7 @@ PADDING_BYTE = b"\xff"
 """The byte that pads a text before encryption. UTF-8 never contains it, so it cannot be mistaken for text."""
 
 
-def extract_person_ids(texts: Iterable[str]) -> set[UUID]:
+def find_person_ids_in_encrypted_values(texts: Iterable[str]) -> set[UUID]:
     """Return the ids of all persons whose encrypted values appear in these JSON texts."""
     person_ids = {person for text in texts for person in ENCRYPTED_VALUE_PATTERN.findall(text)}
     # the same type as in the vault's rows: it is hashed and compared in C
@@ -156,7 +156,7 @@ class KeyVault:
 
     async def load_keys_to_decrypt_texts(self, texts: Iterable[str]) -> KeyRing:
         """Load the keys of all persons whose encrypted values appear in these JSON texts."""
-        return await self.load_keys(extract_person_ids(texts))
+        return await self.load_keys(find_person_ids_in_encrypted_values(texts))
 
     async def create_key(self, person: UUID) -> KeyRing:
         """Create a key for the person and return it. If the person already has a key, return that one."""

@@ -71,7 +71,7 @@ class HeldBackEvent:
     since: datetime
 
 
-def get_event_dependency_keys(rows: Iterable[EventRow]) -> set[str]:
+def get_event_and_subject_ids(rows: Iterable[EventRow]) -> set[str]:
     """Return the ids that deferred events may be waiting for: those of these new events and of their subjects."""
     return {key for r in rows for key in (r.subject or r.stream, str(r.id))}
 

@@ -30,7 +30,7 @@ from shared.kernel.subscriptions.subscription import (
     HandlerResultWriter,
     run_subscription,
 )
-from shared.kernel.tracing import trace_reaction
+from shared.kernel.tracing import trace_event_handler
 
 Reaction = Callable[[UnitOfWork, EventRow], Awaitable[None]]
 UnitOfWorkFactory = Callable[[], Awaitable[UnitOfWork]]
@@ -78,7 +78,7 @@ class EventHandlerRunner:
         them.
         """
         held_back = await held_events.find_held_back_events_to_recheck(
-            self.store, [self.name], held_events.get_event_dependency_keys(rows)
+            self.store, [self.name], held_events.get_event_and_subject_ids(rows)
         )
         return await self.react_to_events(rows, held_back) if self.has_events_to_handle(rows, held_back) else None
 
@@ -169,7 +169,7 @@ class EventHandlerRunner:
         work.cause, work.correlation = row.id, json.loads(row.meta).get("correlation", "")
         row_count_before = len(work.pending_rows)
         try:
-            with trace_reaction(work, row):
+            with trace_event_handler(work, row):
                 await self.reactions[row.type](work, row)
                 await work.require_events_loaded_before_write()
         except EventDependencyMissing as waiting:

@@ -217,7 +217,7 @@ async def run_subscription(
     checkpoint_store = target or source
 
     async def process_batch(batch: SubscriptionBatch) -> None:
-        await commit_batch(checkpoint_store, batch, await handler(batch.rows), writes_events)
+        await commit_handler_results_and_checkpoint(checkpoint_store, batch, await handler(batch.rows), writes_events)
 
     await run_subscriptions(
         source, [name], process_batch, target=checkpoint_store, event_filter=event_filter, limit=limit
@@ -345,7 +345,7 @@ async def _poll_events(
     return [row for row in result_rows if row["id"]], result_rows[0]["hidden"], result_rows[0]["holding"]
 
 
-async def commit_batch(
+async def commit_handler_results_and_checkpoint(
     target: EventStore, batch: SubscriptionBatch, effect: HandlerResultWriter | None, writes_events: bool = True
 ) -> None:
     """Commit the results of a subscription's event handler together with its checkpoint.

@@ -11,7 +11,9 @@ from aiokafka import AIOKafkaConsumer, ConsumerRecord, TopicPartition
 from aiokafka.errors import ConsumerStoppedError
 
 
-def report_poll_errors(consumer: AIOKafkaConsumer, on_error: Callable[[Exception], Awaitable[None]]) -> None:
+def patch_consumer_to_report_poll_errors(
+    consumer: AIOKafkaConsumer, on_error: Callable[[Exception], Awaitable[None]]
+) -> None:
     """Make the consumer's `getmany` pass each error to `on_error` and then poll again."""
 
     async def poll(**options: int | None) -> dict[TopicPartition, list[ConsumerRecord]]:

@@ -20,8 +20,8 @@ from shared.texts.languages import choose_locale
 from shared.web.available_commands.dry_run import dry_run_candidate_commands
 from shared.web.available_commands.form import apply_signature_policy
 from shared.web.available_commands.offer import CandidateCommand
-from shared.web.available_commands.schemas import AvailableCommandResponse, build_command_response
-from shared.web.portal_limits import PORTAL_SCOPE_KEY
+from shared.web.available_commands.schemas import AvailableCommandResponse, build_available_command_response
+from shared.web.portal_limits import AGENCY_PORTAL_ASGI_SCOPE_KEY
 
 HTTP_STATUSES_THAT_HIDE_COMMAND = frozenset({401, 403, 404})
 """A dry run with one of these statuses hides the command: this caller may never run it."""
@@ -50,13 +50,11 @@ async def filter_available_commands(
             and result.status not in HTTP_STATUSES_THAT_HIDE_COMMAND
         )
         blocker = result if isinstance(result, Refused) and is_shown_as_blocked else None
-        if isinstance(blocker, OfficialBarredFromCase) and _has_command_explaining_why_official_is_barred(
-            commands, offer
-        ):
+        if isinstance(blocker, OfficialBarredFromCase) and _is_reason_for_barring_official_shown(commands, offer):
             continue
         if blocker or _is_command_available(offer, result):
             form = apply_signature_policy(form, _get_signature_policy(request))
-            commands.append(build_command_response(offer, route, form, blocker, language, zone, cases))
+            commands.append(build_available_command_response(offer, route, form, blocker, language, zone, cases))
     return commands
 
 
@@ -76,12 +74,10 @@ def _get_signature_policy(request: Request) -> SignaturePolicy:
     A caller from another agency's portal always needs a digital signature ("eds").
     """
     policy: SignaturePolicy = request.app.state.notary.trust.signatures
-    return "eds" if request.scope.get(PORTAL_SCOPE_KEY) else policy
+    return "eds" if request.scope.get(AGENCY_PORTAL_ASGI_SCOPE_KEY) else policy
 
 
-def _has_command_explaining_why_official_is_barred(
-    commands: list[AvailableCommandResponse], offer: CandidateCommand
-) -> bool:
+def _is_reason_for_barring_official_shown(commands: list[AvailableCommandResponse], offer: CandidateCommand) -> bool:
     """Return whether one of these commands already tells the official why they are barred from the case.
 
     The explanation is then not repeated for another command.

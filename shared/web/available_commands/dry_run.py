@@ -14,7 +14,7 @@ from shared.refusal import Forbidden, Refused
 from shared.texts.languages import Language
 from shared.web.access import RoleGuard, get_optional_caller
 from shared.web.available_commands.example import build_example_from_schema, encode_request_body
-from shared.web.available_commands.form import JsonSchemaDict, build_command_form, get_request_body_media_type
+from shared.web.available_commands.form import JsonSchemaDict, build_command_form_schema, get_request_body_media_type
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.idempotency import DRY_RUN_HEADER
 from shared.web.route_inspection import iter_dependencies
@@ -58,7 +58,9 @@ async def dry_run_candidate_commands(
     """
     routes, caller = _index_routes_by_function(request.app), await get_optional_caller(request)
     admitted = [offer for offer in offers if caller is None or routes[offer.endpoint].allows_caller(caller)]
-    candidates = [(offer, routes[offer.endpoint].route, build_command_form(offer, language)) for offer in admitted]
+    candidates = [
+        (offer, routes[offer.endpoint].route, build_command_form_schema(offer, language)) for offer in admitted
+    ]
     run_keys = [offer.name if offer.shares_dry_run else index for index, offer in enumerate(admitted)]
     runs: dict[str | int, Awaitable[DryRunResult]] = {}
     for key, candidate in zip(run_keys, candidates, strict=True):

@@ -4,13 +4,13 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 
 EXAMPLE_VALUE_BY_SCHEMA_FORMAT = {
     "uuid": "00000000-0000-4000-8000-000000000000",
     "date-time": "2019-12-01T10:00:00+05:00",
     "date": "2019-12-01",
-    "file": make_scan_pdf("").decode(),
+    "file": make_sample_scan_pdf("").decode(),
 }
 MULTIPART_BOUNDARY = "trial"
 

@@ -22,7 +22,7 @@ BACKDATING_FIELD = "at"
 """The field that dates a command in the past. Every form marks it as `rare`, so that a page can hide it at first."""
 
 
-def build_command_form(offer: CandidateCommand, language: Language) -> JsonSchemaDict:
+def build_command_form_schema(offer: CandidateCommand, language: Language) -> JsonSchemaDict:
     """Return the JSON Schema of the form that a user fills in to run a command.
 
     A field whose value is fixed in advance becomes a `const`. The schema's `required` list also gives the order in

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from shared.case.case import Case
 from shared.case.hearing import Hearing, Objection, find_latest_hearing
-from shared.case.hearing_guard import check_whether_hearing_required, find_hearing_of_refusal
+from shared.case.hearing_guard import find_hearing_of_refusal, load_policies_and_check_if_hearing_required
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -76,7 +76,7 @@ async def _adapt_refusal_command_to_hearing(
         return [plain]
     step = case.get_current_step(announcing.step_kind)
     may_refuse = caller.has_role(step.role, provider=case.get_step_office(step)) and case.is_this_service_responsible
-    is_required = may_refuse and await check_whether_hearing_required(work, case, work.now)
+    is_required = may_refuse and await load_policies_and_check_if_hearing_required(work, case, work.now)
     presets = {"told_at": None} if case.registered.channel == "portal" else {}
     announcement = replace(
         announcing.first, preset_fields=presets, choices=refusal.choices, step_kind=refusal.step_kind
@@ -106,11 +106,11 @@ def build_schema_for_answering_objections(
 ) -> dict[str, Any]:
     if not hearing.objections:
         return {}
-    fields = {str(o.id): _build_schema_for_one_objection(case, o, language) for o in hearing.objections}
+    fields = {str(o.id): _build_objection_answer_field_schema(case, o, language) for o in hearing.objections}
     return {"answers": {"type": "object", "required": [*fields] if is_required else [], "properties": fields}}
 
 
-def _build_schema_for_one_objection(case: Case, objection: Objection, language: Language) -> dict[str, Any]:
+def _build_objection_answer_field_schema(case: Case, objection: Objection, language: Language) -> dict[str, Any]:
     """Return the schema of the field for answering one objection.
 
     Its hint quotes the objection, for the official to read.

@@ -61,7 +61,7 @@ class CandidateCommand:
     omitted_fields: tuple[str, ...] = ()
 
 
-def forbid_backdating_for_applicant(caller: Caller) -> dict[str, None]:
+def preset_fields_to_stop_applicant_backdating(caller: Caller) -> dict[str, None]:
     """Return preset form fields that stop an applicant from backdating a command: `at` is fixed to the current time.
 
     Only officials may enter an earlier time, for an action that was first done on paper.

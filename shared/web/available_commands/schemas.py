@@ -19,7 +19,7 @@ from shared.texts.texts import render_problem_text
 from shared.web.available_commands.form import get_request_body_media_type
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.step import StepShown, describe_open_step
-from shared.web.documents import PrintableDocumentListItem, build_document_link
+from shared.web.documents import PrintableDocumentListItem, build_document_list_item
 
 _EXAMPLE_AGENDA_ITEM_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
 _EXAMPLE_COMMAND_RESPONSE: JsonDict = {
@@ -110,7 +110,7 @@ class AvailableCommandResponse(BaseModel):
     )
 
 
-def build_command_response(
+def build_available_command_response(
     offer: CandidateCommand,
     route: Any,
     form: dict[str, Any],
@@ -134,7 +134,7 @@ def build_command_response(
         blocked=_describe_why_command_is_blocked(blocker, language) if blocker else None,
         caution=_describe_why_command_is_blocked(offer.caution, language) if offer.caution else None,
         says=format_confirmation_values(offer.name, offer.summary_values, language),
-        papers=[build_document_link(kind, href, language) for kind, href in offer.documents_to_sign],
+        papers=[build_document_list_item(kind, href, language) for kind, href in offer.documents_to_sign],
     )
 
 

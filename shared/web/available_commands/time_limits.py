@@ -10,7 +10,7 @@ from shared.web.available_commands.offer import CandidateCommand
 FAR_FUTURE_TIMESTAMP = "2098-01-01T10:00:00+05:00"
 
 
-def list_time_limit_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
+def list_suspend_resume_extend_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
     """Yield the suspend, resume and extend commands that the case's procedure allows."""
     path_params, procedure = {"application": case.application}, case.procedure
     if procedure.suspension:

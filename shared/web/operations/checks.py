@@ -18,10 +18,10 @@ from shared.kernel.checks.delays import (
     find_event_processing_delays,
     find_oldest_transaction,
 )
-from shared.kernel.checks.event_copies import StoredEventDigest, StreamVersion, read_event_range
+from shared.kernel.checks.event_copies import StoredEventDigest, StreamVersion, read_range_of_event_digests
 from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.checks.reaction_effects import find_events_handled_twice, find_missing_event_handler_results
-from shared.kernel.checks.read_models import check_read_model
+from shared.kernel.checks.read_models import compare_read_model_with_events
 from shared.kernel.checks.signed_documents import find_documents_with_missing_file
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
 from shared.pagination import Cursor, decode_cursor, encode_cursor
@@ -129,7 +129,7 @@ async def _check_read_models(
     """Recompute the rows of each read model from its events, and compare them with the stored rows."""
     node = get_service_node(request)
     checks: list[Callable[[str, int], Awaitable[tuple[list[ConsistencyProblem], str | None]]]] = [
-        *(partial(check_read_model, projector) for projector in node.read_model_projectors),
+        *(partial(compare_read_model_with_events, projector) for projector in node.read_model_projectors),
         *(model.check for model in node.sequential_read_models.values()),
     ]
     check_index, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
@@ -184,7 +184,7 @@ async def _get_event_digest(
     - `limit`: the maximum number of events if `until` is not given.
     - `listed`: whether to list the events too.
     """
-    event_range = await read_event_range(
+    event_range = await read_range_of_event_digests(
         get_service_node(request).store,
         of,
         _decode_stream_version(after) or StreamVersion(),

@@ -11,7 +11,7 @@ from fastapi import APIRouter, Query, Request
 from pydantic import BaseModel, Field, Json
 from pydantic_core import from_json, to_json
 
-from shared.case.erasure import blank_stored_events_of_erased_persons
+from shared.case.erasure import build_redacted_events_of_erased_persons
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
 from shared.case.read_access import CasePart, can_read_every_case
 from shared.contracts.intake import ActPapersPublished, CalendarPublished, EditionPublished, FigureSet, PolicySet
@@ -164,7 +164,7 @@ async def _build_event_responses(
         for official in officials.values()
         if official.name != UNKNOWN_NAME_PLACEHOLDER
     }
-    blanked = await blank_stored_events_of_erased_persons(work, rows)
+    blanked = await build_redacted_events_of_erased_persons(work, rows)
     return [
         _build_event_response(row, blanked.get(row.id, row.data), names_by_account, language, whole) for row in rows
     ]

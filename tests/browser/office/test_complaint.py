@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.async_api import expect
 
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.office.test_conversation import press, to_file
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.complaints import REFUSED_ACTS, ContestedCase
@@ -13,7 +13,7 @@ from tests.journeys.installation import Installation
 
 DESK, PHONE = DisplaySettings("ru"), DisplaySettings("kk", 360)
 TEXT, REASONS = "Мен осы ауданда қырық жыл тұрамын.", "Тұрғылықты жері анықтамамен расталды."
-CERTIFICATE = make_scan_pdf("a certificate of residence")
+CERTIFICATE = make_sample_scan_pdf("a certificate of residence")
 
 
 @pytest.mark.exhaustive

@@ -7,7 +7,7 @@ import pytest
 from playwright.async_api import Browser, FilePayload, Page, expect
 
 from reglament.demo.driver import ExampleCaseDriver
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.conftest import PROCEDURE
 from tests.journeys.filing import INTAKE, NOTIFICATION, REGISTERED_AT
@@ -15,7 +15,7 @@ from tests.journeys.installation import Installation
 from tests.journeys.officials import HARDSHIP, play_between, prepare_example_case
 
 DESK, PHONE = DisplaySettings("ru"), DisplaySettings("ru", 360)
-NEW_CARD = make_scan_pdf("a sharper identity card")
+NEW_CARD = make_sample_scan_pdf("a sharper identity card")
 QUESTION, NOTE = "Шешім қашан болады?", "Плохо слышит, звонить дочери"
 
 

@@ -7,7 +7,7 @@ import pytest_asyncio
 from playwright.async_api import FilePayload, expect
 
 from reglament.demo.example_case import parse_local_time
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.documents.test_scans import JPEG, PNG
 from tests.journeys.households import HARDSHIP, register_household
@@ -57,7 +57,7 @@ async def test_site_commission_finds_its_houses_and_attaches_photographs(
         await page.check("[name=outcome][value=positive]")
         await page.fill("[name=members]", "Серік Ахметов, төраға\nГүлнар Әбенова, фельдшер")
         await page.fill("[name=findings]", "Печь разрушена, угля нет.")
-        act = FilePayload(name="act.pdf", mimeType="application/pdf", buffer=make_scan_pdf("the signed act"))
+        act = FilePayload(name="act.pdf", mimeType="application/pdf", buffer=make_sample_scan_pdf("the signed act"))
         await page.set_input_files('[name="attachments.act.scan"]', act)
         roof = FilePayload(name="roof.jpg", mimeType="image/jpeg", buffer=JPEG)
         stove = FilePayload(name="stove.png", mimeType="image/png", buffer=PNG)

@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 import pytest
 from playwright.async_api import Browser, FilePayload, Locator, Page, expect
 
-from shared.documents.sample_scan import make_scan_pdf
+from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
 from tests.journeys.hardship_sitting import (
@@ -103,7 +103,7 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
         await press(page, "Записать и оформить протокол")
 
         await page.get_by_role("link", name="Внести подписи с бумаги").click()
-        scan = make_scan_pdf("protocol")
+        scan = make_sample_scan_pdf("protocol")
         await page.set_input_files("[name=scan]", FilePayload(name="a.pdf", mimeType="application/pdf", buffer=scan))
         await press(page, "Внести подписи с бумаги")
         assert "Протокол подписали 5 из 5" in await read_main(page)

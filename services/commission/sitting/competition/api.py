@@ -125,7 +125,7 @@ async def list_calls(
     ]
     await work.prefetch_events((), [CallBudget.create_id(*current.key) for current in calls])
     return [
-        queries.build_call_budget_response(current, await load_call_budget(work, current), language)
+        queries.build_call_for_applications_budget_response(current, await load_call_budget(work, current), language)
         for current in sorted(calls, key=lambda current: current.opens, reverse=True)
     ]
 
@@ -138,6 +138,6 @@ async def get_call_line(
     work = await begin_unit_of_work_for_reading(request, caller)
     current = await load_latest_call_definition(work, CallForApplicationsKey(f"{act}/{procedure}", call))
     require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(current.edition.procedure.provider.code))
-    response = await queries.load_call_waiting_list(work, current, language)
+    response = await queries.load_competition_budget_and_waiting_list(work, current, language)
     await log_data_access(request, caller, [entry.application for entry in response.line])
     return response

@@ -13,9 +13,9 @@ from services.commission.award.call_budget import CallBudget
 from services.commission.award.calls import (
     CallForApplicationsKey,
     LatestCallDefinition,
-    calculate_call_money_left,
+    calculate_remaining_call_budget,
     load_call_budget,
-    load_cases_of_call,
+    load_cases_of_call_for_applications,
     load_latest_call_definition,
 )
 from services.commission.body.rules import CompetitionRules, get_sitting_rules
@@ -28,7 +28,7 @@ from services.commission.sitting.competition.ranking import (
 )
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem, KeptScore, Score
-from shared.case.award import is_grant_in_force
+from shared.case.award import is_decision_to_grant_in_force
 from shared.case.case import Case
 from shared.case.competition import find_competition_lot
 from shared.case.successors import (
@@ -69,7 +69,7 @@ class CompetitionEntry:
         vote, ended = self.case.standing_vote, self.case.progress.ended
         held = self.case.registered.held
         if (
-            is_grant_in_force(self.case)
+            is_decision_to_grant_in_force(self.case)
             or is_closed_after_successful_complaint(self.case)
             or (held and (held.is_in_force or not ended))
         ):
@@ -116,7 +116,7 @@ class CompetitionEntry:
         """
         return placing.ground.value if placing.ground and not self.case.registered.held else None
 
-    def find_changed_granted_sum(self, item: AgendaItem, placing: CompetitorResult) -> str | None:
+    def find_sum_to_grant_if_changed(self, item: AgendaItem, placing: CompetitorResult) -> str | None:
         """Return the sum that the ranking grants to the application, or None if the agenda item already has that sum.
 
         A complainant gets at least the sum of their earlier grant.
@@ -175,7 +175,7 @@ class Contest:
             for entry in entries
             if entry.guaranteed_sum_from_earlier_grant and (earlier := entry.case.registered.anew_of)
         ]
-        return calculate_call_money_left(self.current, self.budget, [*applications, *keeping])
+        return calculate_remaining_call_budget(self.current, self.budget, [*applications, *keeping])
 
     def rank_agenda_items(self, sitting: Sitting, items: list[AgendaItem]) -> dict[UUID, CompetitorResult]:
         """Rank these agenda items against the whole call, and return their results, best first. Items without points
@@ -197,7 +197,7 @@ class Contest:
 
     def rank_waiting_list(self, rules: CompetitionRules) -> list[CompetitorResult]:
         """Return the waiting list: the applications that lost but could still win, each with the result it would get now."""
-        free = calculate_call_money_left(self.current, self.budget)
+        free = calculate_remaining_call_budget(self.current, self.budget)
         placings = rank_competitors(rules, self._list_ranked_competitors(without=set()), free)
         return [placing for placing in placings if placing.competitor.claim == "open"]
 
@@ -209,36 +209,41 @@ class Contest:
         ]
 
 
-async def load_contest(work: UnitOfWork, current: LatestCallDefinition) -> Contest:
+async def load_competition_with_entries(work: UnitOfWork, current: LatestCallDefinition) -> Contest:
     budget = await load_call_budget(work, current)  # first, so that a later grant makes this command run again
     chains: dict[UUID, list[Case]] = {}
-    for case in sorted(await load_cases_of_call(work, current), key=lambda case: len(case.registered.predecessors)):
+    for case in sorted(
+        await load_cases_of_call_for_applications(work, current), key=lambda case: len(case.registered.predecessors)
+    ):
         if case.procedure.scores:
             chains.setdefault(get_original_application_id(case), []).append(case)
-    entries = [CompetitionEntry(chain[-1], (await _find_last_ranked_case(work, chain))[1]) for chain in chains.values()]
+    entries = [
+        CompetitionEntry(chain[-1], (await _find_last_decided_case_number_and_item(work, chain))[1])
+        for chain in chains.values()
+    ]
     return Contest(current, budget, {entry.case.application: entry for entry in entries})
 
 
-async def load_contest_of_sitting(work: UnitOfWork, sitting: Sitting) -> Contest:
+async def load_competition_ranked_at_sitting(work: UnitOfWork, sitting: Sitting) -> Contest:
     """Load the call that this sitting ranks, with its budget and all its applications. Raises NotACompetition."""
     rules = sitting.competition
-    return await load_contest(
+    return await load_competition_with_entries(
         work, await load_latest_call_definition(work, CallForApplicationsKey(rules.procedure, rules.call))
     )
 
 
-async def find_inherited_score(work: UnitOfWork, case: Case) -> KeptScore | None:
+async def find_score_inherited_from_earlier_case(work: UnitOfWork, case: Case) -> KeptScore | None:
     """Return the points that the case inherits from an earlier case on the same application, or None if none was ranked."""
     if not (case.procedure.scores and case.registered.predecessors):
         return None
     earlier = await load_cases(work, [predecessor.application for predecessor in case.registered.predecessors])
-    number, item = await _find_last_ranked_case(work, earlier)
+    number, item = await _find_last_decided_case_number_and_item(work, earlier)
     if item is None or item.standing is None:
         return None
     return KeptScore(score=item.standing.score, number=number, may_change=case.registered.after_complaint)
 
 
-async def _find_last_ranked_case(work: UnitOfWork, chain: list[Case]) -> tuple[str, AgendaItem | None]:
+async def _find_last_decided_case_number_and_item(work: UnitOfWork, chain: list[Case]) -> tuple[str, AgendaItem | None]:
     """Find the latest of these cases with a commission's decision in force; return its number and agenda item."""
     for case in reversed(chain):
         if vote := case.standing_vote:

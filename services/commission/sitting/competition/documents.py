@@ -13,7 +13,7 @@ from shared.documents.values import to_bilingual_text
 from shared.texts.amounts import format_money
 
 
-def describe_ranking(sitting: Sitting, cases: Sequence[Case]) -> dict[str, Any] | None:
+def build_ranking_table_for_protocol(sitting: Sitting, cases: Sequence[Case]) -> dict[str, Any] | None:
     """Return the ranking table for the sitting's protocol, sorted by lot and place, or None if the sitting decided by
     vote.
     """
@@ -30,7 +30,9 @@ def describe_ranking(sitting: Sitting, cases: Sequence[Case]) -> dict[str, Any] 
     }
 
 
-def describe_points_by_member(sitting: Sitting, case: Case, get_name: Callable[[UUID], str]) -> dict[str, Any] | None:
+def build_member_points_table_for_annex(
+    sitting: Sitting, case: Case, get_name: Callable[[UUID], str]
+) -> dict[str, Any] | None:
     """Return the table of each member's points for one application's annex, or None if the sitting decided by vote."""
     item, scores = sitting.items[case.application], case.procedure.scores
     if item.standing is None or scores is None:

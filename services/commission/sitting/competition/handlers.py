@@ -5,7 +5,7 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.access import SITTING_PARTICIPANT_ROLES
-from services.commission.duties import require_may_decide
+from services.commission.duties import require_not_barred_from_deciding_case
 from services.commission.sitting.access import (
     load_sitting_as_participant,
     load_sitting_as_secretary,
@@ -19,7 +19,11 @@ from services.commission.sitting.competition.commands import (
     GivePoints,
     RecordPaperPoints,
 )
-from services.commission.sitting.competition.contest import CompetitionEntry, Contest, load_contest_of_sitting
+from services.commission.sitting.competition.contest import (
+    CompetitionEntry,
+    Contest,
+    load_competition_ranked_at_sitting,
+)
 from services.commission.sitting.competition.ranking import CompetitorResult
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_members_with_conflict_of_interest
@@ -49,7 +53,7 @@ async def give_points(
         work, sitting_id, acting, *SITTING_PARTICIPANT_ROLES, only=[application]
     )
     sitting.give_points(application, acting.account, command.points)
-    await require_may_decide(work, await load_case(work, application), acting.account)
+    await require_not_barred_from_deciding_case(work, await load_case(work, application), acting.account)
     await require_still_voting_member(work, sitting, acting.account)
     work.save_aggregate(sitting)
     return str(sitting_id)
@@ -117,7 +121,7 @@ async def close_ranking(
     """
     at = command.resolve_action_time(work)
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
-    contest, items = await load_contest_of_sitting(work, sitting), sitting.active_agenda_items
+    contest, items = await load_competition_ranked_at_sitting(work, sitting), sitting.active_agenda_items
     if sitting.end_reason:
         raise SittingDidNotTakePlace
     if sitting.protocol and sitting.protocol.is_final:  # successors may have replaced its items in the contest
@@ -144,7 +148,7 @@ async def recalculate_ranking_and_save_sitting(work: UnitOfWork, issuer: Documen
     if not (ranked and sitting.pending_events):
         work.save_aggregate(sitting)
         return
-    contest = await load_contest_of_sitting(work, sitting)
+    contest = await load_competition_ranked_at_sitting(work, sitting)
     raise_combined_request_errors(_find_items_lacking_points_or_quorum(contest, sitting, ranked, silent=()))
     await _rank_agenda_items_and_save(work, issuer, contest, sitting, ranked, work.now)
 
@@ -203,7 +207,7 @@ def _record_ranking_result_of_item(
 ) -> bool:
     """Record one agenda item's ranking result, with reasons in the applicant's language. Return False if nothing changed."""
     case, item = entry.case, sitting.items[entry.case.application]
-    ground, new_sum = entry.get_refusal_ground(placing), entry.find_changed_granted_sum(item, placing)
+    ground, new_sum = entry.get_refusal_ground(placing), entry.find_sum_to_grant_if_changed(item, placing)
     standing, language = placing.standing, case.registered.applicant.language
     values = {
         "points": _localize_decimal_separator(standing.score.rounded, language),

@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from services.commission.award.call_budget import CallBudget
-from services.commission.award.calls import LatestCallDefinition, calculate_call_money_left
+from services.commission.award.calls import LatestCallDefinition, calculate_remaining_call_budget
 from services.commission.body.domain import DecidingBody
 from services.commission.body.rules import get_competition_rules
 from services.commission.entitlement.budget import ZERO_GRANT_SHARE
@@ -15,8 +15,8 @@ from services.commission.sitting.competition import schemas
 from services.commission.sitting.competition.contest import (
     CompetitionEntry,
     Contest,
-    load_contest,
-    load_contest_of_sitting,
+    load_competition_ranked_at_sitting,
+    load_competition_with_entries,
 )
 from services.commission.sitting.competition.handlers import find_obstacles_to_closing_ranking
 from services.commission.sitting.competition.ranking import CompetitorResult
@@ -24,7 +24,7 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem, Standing
 from shared.case.award import is_money_grant_in_force
 from shared.case.case import Case
-from shared.case.competition import RankingGround, find_competition_lot
+from shared.case.competition import CompetitionLossReason, find_competition_lot
 from shared.case.loading import load_case
 from shared.case.refusal_grounds import find_refusal_ground
 from shared.case.successors import calculate_increase_over_earlier_grants
@@ -33,7 +33,7 @@ from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import render_problem_text
 
-WAITING_LIST_REFUSAL_GROUNDS = (None, RankingGround.MONEY_RAN_OUT, RankingGround.LOT_WON_BY_ANOTHER)
+WAITING_LIST_REFUSAL_GROUNDS = (None, CompetitionLossReason.MONEY_RAN_OUT, CompetitionLossReason.LOT_WON_BY_ANOTHER)
 ItemRankingResult = tuple[Standing, str | None, str | None]
 """An agenda item's ranking result: its points and place, its refusal ground if it loses, and its new sum if that changes."""
 
@@ -62,7 +62,7 @@ async def load_points_given_by_caller(
 async def load_ranking(
     work: UnitOfWork, sitting: Sitting, body: DecidingBody, language: Language, *, is_secretary: bool
 ) -> schemas.RankingResponse:
-    contest, items = await load_contest_of_sitting(work, sitting), sitting.active_agenda_items
+    contest, items = await load_competition_ranked_at_sitting(work, sitting), sitting.active_agenda_items
     is_final, is_closed = bool(sitting.protocol and sitting.protocol.is_final), sitting.is_ranking_closed
     recorded = {item.application: (item.standing, item.ground, None) for item in items if item.standing}
     calculated = recorded if is_final else _calculate_ranking_results(contest, sitting)
@@ -101,7 +101,7 @@ async def load_ranking(
     )
 
 
-def build_call_budget_response(
+def build_call_for_applications_budget_response(
     current: LatestCallDefinition, budget: CallBudget, language: Language
 ) -> schemas.CallMoneyResponse:
     return schemas.CallMoneyResponse(
@@ -114,14 +114,14 @@ def build_call_budget_response(
         money=_format_tenge(current.call.tenge),
         reserved=f"{budget.calculate_total_granted(is_final=True):.2f}",
         earmarked=f"{budget.calculate_total_granted(is_final=False):.2f}",
-        free=_format_tenge(calculate_call_money_left(current, budget)),
+        free=_format_tenge(calculate_remaining_call_budget(current, budget)),
     )
 
 
-async def load_call_waiting_list(
+async def load_competition_budget_and_waiting_list(
     work: UnitOfWork, current: LatestCallDefinition, language: Language
 ) -> schemas.CallLineResponse:
-    contest = await load_contest(work, current)
+    contest = await load_competition_with_entries(work, current)
     ranked = [entry.case for entry in contest.entries.values() if entry.ranked]
     rules = get_competition_rules(ranked[0]) if ranked else None
     line = [
@@ -129,7 +129,9 @@ async def load_call_waiting_list(
         for placing in (contest.rank_waiting_list(rules) if rules else ())
         if placing.ground in WAITING_LIST_REFUSAL_GROUNDS
     ]
-    return schemas.CallLineResponse(**dict(build_call_budget_response(current, contest.budget, language)), line=line)
+    return schemas.CallLineResponse(
+        **dict(build_call_for_applications_budget_response(current, contest.budget, language)), line=line
+    )
 
 
 def _is_money_reserved_for_case(contest: Contest, case: Case) -> bool:
@@ -147,7 +149,7 @@ def _calculate_ranking_results(contest: Contest, sitting: Sitting) -> Mapping[UU
         results[application] = (
             placing.standing,
             entry.get_refusal_ground(placing),
-            entry.find_changed_granted_sum(item, placing),
+            entry.find_sum_to_grant_if_changed(item, placing),
         )
     return results
 

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from services.commission.body.rules import CompetitionRules
 from services.commission.sitting.state import Score, Standing
-from shared.case.competition import RankingGround
+from shared.case.competition import CompetitionLossReason
 
 CompetitorStatus = Literal["open", "held", "won", "given-up"]
 
@@ -44,7 +44,7 @@ class CompetitorResult:
 
     competitor: Competitor
     place: int
-    ground: RankingGround | None
+    ground: CompetitionLossReason | None
 
     @property
     def standing(self) -> Standing:
@@ -71,7 +71,7 @@ def rank_competitors(
         ground = None
         if competitor.claim == "held" and free is not None and competitor.needs:
             if has_run_out or competitor.needs > free:
-                ground = RankingGround.MONEY_RAN_OUT
+                ground = CompetitionLossReason.MONEY_RAN_OUT
             else:
                 free -= competitor.needs
         elif competitor.claim == "open":
@@ -81,7 +81,7 @@ def rank_competitors(
             if ground is None and free is not None:
                 has_run_out = has_run_out or competitor.needs > free
                 free -= 0 if has_run_out else competitor.needs
-                ground = RankingGround.MONEY_RAN_OUT if has_run_out else None
+                ground = CompetitionLossReason.MONEY_RAN_OUT if has_run_out else None
             if ground is None:
                 taken.add(competitor.lot)
         placings.append(CompetitorResult(competitor, places[competitor.application], ground))
@@ -90,12 +90,12 @@ def rank_competitors(
 
 def _find_refusal_ground_other_than_budget(
     rules: CompetitionRules, competitor: Competitor, rivals: int, is_lot_taken: bool
-) -> RankingGround | None:
+) -> CompetitionLossReason | None:
     if competitor.score.points < rules.at_least:
-        return RankingGround.BELOW_THRESHOLD
+        return CompetitionLossReason.BELOW_THRESHOLD
     if rivals < rules.among:
-        return RankingGround.TOO_FEW_COMPETITORS
-    return RankingGround.LOT_WON_BY_ANOTHER if rules.one_for and is_lot_taken else None
+        return CompetitionLossReason.TOO_FEW_COMPETITORS
+    return CompetitionLossReason.LOT_WON_BY_ANOTHER if rules.one_for and is_lot_taken else None
 
 
 def _sort_competitors_best_first(rules: CompetitionRules, competitors: Iterable[Competitor]) -> list[Competitor]:

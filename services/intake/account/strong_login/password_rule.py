@@ -7,7 +7,7 @@ from shared.identity.guessable import PasswordGuessable, is_password_guessable
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def reject_weak_password(work: UnitOfWork, account: Account, password: str, field: str) -> None:
+async def reject_weak_password_if_policy_applies(work: UnitOfWork, account: Account, password: str, field: str) -> None:
     """Raise PasswordGuessable for `field` if the password is weak and the `strong-login` policy applies to the account.
 
     A password is weak if it is common, contains the holder's IIN or BIN, or is little more than their name, e-mail

@@ -15,11 +15,11 @@ ROLES_EXEMPT_FROM_STRONG_LOGIN = (
     Role.REPORTER,
 )
 """Roles that cannot act on a provider's cases as officials. The `strong-login` policy requires no second factor for them."""
-RoleScopes = set[str | None]
+OfficeCodesOfRoles = set[str | None]
 """The codes of the providers and offices at which roles are held. None stands for a role without one, such as operator."""
 
 
-async def load_offices_with_strong_login(work: UnitOfWork) -> RoleScopes:
+async def load_offices_with_strong_login(work: UnitOfWork) -> OfficeCodesOfRoles:
     """Return the codes of all offices to which the `strong-login` policy applies.
 
     These are the service providers that have switched it on, and the other offices named in their legal acts. If any
@@ -29,14 +29,14 @@ async def load_offices_with_strong_login(work: UnitOfWork) -> RoleScopes:
     policies = await load_policies(work)
     if not policies.is_on_for_any_provider(Policy.STRONG_LOGIN):
         return set()
-    scopes: RoleScopes = {None}
+    scopes: OfficeCodesOfRoles = {None}
     for edition in await load_regulation_edition_contents(work.store):
         if policies.is_on(Policy.STRONG_LOGIN, provider := edition.procedure.provider.code):
             scopes.update([provider], edition.act.list_role_scopes_of_offices())
     return scopes
 
 
-def get_offices_where_account_handles_cases(account: Account) -> RoleScopes:
+def get_offices_where_account_handles_cases(account: Account) -> OfficeCodesOfRoles:
     """Return the offices at which the account holds a role that is not exempt from the `strong-login` policy."""
     return {get_grant_scope(grant) for grant in account.grants if grant.role not in ROLES_EXEMPT_FROM_STRONG_LOGIN}
 

@@ -9,10 +9,12 @@ from shared.kernel.store.security_log import LoginWay, SecurityEntryKind
 def record_second_factor_security_entry(event: DomainEvent, factor: SecondFactor, work: UnitOfWork) -> None:
     match event:
         case SecondFactor.SecondFactorEnrolled():
-            work.record_security_entry(SecurityEntryKind.SECOND_FACTOR_SET, subject=factor.account, way=LoginWay.TOTP)
+            work.record_security_log_entry(
+                SecurityEntryKind.SECOND_FACTOR_SET, subject=factor.account, way=LoginWay.TOTP
+            )
         case SecondFactor.RecoveryCodesReplaced():
-            work.record_security_entry(
+            work.record_security_log_entry(
                 SecurityEntryKind.SECOND_FACTOR_SET, subject=factor.account, way=LoginWay.RECOVERY_CODE
             )
         case SecondFactor.SecondFactorRemoved():
-            work.record_security_entry(SecurityEntryKind.SECOND_FACTOR_REMOVED, subject=factor.account)
+            work.record_security_log_entry(SecurityEntryKind.SECOND_FACTOR_REMOVED, subject=factor.account)

@@ -12,7 +12,7 @@ from pydantic import ValidationError
 
 from services.intake.act.values import refusals
 from services.intake.act.values.commands import ProcedureValues
-from services.intake.act.values.current import Values, list_time_limits, read_procedure_values
+from services.intake.act.values.current import Values, dump_editable_settings, list_time_limits
 from shared.calendar.term import Term
 from shared.procedure.basics import StepPrecondition
 from shared.procedure.benefit_checks import check_benefit_definitions
@@ -48,7 +48,7 @@ def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, p
     All errors are raised together, each attached to its request field under the JSON pointer `pointer`.
     """
     procedure, given = Procedure.model_validate(data), values.model_dump(mode="json", exclude_unset=True)
-    current = read_procedure_values(procedure, {})
+    current = dump_editable_settings(procedure, {})
     _raise_field_errors_with_path_prefix(pointer, _iter_errors_for_unknown_settings(current, given))
     if "gives" in current:
         _update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
@@ -69,7 +69,7 @@ def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, p
     return _validate_procedure(data, pointer)
 
 
-def merge_official_details(current: Values, values: ProcedureValues) -> dict[str, Values]:
+def merge_organisation_details(current: Values, values: ProcedureValues) -> dict[str, Values]:
     """Merge the requested changes into the organisations' official details, such as address and bank account.
 
     `current` has the present details by organisation. Return the full details of only those organisations that change.

@@ -70,7 +70,7 @@ Tenge = Annotated[
 ]
 _PrintedText = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1, pattern=STORABLE_TEXT_PATTERN)]
 TitleText = Annotated[_PrintedText, Field(max_length=1000), PRINTABLE_TEXT_VALIDATOR]
-OfficialDetailText = Annotated[_PrintedText, Field(max_length=200), PRINTABLE_TEXT_VALIDATOR]
+OrganisationDetailText = Annotated[_PrintedText, Field(max_length=200), PRINTABLE_TEXT_VALIDATOR]
 TimeLimitKey = Annotated[str, StringConstraints(max_length=200)]
 
 
@@ -141,9 +141,9 @@ class RequisitesValue(Command):
 
     name: ValueTitle | None = None
     bin: Annotated[str, Field(max_length=40), AfterValidator(parse_bin)] | None = None
-    address: OfficialDetailText | None = None
-    account: OfficialDetailText | None = Field(None, description="The bank and the account number")
-    signatory: OfficialDetailText | None = None
+    address: OrganisationDetailText | None = None
+    account: OrganisationDetailText | None = Field(None, description="The bank and the account number")
+    signatory: OrganisationDetailText | None = None
     to: ValueTitle | None = Field(None, description="The higher body's name. `complaints` has only this and `address`")
 
 

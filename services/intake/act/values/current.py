@@ -8,7 +8,7 @@ from pydantic import BaseModel
 
 from services.intake.act.values import commands
 from shared.calendar.term import Term
-from shared.documents.requisites import APPEAL_BODY_PARTY_CODE, PartyOfficialDetails
+from shared.documents.requisites import APPEAL_AUTHORITY_PARTY_CODE, PartyOfficialDetails
 from shared.procedure.basics import RuleWithLegalSource, StepPrecondition, TimeLimitStartPoint
 from shared.procedure.format import PROVIDER_OFFICE_CODE, PrescribedAction, Procedure
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
@@ -50,17 +50,17 @@ def list_time_limits(procedure: Procedure) -> dict[str, TimeLimitEntry]:
     return limits
 
 
-def list_parties_printed_on_documents(procedure: Procedure) -> list[str]:
+def list_organisations_printed_on_documents(procedure: Procedure) -> list[str]:
     """Return the codes of the organisations whose official details, such as the address, the procedure's documents print.
 
     The provider comes first, then the other signers of contracts, then the higher body that hears complaints.
     """
     parts = (part for _, step in procedure.steps.values() for part in step.parts if part != APPLICANT_PARTY_CODE)
     signers = (part for part in parts if part in SIGNER_ROLE_BY_CONTRACT_PARTY)
-    return list(dict.fromkeys([PROVIDER_OFFICE_CODE, *signers, APPEAL_BODY_PARTY_CODE]))
+    return list(dict.fromkeys([PROVIDER_OFFICE_CODE, *signers, APPEAL_AUTHORITY_PARTY_CODE]))
 
 
-def read_procedure_values(procedure: Procedure, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
+def dump_editable_settings(procedure: Procedure, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
     """Return a procedure's amounts, time limits, required documents and official details as JSON data.
 
     A setting is null if it applies to this procedure but is not set. It is left out if it does not apply.
@@ -82,14 +82,14 @@ def read_procedure_values(procedure: Procedure, requisites: Mapping[str, PartyOf
         "total": procedure.total and _dump_editable_fields(procedure.total, commands.TimeLimitValue),
         "documents": {item.code: _dump_editable_fields(item, commands.DocumentValue) for item in procedure.documents},
         "requisites": {
-            party: _dump_editable_party_details(party, requisites.get(party, PartyOfficialDetails()))
-            for party in list_parties_printed_on_documents(procedure)
+            party: _dump_editable_organisation_details(party, requisites.get(party, PartyOfficialDetails()))
+            for party in list_organisations_printed_on_documents(procedure)
         },
     }
 
 
-def _dump_editable_party_details(party: str, details: PartyOfficialDetails) -> Values:
-    if party == APPEAL_BODY_PARTY_CODE:
+def _dump_editable_organisation_details(party: str, details: PartyOfficialDetails) -> Values:
+    if party == APPEAL_AUTHORITY_PARTY_CODE:
         return {"to": details.to and details.to.model_dump(), "address": details.address}
     return details.model_dump(exclude={"to"})
 

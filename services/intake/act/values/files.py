@@ -15,15 +15,19 @@ from services.intake.act.values import review_marks
 from services.intake.act.values.changes import (
     apply_requested_values_to_procedure,
     drop_keys_specific_to_original_act,
-    merge_official_details,
+    merge_organisation_details,
 )
 from services.intake.act.values.commands import ProcedureValues
-from services.intake.act.values.current import Values, read_procedure_values
+from services.intake.act.values.current import Values, dump_editable_settings
 from services.intake.act.values.refusals import ValueNotInProcedure
 from services.intake.act.yaml_files import load_yaml_file, update_yaml_file
 from services.intake.lint.coverage import find_invalid_citations
 from services.intake.lint.finding import ProcedureLintInput
-from shared.documents.requisites import ACT_PARTY_DETAILS_FILE, PartyOfficialDetails, read_party_details_from_act_folder
+from shared.documents.requisites import (
+    LEGAL_ACT_PARTY_DETAILS_FILE,
+    PartyOfficialDetails,
+    read_party_details_from_act_folder,
+)
 from shared.procedure.act import LegalAct
 from shared.procedure.basics import TrilingualName
 from shared.procedure.editions import list_procedure_files
@@ -35,7 +39,7 @@ def find_procedure_file(folder: Path, procedure: str) -> Path | None:
     return next((path for path in list_procedure_files(folder) if load_yaml_file(path)["code"] == procedure), None)
 
 
-def list_keys_needing_review(path: Path) -> list[str]:
+def list_copied_yaml_keys_needing_review(path: Path) -> list[str]:
     """Return the YAML keys that were copied from another act and not yet compared with the region's own legal text.
 
     The procedure's file is searched, and also the files that all procedures of its act share.
@@ -43,7 +47,7 @@ def list_keys_needing_review(path: Path) -> list[str]:
     return [
         part
         for file in (path, *_list_files_shared_by_all_procedures(path.parent))
-        for part in review_marks.list_keys_with_review_mark(file)
+        for part in review_marks.list_yaml_keys_with_review_comment(file)
     ]
 
 
@@ -60,12 +64,12 @@ def write_regional_values_into_copied_act(folder: Path, procedure: str, command:
     given = [(code, command.also_values.get(code), f"/also_values/{code}") for code in others]
     for code, values, pointer in [(procedure, command.values, "/values"), *given]:
         requisites = read_party_details_from_act_folder(folder).providers.get(command.provider_code, {})
-        write_procedure_values(
+        write_procedure_settings_to_yaml(
             folder / f"{code}.yaml", values or ProcedureValues(), requisites, is_new_copy=True, pointer=pointer
         )
 
 
-def write_procedure_values(
+def write_procedure_settings_to_yaml(
     path: Path,
     values: ProcedureValues,
     requisites: Mapping[str, PartyOfficialDetails],
@@ -77,26 +81,26 @@ def write_procedure_values(
     `requisites` holds the current official details of each organisation, such as its address.
     """
     folder, data = path.parent, load_yaml_file(path)
-    if is_new_copy or "contradictions" in review_marks.list_keys_with_review_mark(path):
+    if is_new_copy or "contradictions" in review_marks.list_yaml_keys_with_review_comment(path):
         drop_keys_specific_to_original_act(data)
     before = Procedure.model_validate(data)
     current, after = (
-        read_procedure_values(before, requisites),
+        dump_editable_settings(before, requisites),
         apply_requested_values_to_procedure(data, values, pointer),
     )
     update_yaml_file(path, data)
-    _write_official_details(
-        folder, after.provider.code, merge_official_details(dump_official_details(current, requisites), values)
+    _write_organisation_details_file(
+        folder, after.provider.code, merge_organisation_details(dump_organisation_details(current, requisites), values)
     )
     _drop_outdated_display_names(folder, before, after)
     _increase_act_paragraph_counts_to_cover_citations(folder, before, after)
     confirmed = review_marks.list_yaml_keys_confirmed_by_operator(current, values)
-    review_marks.remove_review_marks(path, lambda part: values.compared or part in confirmed)
+    review_marks.remove_confirmed_review_comments(path, lambda part: values.compared or part in confirmed)
     for file in _list_files_shared_by_all_procedures(folder) if values.compared else ():
-        review_marks.remove_review_marks(file, bool)
+        review_marks.remove_confirmed_review_comments(file, bool)
 
 
-def dump_official_details(current: Values, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
+def dump_organisation_details(current: Values, requisites: Mapping[str, PartyOfficialDetails]) -> Values:
     """Return the full official details of each organisation in `current`, including the fields that a request cannot change."""
     return {party: requisites.get(party, PartyOfficialDetails()).model_dump() for party in current["requisites"]}
 
@@ -117,9 +121,9 @@ def _list_files_shared_by_all_procedures(folder: Path) -> list[Path]:
     return [folder / ACT_FILE_NAME, *folder.glob(DISPLAY_NAMES_FILE)]
 
 
-def _write_official_details(folder: Path, provider: str, changed: Values) -> None:
+def _write_organisation_details_file(folder: Path, provider: str, changed: Values) -> None:
     if changed:
-        path = folder / ACT_PARTY_DETAILS_FILE
+        path = folder / LEGAL_ACT_PARTY_DETAILS_FILE
         data = load_yaml_file(path) if path.exists() else {}
         data.setdefault("providers", {}).setdefault(provider, {}).update(changed)
         update_yaml_file(path, data)

@@ -11,15 +11,15 @@ from services.intake.act.domain import LegalActAggregate
 from services.intake.act.examples import load_published_or_example_editions
 from services.intake.act.handlers import publish_legal_act
 from services.intake.act.parsing import parse_act_archive
-from services.intake.act.regional_copy import PROCEDURE_KEYS_EXEMPT_FROM_REVIEW, base_income_limit_on_new_regions_amount
+from services.intake.act.regional_copy import PROCEDURE_KEYS_EXEMPT_FROM_REVIEW, use_regional_reference_for_income_limit
 from services.intake.act.values import files
 from services.intake.act.values.changes import (
     apply_requested_values_to_procedure,
     drop_keys_specific_to_original_act,
-    merge_official_details,
+    merge_organisation_details,
 )
 from services.intake.act.values.commands import AmendProcedureValues, CheckProcedureValues, ProcedureValues
-from services.intake.act.values.current import list_parties_printed_on_documents, read_procedure_values
+from services.intake.act.values.current import dump_editable_settings, list_organisations_printed_on_documents
 from services.intake.act.values.lines import ProcedureValuesDescriber
 from services.intake.act.values.refusals import ActNotAmendable, AmendmentOutsideAct
 from services.intake.act.values.schemas import ProcedureValuesResponse
@@ -48,16 +48,16 @@ async def preview_procedure_values(
     act, data = latest.edition.act, json.loads(latest.text)["procedure"]
     aggregate = await work.find_aggregate(LegalActAggregate, LegalActAggregate.create_id(act.code))
     archive = aggregate and aggregate.archive_bytes
-    marked = await asyncio.to_thread(_list_archive_keys_needing_review, archive, data["code"]) if archive else None
+    marked = await asyncio.to_thread(_list_unreviewed_yaml_keys_in_archive, archive, data["code"]) if archive else None
     is_amendable = marked is not None
     if check.takeover or "contradictions" in (marked or ()):
         drop_keys_specific_to_original_act(data)
     if check.takeover:
-        base_income_limit_on_new_regions_amount(data)
+        use_regional_reference_for_income_limit(data)
         marked = _list_yaml_keys_to_review_in_regional_copy(latest.edition)
     procedure = await asyncio.to_thread(apply_requested_values_to_procedure, data, check.values)
-    requisites = {} if check.takeover else await _load_official_details_by_party(work, latest.edition)
-    values = read_procedure_values(procedure, _apply_official_detail_changes(procedure, requisites, check.values))
+    requisites = {} if check.takeover else await _load_printed_organisation_details(work, latest.edition)
+    values = dump_editable_settings(procedure, _apply_organisation_detail_changes(procedure, requisites, check.values))
     today = get_date_in_act_time_zone(latest, work.now)
     describer = ProcedureValuesDescriber(
         latest.edition.model_copy(update={"procedure": procedure}),
@@ -94,7 +94,7 @@ async def amend_values(work: UnitOfWork, acting: ActorContext, code: str, comman
     first_day, until = min(p.edition.act.in_force.since for p in editions), latest.act.in_force.until
     if command.since and (command.since < first_day or (until and command.since >= until)):
         raise AmendmentOutsideAct
-    requisites = await _load_official_details_by_party(work, latest)
+    requisites = await _load_printed_organisation_details(work, latest)
     if amended := await asyncio.to_thread(
         _build_amended_act_archive, archive, latest.procedure.code, command, requisites
     ):
@@ -108,22 +108,24 @@ async def _load_editions(work: UnitOfWork, code: str) -> list[PublishedEdition]:
     raise NotFound
 
 
-async def _load_official_details_by_party(
+async def _load_printed_organisation_details(
     work: UnitOfWork, edition: RegulationEdition
 ) -> dict[str, PartyOfficialDetails]:
     """Return the official details, such as address and bank account, that the procedure's documents print, by organisation."""
     published = (await load_act_document_settings(work, edition.act.code)).requisites
     return {
         p: find_party_official_details(edition, p, published)
-        for p in list_parties_printed_on_documents(edition.procedure)
+        for p in list_organisations_printed_on_documents(edition.procedure)
     }
 
 
-def _apply_official_detail_changes(
+def _apply_organisation_detail_changes(
     procedure: Procedure, current: dict[str, PartyOfficialDetails], values: ProcedureValues
 ) -> dict[str, PartyOfficialDetails]:
     """Return each organisation's official details, such as its address, with the changes in `values` applied."""
-    changed = merge_official_details(files.dump_official_details(read_procedure_values(procedure, {}), current), values)
+    changed = merge_organisation_details(
+        files.dump_organisation_details(dump_editable_settings(procedure, {}), current), values
+    )
     return current | {party: PartyOfficialDetails(**details) for party, details in changed.items()}
 
 
@@ -137,14 +139,14 @@ def _list_yaml_keys_to_review_in_regional_copy(edition: RegulationEdition) -> li
     return [*(["eligibility"] if has_eligibility else ()), *keys, *(["offices"] if edition.act.offices else ())]
 
 
-def _list_archive_keys_needing_review(archive: bytes, procedure: str) -> list[str] | None:
+def _list_unreviewed_yaml_keys_in_archive(archive: bytes, procedure: str) -> list[str] | None:
     """Return the procedure's YAML keys that were copied from another act and have not been reviewed yet.
 
     Return None if the archive does not contain the procedure.
     """
     with TemporaryDirectory(prefix="reglament-act-") as temp_dir:
         path = files.find_procedure_file(unpack_act_bytes(archive, Path(temp_dir)), procedure)
-        return files.list_keys_needing_review(path) if path else None
+        return files.list_copied_yaml_keys_needing_review(path) if path else None
 
 
 def _build_amended_act_archive(
@@ -156,7 +158,7 @@ def _build_amended_act_archive(
         if (path := files.find_procedure_file(folder, procedure)) is None:
             raise ActNotAmendable
         before = _read_yaml_texts(folder)
-        files.write_procedure_values(path, command.values, requisites)
+        files.write_procedure_settings_to_yaml(path, command.values, requisites)
         if command.since:
             files.write_act_effective_date(folder, command.since)
         return None if _read_yaml_texts(folder) == before else pack_act_archive(folder)

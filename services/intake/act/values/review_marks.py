@@ -13,18 +13,20 @@ from services.intake.lint.notes import COPIED_LINE_YAML_COMMENT, COPIED_YAML_LIN
 ACTION_YAML_PATH_PREFIX = "actions/"
 
 
-def list_keys_with_review_mark(path: Path) -> list[str]:
+def list_yaml_keys_with_review_comment(path: Path) -> list[str]:
     """Return the top-level keys of a YAML file that have a comment saying that they were copied and still need review.
 
     An action with such a comment is returned as `actions/CODE`.
     """
-    return [part for line in path.read_text("utf-8-sig").splitlines() if (part := _find_key_with_review_mark(line))]
+    return [
+        part for line in path.read_text("utf-8-sig").splitlines() if (part := _find_yaml_key_with_review_comment(line))
+    ]
 
 
-def remove_review_marks(path: Path, is_confirmed: Callable[[str], bool]) -> None:
+def remove_confirmed_review_comments(path: Path, is_confirmed: Callable[[str], bool]) -> None:
     lines = (
         line.rpartition(COPIED_LINE_YAML_COMMENT)[0].rstrip()
-        if (part := _find_key_with_review_mark(line)) and is_confirmed(part)
+        if (part := _find_yaml_key_with_review_comment(line)) and is_confirmed(part)
         else line
         for line in path.read_text("utf-8-sig").split("\n")
     )
@@ -45,7 +47,7 @@ def list_yaml_keys_confirmed_by_operator(current: Values, values: ProcedureValue
     }
 
 
-def _find_key_with_review_mark(line: str) -> str | None:
+def _find_yaml_key_with_review_comment(line: str) -> str | None:
     if match := COPIED_YAML_LINE_PATTERN.fullmatch(line):
         return ACTION_YAML_PATH_PREFIX + match["what"] if line.startswith((" ", "-")) else match["what"]
     return None

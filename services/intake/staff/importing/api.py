@@ -16,7 +16,7 @@ from services.intake.staff.importing import handlers
 from services.intake.staff.importing.directory import build_office_directory
 from services.intake.staff.importing.refusals import WrongStaffTable
 from services.intake.staff.importing.schemas import ImportedOfficialResponse, StaffImportResponse
-from services.intake.staff.importing.table import StaffRow, build_staff_template, validate_staff_table
+from services.intake.staff.importing.table import StaffRow, build_blank_staff_spreadsheet, validate_staff_spreadsheet
 from services.intake.staff.lookup import build_official_summaries
 from shared.case.loading import load_regulation_edition_contents
 from shared.identity.digests import derive_one_time_code
@@ -31,11 +31,11 @@ from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import (
-    ConfirmedIins,
+    IinsConfirmedDespiteNameMismatch,
     build_cell_errors_response,
     build_remarks_on_ignored_columns,
     parse_confirmed_iins,
-    save_upload,
+    save_upload_and_compute_sha256,
 )
 
 MAX_STAFF_SPREADSHEET_MEGABYTES = 5
@@ -56,7 +56,7 @@ async def import_staff_table(
     language: RequestLanguage,
     file: Annotated[UploadFile, File()],
     new_codes: Annotated[bool, Form(description="Also replace one-time codes that are still valid")] = False,
-    same_people: ConfirmedIins = "",
+    same_people: IinsConfirmedDespiteNameMismatch = "",
 ) -> StaffImportResponse:
     """Open accounts and grant roles from an XLSX or CSV file with each official's IIN, name, role and office.
 
@@ -95,7 +95,7 @@ async def import_staff_table(
 async def download_staff_template(request: Request, caller: OperatorCaller, language: RequestLanguage) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     editions = await load_regulation_edition_contents(work.store, work.now)
-    content = await asyncio.to_thread(build_staff_template, editions, language)
+    content = await asyncio.to_thread(build_blank_staff_spreadsheet, editions, language)
     headers = {"Content-Disposition": "attachment; filename=staff.xlsx"}
     return Response(content, media_type=XLSX_MEDIA_TYPE, headers=headers)
 
@@ -109,8 +109,8 @@ async def _read_staff_spreadsheet(
     rows_by_iin: dict[str, list[StaffRow]] = {}
     with TemporaryDirectory(prefix="reglament-staff-") as folder:
         file, rows = Path(folder) / "table", Path(folder) / "rows"
-        await asyncio.to_thread(save_upload, upload.file, file)
-        checked = await validate_table_in_subprocess(partial(validate_staff_table, file, offices, rows))
+        await asyncio.to_thread(save_upload_and_compute_sha256, upload.file, file)
+        checked = await validate_table_in_subprocess(partial(validate_staff_spreadsheet, file, offices, rows))
         if checked.problems:
             raise TableHasInvalidRows(checked)
         for row in read_validated_rows(rows, StaffRow):

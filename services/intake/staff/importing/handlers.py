@@ -74,7 +74,7 @@ async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImpor
     outcomes = []
     for account, (iin, rows) in zip(opened, table.rows_by_iin.items(), strict=True):
         outcomes.append(
-            _grant_roles_and_issue_password_code(work, account, rows, iin in table.confirmed_iins, table.new_codes)
+            _grant_roles_and_issue_one_time_code(work, account, rows, iin in table.confirmed_iins, table.new_codes)
         )
         if not outcomes[-1].name_differs:
             await emit_official_named_event_if_changed(work, account)
@@ -110,7 +110,7 @@ def _does_account_have_different_name(account: Account, name: str) -> bool:
     return not can_be_same_person((account.name.text if account.name else None) or "", name)
 
 
-def _grant_roles_and_issue_password_code(
+def _grant_roles_and_issue_one_time_code(
     work: UnitOfWork, account: Account, rows: Sequence[StaffRow], is_confirmed: bool, new_codes: bool
 ) -> PersonImportResult:
     """Grant one person the roles in their spreadsheet rows, and issue a one-time code if they have no password.

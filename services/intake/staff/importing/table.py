@@ -63,7 +63,7 @@ def _load_staff_columns_config() -> _StaffColumnsConfig:
 
 
 @cache
-def _load_table_definition() -> TableDefinition:
+def _load_staff_spreadsheet_definition() -> TableDefinition:
     table, own = people.load_people_table_definition(), _load_staff_columns_config()
     shared = [c.model_copy(update={"also": c.also + own.also.get(c.code, ())}) for c in table.columns]
     person = [column for column in shared if column.code in ("iin", *people.NAME_COLUMN_CODES)]
@@ -106,7 +106,7 @@ class _StaffRowParser:
         self.rows += 1
         if self.rows > MAX_STAFF_ROWS:
             raise TooManyRows(rows=MAX_STAFF_ROWS)
-        values = row.read_values([column for column in _load_table_definition().columns if column.reads])
+        values = row.read_values([column for column in _load_staff_spreadsheet_definition().columns if column.reads])
         name, grants = self._read_name(row, values), self._find_role_grants_in_row(row, values)
         if name and "iin" in values:
             here = (name, row.get_cell_address_with_sheet("iin"))
@@ -161,16 +161,18 @@ def _can_names_belong_to_same_person(first: str, second: str) -> bool:
     return all(any(can_be_same_person(word, other) for other in more) for word in fewer)
 
 
-def validate_staff_table(
+def validate_staff_spreadsheet(
     file: Path, offices: OfficeDirectory, into: Path, progress: check.ProgressCallback = check.ignore_progress
 ) -> check.TableValidationResult:
     """Validate an uploaded table of staff, and write its rows to `into`."""
-    return check.validate_table_file(file, _load_table_definition(), _StaffRowParser(offices).parse_row, into, progress)
+    return check.validate_table_file(
+        file, _load_staff_spreadsheet_definition(), _StaffRowParser(offices).parse_row, into, progress
+    )
 
 
-def build_staff_template(editions: Sequence[RegulationEdition], language: Language) -> bytes:
+def build_blank_staff_spreadsheet(editions: Sequence[RegulationEdition], language: Language) -> bytes:
     """Return a blank table that offers the roles and offices of these editions in drop-down lists."""
     needed = {Role.AUDITOR, *(post.role for post in list_required_staff_positions(editions))}
     roles = [get_display_name_for_code("roles", role, language) for role in Role if role in needed & IMPORTABLE_ROLES]
     lists = {"role": roles, "office": list_office_choices(editions, language)}
-    return build_xlsx_template(_load_table_definition(), _SHEET_NAME, language, {}, lists)
+    return build_xlsx_template(_load_staff_spreadsheet_definition(), _SHEET_NAME, language, {}, lists)
