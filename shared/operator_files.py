@@ -15,7 +15,7 @@ from shared.texts.strict_yaml import YamlKeyPath
 from shared.validation_messages import ErrorDescriber, describe_validation_errors
 
 ContentT = TypeVar("ContentT")
-_NO_BREAK_SPACE_PATTERN = re.compile(r"^ *(-|(- )?[\w-]+:)?[\u00a0\u2000-\u200b\u202f]", re.MULTILINE)
+_UNUSUAL_SPACE_IN_YAML_PATTERN = re.compile(r"^ *(-|(- )?[\w-]+:)?[\u00a0\u2000-\u200b\u202f]", re.MULTILINE)
 """Matches a no-break or other unusual space in an indent or after a key, which YAML would read as text."""
 
 
@@ -108,7 +108,7 @@ def _find_no_break_space(path: Path, text: str) -> list[RegulationFileFault]:
 
     Such a space usually causes the file's other errors, so it is reported instead of them.
     """
-    if not (match := _NO_BREAK_SPACE_PATTERN.search(text)):
+    if not (match := _UNUSUAL_SPACE_IN_YAML_PATTERN.search(text)):
         return []
     message = translate_message("this line has a no-break space; type ordinary spaces instead")
     return [RegulationFileFault(path, text.count("\n", 0, match.end()) + 1, "", message)]

@@ -63,13 +63,13 @@ def build_example_case_json_output(
         "channel": state["channel"],
         "outcome": result.get("outcome"),
         "given": state["given"] and state["given"]["gives"],
-        **_describe_actions_and_escalations(state),
+        **_build_actions_and_escalations_json(state),
         "predecessors": [
             {
                 "id": c["id"],
                 "number": c["number"],
                 "outcome": c["result"]["outcome"],
-                **_describe_actions_and_escalations(c),
+                **_build_actions_and_escalations_json(c),
             }
             for c in chain[:-1]
         ],
@@ -85,7 +85,7 @@ def build_example_case_json_output(
     }
 
 
-def _describe_actions_and_escalations(state: dict[str, Any]) -> dict[str, Any]:
+def _build_actions_and_escalations_json(state: dict[str, Any]) -> dict[str, Any]:
     return {
         "actions": [{key: action[key] for key in ACTION_FIELDS_IN_JSON_OUTPUT} for action in state["actions"]],
         "escalations": [

@@ -38,7 +38,7 @@ def get_assigned_executor(case: Case) -> UUID | None:
     return assigned.executor if assigned else None
 
 
-def get_responsible_executor(case: Case, rows: Iterable[EventRow]) -> UUID | None:
+def find_assigned_or_last_executor(case: Case, rows: Iterable[EventRow]) -> UUID | None:
     """Return the executor (case officer) assigned to the case or, if there is none, the one who last acted on it.
 
     A colleague who only answers a question or removes a wrong file does not take the case over.

@@ -47,7 +47,7 @@ def collect_checklist_answers(case: Case) -> dict[str, Any] | None:
 
 
 def build_checklist_response(checklist: dict[str, Any] | None, language: Language) -> ChecklistResponse | None:
-    """Return the result of `collect_checklist_answers` in one language."""
+    """Return a checklist's questions in one language, with the official's answers."""
     if checklist is None:
         return None
     answers = [ChecklistAnswerResponse(**{**a, "title": a["title"][language]}) for a in checklist["answers"]]

@@ -1,4 +1,7 @@
-"""Headers that tell a browser to treat every response safely."""
+"""Headers that tell a browser to treat every response safely.
+
+These are defaults. Portal pages (`services/portal/visit.py`) and the API docs (`api_docs.py`) set their own policy.
+"""
 
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 

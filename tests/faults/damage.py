@@ -107,7 +107,7 @@ async def list_stuck(store: EventStore) -> list[str]:
     """Describe the events that subscriptions hold back, and the dead-lettered records."""
     held_lines = [
         f"{store.service}: {h.subscription} holds back {h.event_id}: {h.error or h.awaits}"
-        for h in await held_events.list_held_back_events(store, True)
+        for h in await held_events.list_dead_letter_events(store, True)
     ]
     return held_lines + [
         f"{store.service}: a record of {p.location.topic} is parked: {p.reason}" for p in await list_dead_letters(store)

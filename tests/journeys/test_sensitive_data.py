@@ -20,7 +20,7 @@ from shared.contracts.intake import AnyRegistered
 from shared.contracts.sensitive import DataOwner, EncryptionContext
 from shared.contracts.topics import READERS
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.kernel.subscriptions.held_events import list_held_back_events
+from shared.kernel.subscriptions.held_events import list_dead_letter_events
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import create_registered_application
@@ -163,7 +163,7 @@ async def assert_nothing_is_shown(
 async def assert_read_models_hold_nothing(installation: Installation, subject: str, secrets: re.Pattern[str]) -> None:
     """Assert that nothing is dead-lettered, and that a rebuild computes the subject's rows without the secrets."""
     for node in (installation.system.nodes[service] for service in CASE_SERVICES):
-        assert not [held for held in await list_held_back_events(node.store) if held.subject == subject]
+        assert not [held for held in await list_dead_letter_events(node.store) if held.subject == subject]
         for projector in node.read_model_projectors:
             rows, holds = await projector.read_events_and_compute_rows([subject])
             assert (holds, secrets.findall("".join(rows))) == ([], []), projector.projection.name

@@ -451,7 +451,7 @@ def lose_connection_on_first_commit(store: EventStore, when: str, monkeypatch: p
 
 
 async def has_dead_letter_count(store: EventStore, count: int) -> bool:
-    return len(await held_events.list_held_back_events(store)) == count
+    return len(await held_events.list_dead_letter_events(store)) == count
 
 
 async def is_failing(node: ServiceNode) -> bool:

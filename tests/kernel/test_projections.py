@@ -108,13 +108,13 @@ class TestLiveProjection:
         await project_until_caught_up(store, vault)
         assert await read_renewals(store) == {}
         assert [
-            (h.subject, h.awaits) for h in await held_events.list_held_back_events(store, include_deferred=True)
+            (h.subject, h.awaits) for h in await held_events.list_dead_letter_events(store, include_deferred=True)
         ] == [("abai", ("abai",))]
         data = LoanOpened(happened_at=MARCH_2019, title="abai").model_dump_json()
         await append_rows(store, build_foreign_event("abai", 1, "LoanOpened", data=data))
         await project_until_caught_up(store, vault)
         assert await read_renewals(store) == {"abai": 1}
-        assert await held_events.list_held_back_events(store, include_deferred=True) == []
+        assert await held_events.list_dead_letter_events(store, include_deferred=True) == []
 
     async def test_two_workers_produce_a_correct_read_model(self, store: EventStore, vault: KeyVault) -> None:
         second = await EventStore(store.service, store.dsn).open()
@@ -136,7 +136,7 @@ class TestFailingFold:
         await record_loan_opened(store, vault, "auezov")
         await project_until_caught_up(store, vault, build_failing_projection("abai"))
         assert await read_renewals(store) == {"abai": 0, "auezov": 0}
-        [parked] = await held_events.list_held_back_events(store)
+        [parked] = await held_events.list_dead_letter_events(store)
         assert (parked.subscription, parked.subject) == ("loans", "abai")
 
     async def test_retry_folds_dead_lettered_subject(self, store: EventStore, vault: KeyVault) -> None:
@@ -144,7 +144,7 @@ class TestFailingFold:
         await project_until_caught_up(store, vault, build_failing_projection("abai"))
         await recompute_read_model_rows(build_projector(store, vault), "abai")
         assert await read_renewals(store) == {"abai": 0}
-        assert await held_events.list_held_back_events(store) == []
+        assert await held_events.list_dead_letter_events(store) == []
 
     @pytest.mark.parametrize("unstorable_text", ["a\0b", "\ud800"])
     async def test_unstorable_text_dead_letters_only_its_subject(
@@ -158,7 +158,7 @@ class TestFailingFold:
         await record_loan_opened(store, vault, "auezov")
         await project_until_caught_up(store, vault, replace(LOANS, fold=fold))
         assert await read_all_loan_rows(store) == [("auezov", 0, "\\u0000", None)]
-        assert [h.subject for h in await held_events.list_held_back_events(store)] == ["abai"]
+        assert [h.subject for h in await held_events.list_dead_letter_events(store)] == ["abai"]
 
 
 @pytest.fixture

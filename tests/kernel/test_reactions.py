@@ -63,7 +63,7 @@ async def count_loans(store: EventStore) -> Counter[str]:
 
 async def list_held_summary(store: EventStore) -> list[tuple[str, tuple[str, ...], str | None]]:
     rows = sorted(
-        await held_events.list_held_back_events(store, include_deferred=True), key=lambda h: h.global_position
+        await held_events.list_dead_letter_events(store, include_deferred=True), key=lambda h: h.global_position
     )
     return [(h.subject, h.awaits, h.error and h.error.split()[0]) for h in rows]
 
@@ -213,7 +213,7 @@ class TestFailingReaction:
 
         await append_rows(store, build_foreign_event("bad", 1))
         await run_reactor(store, vault, fail_with_personal_data)
-        [parked] = await held_events.list_held_back_events(store)
+        [parked] = await held_events.list_dead_letter_events(store)
         assert parked.error is not None
         assert parked.error.startswith("ValueError at test_reactions.py:")
         assert "Asan" not in parked.error

@@ -70,7 +70,7 @@ async def test_parallel_rebuild_defers_subjects_with_missing_events(store: Event
     await store_thirty_loans(store, vault)
     await append_rows(store, build_foreign_event("zhumabaev", 2, "LoanRenewed", data="{}"))
     await rebuild_read_model(build_projector(store, vault))
-    assert [(h.subject, h.awaits) for h in await held_events.list_held_back_events(store, include_deferred=True)] == [
+    assert [(h.subject, h.awaits) for h in await held_events.list_dead_letter_events(store, include_deferred=True)] == [
         ("zhumabaev", ("zhumabaev",))
     ]
 

@@ -127,7 +127,7 @@ class _TimelineGenerator:
         offsets = dict(zip(waits, accumulate(waits.values()), strict=True))
         kinds = {office.edition.procedure.steps[code][1].kind: code for code in offsets}
         length, sitting = max(offsets.values()), offsets.get(kinds.get("sit", ""))
-        first_day = self._choose_first_day(scenario, length, sitting)
+        first_day = self._choose_case_start_day_index(scenario, length, sitting)
         earliest, latest = scenario.registered or (0, last_day)
         is_decided_late = offsets.get(kinds.get("determine", ""), length) > (
             scenario.decision_days or office.decision_days
@@ -153,7 +153,7 @@ class _TimelineGenerator:
             if code == scenario.stops_at:
                 return
 
-    def _choose_first_day(self, scenario: CaseScenario, length: int, days_until_sitting: int | None) -> int:
+    def _choose_case_start_day_index(self, scenario: CaseScenario, length: int, days_until_sitting: int | None) -> int:
         last_day = len(self.office.working_days) - 1
         if scenario.is_case_left_open:
             return last_day - length

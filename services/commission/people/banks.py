@@ -58,7 +58,7 @@ class BankDirectory(RegulationModel):
         return self.banks.get(iban[IBAN_BANK_CODE_SLICE])
 
 
-class BankDirectoryAdditions(RegulationModel):
+class BankDirectoryOverrides(RegulationModel):
     """The banks and payment codes from the operator's file (REGLAMENT_BANKS), which extend or replace the built-in ones."""
 
     kbe: BeneficiaryCode | None = None
@@ -79,5 +79,5 @@ def _load_merged_bank_directory(operator_file: str) -> BankDirectory:
     built_in = load_operator_yaml_file(Path(__file__).with_suffix(".yaml"), BankDirectory)
     if not operator_file:
         return built_in
-    own = load_operator_yaml_file(Path(operator_file), BankDirectoryAdditions, describe_regulation_error)
+    own = load_operator_yaml_file(Path(operator_file), BankDirectoryOverrides, describe_regulation_error)
     return BankDirectory(kbe=own.kbe or built_in.kbe, knp=own.knp or built_in.knp, banks=built_in.banks | own.banks)

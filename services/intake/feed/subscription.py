@@ -23,7 +23,7 @@ from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStorePosition
-from shared.kernel.subscriptions.held_events import list_held_back_events
+from shared.kernel.subscriptions.held_events import list_dead_letter_events
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import (
     BATCH_SIZE,
@@ -156,7 +156,7 @@ class AgencyFeed:
         await projections.recreate_empty_feed_tables(self.store)
 
     async def _list_dead_lettered_subjects(self) -> list[str]:
-        return [held.subject for held in await list_held_back_events(self.store) if held.subscription == self.name]
+        return [held.subject for held in await list_dead_letter_events(self.store) if held.subscription == self.name]
 
 
 def get_agency_feed(node: ServiceNode) -> AgencyFeed:

@@ -15,7 +15,7 @@ from shared.calendar.calendar import Calendar
 from shared.calendar.explanation import list_dates_in_inclusive_range
 from shared.case.action_times import list_action_durations
 from shared.case.annulment import is_annulled
-from shared.case.assignment import get_involved_offices_except_provider, get_responsible_executor
+from shared.case.assignment import find_assigned_or_last_executor, get_involved_offices_except_provider
 from shared.case.benefit_calculation import calculate_benefit
 from shared.case.case import Case
 from shared.case.complaints import list_complaints
@@ -52,7 +52,7 @@ def build_case_register_rows(subject: str, rows: list[EventRow], context: Regist
             "procedure": registered.procedure,
             "edition": case.digest,
             "unit": registered.unit,
-            "executor": get_responsible_executor(case, rows),
+            "executor": find_assigned_or_last_executor(case, rows),
             "channel": registered.channel,
             "step": steps[0][1] if steps else None,
             "proposed": None if case.progress.ended else _calculate_sum_proposed_by_commission(case, context),
@@ -170,6 +170,8 @@ def _get_business_grant_sum(case: Case) -> str | None:
 
 def _calculate_sum_proposed_by_commission(case: Case, context: RegisterProjectionContext) -> str | None:
     """Return the sum in tenge that a commission has voted to grant and that still awaits the final decision.
+
+    What cancelled decisions on the same application had granted is subtracted.
 
     Return None if there is no such sum. A benefit is converted to tenge with the monthly calculation index of the day
     of the vote.

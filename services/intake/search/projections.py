@@ -13,7 +13,7 @@ from services.intake.search.normalization import extract_words_for_search_index
 from services.intake.search.refusals import TooManySearchResults
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.annulment import is_annulled
-from shared.case.assignment import get_involved_offices_except_provider, get_responsible_executor
+from shared.case.assignment import find_assigned_or_last_executor, get_involved_offices_except_provider
 from shared.case.case import Case
 from shared.case.overdue import get_earliest_deadline
 from shared.case.projections import ProjectionContext, is_case_event
@@ -181,7 +181,7 @@ def build_application_search_index_rows(
         "open": [o.step.code for o in case.progress.open_steps],
         "doing": steps_by_deadline[0][1] if steps_by_deadline else None,
         "due": None if ended else steps_by_deadline[0][0] if steps_by_deadline else NO_DEADLINE,
-        "executor": get_responsible_executor(case, rows),
+        "executor": find_assigned_or_last_executor(case, rows),
         "about": project_title,
         "applicant": applicant,
         "words": extract_words_for_search_index([project_title, applicant, registered.number.rpartition("/")[2]]),

@@ -96,7 +96,10 @@ async def sample_cases_progress_page(visit: PortalRequestContext) -> Response:
 
 
 async def example_cases_page(visit: PortalRequestContext) -> Response:
-    """Show the demo page with the example cases, the simulated clock, and the demo users whose roles apply in every region."""
+    """Show the demo page with the example cases, the simulated clock, and the demo users whose roles apply in every region.
+
+    On POST, run the chosen demo action or log in as the chosen user.
+    """
     if not visit.is_demonstration:
         return _render_not_found(visit)
     if visit.request.method != "POST":

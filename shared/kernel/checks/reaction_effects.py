@@ -57,7 +57,7 @@ async def find_missing_event_handler_results(
         return [ConsistencyProblem("effect", reactor, "the subscription lags behind the event store")], None
     held_subjects = {
         h.subject
-        for h in await held_events.list_held_back_events(node.store, include_deferred=True)
+        for h in await held_events.list_dead_letter_events(node.store, include_deferred=True)
         if h.subscription == reactor
     }
     async with _open_read_only_store(node) as read_only_store:
@@ -79,7 +79,7 @@ async def _list_dead_letters_as_consistency_problems(
 ) -> list[ConsistencyProblem]:
     dead_letters = [
         h
-        for h in await held_events.list_held_back_events(node.store)
+        for h in await held_events.list_dead_letter_events(node.store)
         if h.subscription == node.event_handler_runner.name and h.subject in set(subjects)
     ]
     return [ConsistencyProblem("effect", str(h.event_id), f"its reaction is parked: {h.error}") for h in dead_letters]

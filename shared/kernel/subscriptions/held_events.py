@@ -92,7 +92,7 @@ async def find_held_back_events_to_recheck(
     ]
 
 
-async def list_held_back_events(store: EventStore, include_deferred: bool = False) -> list[HeldBackEvent]:
+async def list_dead_letter_events(store: EventStore, include_deferred: bool = False) -> list[HeldBackEvent]:
     """Return the dead-lettered events, oldest first. With `include_deferred`, return all held events."""
     return [_parse_held_back_event(r) for r in await store.pool.fetch(LIST_HELD_BACK_EVENTS_SQL, include_deferred)]
 

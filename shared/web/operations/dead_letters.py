@@ -113,7 +113,7 @@ async def _list_held_back_events(
 ) -> list[HeldBackEventResponse]:
     """List the dead-lettered events. With `waiting`, also list the events that are only deferred."""
     store = get_service_node(request).store
-    held_back = await held_events.list_held_back_events(store, waiting)
+    held_back = await held_events.list_dead_letter_events(store, waiting)
     application_numbers, event_types = (
         await find_application_numbers(store, [h.subject for h in held_back]),
         await find_event_types(store, [h.event_id for h in held_back]),

@@ -177,7 +177,7 @@ def _iter_errors_for_missing_or_conflicting_settings(
     for code, longest in (before.extension.actions if before.extension else {}).items():
         term = Term(**limit["term"]) if (limit := given.get("terms", {}).get(code)) else None
         if term and (term.unit != longest.unit or term.count >= longest.count):
-            yield f"/terms/{code}", refusals.LimitReachesExtension(longest=format_time_limit(longest))
+            yield f"/terms/{code}", refusals.TimeLimitLeavesNoRoomForExtension(longest=format_time_limit(longest))
 
 
 def _validate_procedure(data: Values, pointer: str) -> Procedure:

@@ -52,7 +52,7 @@ class DocumentNeededByStep(Refused):
     field = "/values"
 
 
-class LimitReachesExtension(Refused):
+class TimeLimitLeavesNoRoomForExtension(Refused, code="limit-reaches-extension"):
     """The new time limit is refused, because it leaves no room for the extension that the legal act allows.
 
     It must be shorter than `longest`, the maximum extended time limit, and use the same unit.
