@@ -60,6 +60,7 @@ def secrets(
         written, home = stacks.prepare_container_secrets()
         if export:
             export_process_secrets(written, export)
+            typer.echo(f"Each process's secrets are copied into a subfolder of {export}.", err=True)
     except stacks.EXPECTED_ERRORS as error:
         _exit_with_error(str(error))
     print_result(str(written), as_json, str)
