@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 from services.portal.form_signing import FormSigner
-from services.portal.operator.bodies import find_understaffed_commissions
+from services.portal.operator.bodies import find_commissions_that_need_appointments, find_understaffed_commissions
 from services.portal.operator.causes import group_events_by_cause
 from services.portal.operator.people import find_roles_with_no_user
 from services.portal.operator.trace import build_causal_chain
@@ -74,6 +74,14 @@ def test_body_is_incomplete_without_a_chair_a_secretary_or_members():
     complete = {"chair": "a", "secretary": "b", "members": ["a"]}
     bodies = [{"today": complete | gap} for gap in ({}, {"chair": None}, {"secretary": None}, {"members": []})]
     assert find_understaffed_commissions(bodies) == bodies[1:]
+
+
+def test_body_appointed_in_advance_needs_nobody_until_its_act_is_in_force():
+    seats = [{"seat": seat, "until": None} for seat in ("chair", "secretary")]
+    appointed = {"provider": "town", "today": {"chair": None}, "seats": seats}
+    bodies = [appointed, appointed | {"seats": seats[:1]}]
+    assert find_commissions_that_need_appointments(bodies, [{"provider": "town", "in_force": False}]) == bodies[1:]
+    assert find_commissions_that_need_appointments(bodies, [{"provider": "town", "in_force": True}]) == bodies
 
 
 async def test_person_search_text_never_appears_in_a_url():

@@ -28,6 +28,19 @@ def find_understaffed_commissions(all_bodies: list[dict[str, Any]]) -> list[dict
     return [b for b in all_bodies if not (b["today"]["chair"] and b["today"]["secretary"] and b["today"]["members"])]
 
 
+def find_commissions_that_need_appointments(
+    all_bodies: list[dict[str, Any]], procedures: list[dict[str, Any]]
+) -> list[dict[str, Any]]:
+    """Return the understaffed commissions, except those appointed in advance for a provider with no act in force yet."""
+    working = {procedure["provider"] for procedure in procedures if procedure["in_force"]}
+    return [
+        body
+        for body in find_understaffed_commissions(all_bodies)
+        if body["provider"] in working
+        or not {"chair", "secretary"} <= {seat["seat"] for seat in body["seats"] if not seat["until"]}
+    ]
+
+
 async def commission_or_council_page(visit: PortalRequestContext) -> Response:
     """Show the positions in a commission or council, with their current and former holders and the available
     commands.

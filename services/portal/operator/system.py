@@ -13,7 +13,7 @@ from services.portal.agencies.pages import AGENCIES_API_PATH, is_event_delivery_
 from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, encode_path_segment
 from services.portal.award.pages import BUDGETS_API_PATH
 from services.portal.formatting import PageFormatter
-from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH, find_understaffed_commissions
+from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH, find_commissions_that_need_appointments
 from services.portal.operator.people import find_roles_with_no_user
 from services.portal.operator.policies import POLICIES_API_PATH
 from services.portal.outages import none_if_service_down
@@ -50,7 +50,7 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
         "figures": [(act, figure) for act in acts for figure in act["figures"] if figure["lacking_from"]],
         "vacant": find_roles_with_no_user(posts, bodies),
         "to_form": to_form,
-        "incomplete": find_understaffed_commissions(bodies),
+        "incomplete": find_commissions_that_need_appointments(bodies, current),
     }
     values = {"services": services, "standing": stuck, "acts": current, "lacking": missing_setup}
     values["unlimited_grants"] = [provider for provider in unfunded if not provider["is_required"]]
