@@ -21,7 +21,7 @@ from shared.texts.texts import get_display_name_for_code
 
 DEFAULT_TIME_ZONE = ZoneInfo("Asia/Almaty")
 """The time zone for displaying timestamps that are not already in the local time of a legal act."""
-DATE_WITH_YEAR_FORMATS = {"kk": "y 'ж.' d MMMM", "ru": "d MMMM y 'г.'", "en": "d MMMM y"}
+DATE_WITH_YEAR_FORMATS = {"kk": "y\u202f'ж.' d MMMM", "ru": "d MMMM y\u202f'г.'", "en": "d MMMM y"}
 
 
 def preferred_language(request: Request) -> str:
