@@ -30,7 +30,14 @@ async def test_system_page_shows_the_last_backup(status: object, shown: str, hid
 
 @pytest.mark.parametrize(("has_act", "headline"), [(True, "Нужно внимание: 1"), (False, "Настройка не закончена")])
 async def test_missing_backup_needs_attention_once_an_act_is_in_force(has_act: bool, headline: str) -> None:
-    procedure = {"code": "abai-2027/ideas", "short": NAMES, "provider_title": NAMES, "in_force": True, "interval": {}}
+    procedure = {
+        "code": "abai-2027/ideas",
+        "provider": "abai",
+        "short": NAMES,
+        "provider_title": NAMES,
+        "in_force": True,
+        "interval": {},
+    }
     acts = [{"procedures": [procedure], "figures": []}] if has_act else []
     operator, _ = operator_browser(**HEALTHY_SYSTEM_RESPONSES | {"acts": acts})
     text = (await operator.get("/system", headers={"Accept-Language": "ru"})).text
