@@ -244,12 +244,11 @@ async def stream_changes_over_websocket(
     store: EventStore,
     hello_model: type[FirstMessageT],
     create_watcher: Callable[[FirstMessageT, Caller], WebSocketUpdateSource],
-    choose_interval_seconds: Callable[[], float],
+    interval_seconds: float,
 ) -> None:
     """Serve a live-update WebSocket from the first message to the close.
 
-    The watched state is read after commits and before each heartbeat. After a read, further commits wait for
-    `choose_interval_seconds()`.
+    The watched state is read after each commit, but at most once per `interval_seconds`.
     """
     socket = LiveUpdateWebSocket(websocket, websocket.app.state.sockets)
     if (greeting := await socket.accept_and_authenticate(hello_model)) is None:
@@ -262,19 +261,14 @@ async def stream_changes_over_websocket(
         return
     with OPEN_WEBSOCKETS_GAUGE.labels(store.service).track_inprogress():
         close_status = await socket.serve(
-            greeting[1],
-            _send_updates_and_heartbeats(socket, store, watcher, choose_interval_seconds),
-            watcher.authorize,
+            greeting[1], _send_updates_and_heartbeats(socket, store, watcher, interval_seconds), watcher.authorize
         )
     if close_status:
         await socket.close(*close_status)
 
 
 async def _send_updates_and_heartbeats(
-    socket: LiveUpdateWebSocket,
-    store: EventStore,
-    watcher: WebSocketUpdateSource,
-    choose_interval_seconds: Callable[[], float],
+    socket: LiveUpdateWebSocket, store: EventStore, watcher: WebSocketUpdateSource, interval_seconds: float
 ) -> None:
     """Send each changed state, and a heartbeat when nothing was sent for a while.
 
@@ -291,9 +285,8 @@ async def _send_updates_and_heartbeats(
             if frame or monotonic() >= last_sent_at + heartbeat:
                 await socket.send_frame(frame or WebSocketHeartbeatMessage(ping=datetime.now(UTC)).model_dump_json())
                 last_sent_at = monotonic()
-            heartbeat_due_at = last_sent_at + heartbeat
-            await asyncio.sleep(min(choose_interval_seconds(), heartbeat_due_at - monotonic()))
-            await wait_for_wakeup(wakeup, max(0.0, heartbeat_due_at - monotonic()))
+            await asyncio.sleep(interval_seconds)
+            await wait_for_wakeup(wakeup, max(0.0, last_sent_at + heartbeat - monotonic()))
     finally:
         store.reader_wakeups.discard(wakeup)
 

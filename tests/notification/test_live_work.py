@@ -21,7 +21,6 @@ SOCKET_PATH = "/api/notification/v1/work/live"
 @pytest.fixture
 def app(harness, monkeypatch):
     monkeypatch.setattr(live, "MIN_UPDATE_INTERVAL_SECONDS", 0.01)
-    monkeypatch.setattr(live, "MAX_UPDATE_INTERVAL_SECONDS", 0.01)
     app_under_test = reuse_routes(create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET))
     app_under_test.state.sockets = WebSocketTimingSettings(heartbeat_seconds=0.2)
     return app_under_test

@@ -83,5 +83,5 @@ async def serve_live_sitting(websocket: WebSocket, sitting: UUID) -> None:
         return SittingWatcher(node, sitting, caller, hello.language or caller.language)
 
     await stream_changes_over_websocket(
-        websocket, node.store, WebSocketLoginMessage, create_watcher, lambda: MIN_UPDATE_INTERVAL_SECONDS
+        websocket, node.store, WebSocketLoginMessage, create_watcher, MIN_UPDATE_INTERVAL_SECONDS
     )

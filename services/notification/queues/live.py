@@ -2,7 +2,6 @@
 changes.
 """
 
-import random
 from dataclasses import dataclass
 
 from fastapi import WebSocket
@@ -23,26 +22,12 @@ from shared.web.live_socket import (
 
 MIN_UPDATE_INTERVAL_SECONDS = 3.0
 """Limits the update rate, because every change in a busy office goes to every official who is watching."""
-MAX_UPDATE_INTERVAL_SECONDS = 15.0
-INTERVAL_SECONDS_PER_OPEN_QUEUE = 0.4
 WEBSOCKET_MESSAGE_TYPES = (
     WebSocketLoginMessage,
     WebSocketTokenRenewalMessage,
     MyOpenTasksPage,
     WebSocketHeartbeatMessage,
 )
-
-_open_sockets: set[WebSocket] = set()
-
-
-def choose_update_interval_seconds(open_queue_count: int) -> float:
-    """Return how long a work queue waits before it is read again.
-
-    The wait grows with the queues that this process serves, so that they leave CPU time for pages. It is random, so
-    that one commit does not make all queues read at the same moment.
-    """
-    longest = min(open_queue_count * INTERVAL_SECONDS_PER_OPEN_QUEUE, MAX_UPDATE_INTERVAL_SECONDS)
-    return max(MIN_UPDATE_INTERVAL_SECONDS, random.uniform(longest / 2, longest))  # noqa: S311 - not a secret
 
 
 @dataclass(slots=True)
@@ -74,16 +59,8 @@ async def serve_work_queue_socket(websocket: WebSocket) -> None:
     node: ServiceNode = websocket.app.state.node
 
     def create_work_queue_watcher(hello: WebSocketLoginMessage, caller: Caller) -> WorkQueueWatcher:
-        _open_sockets.add(websocket)
         return WorkQueueWatcher(node, caller, hello.language or caller.language)
 
-    try:
-        await stream_changes_over_websocket(
-            websocket,
-            node.store,
-            WebSocketLoginMessage,
-            create_work_queue_watcher,
-            lambda: choose_update_interval_seconds(len(_open_sockets)),
-        )
-    finally:
-        _open_sockets.discard(websocket)
+    await stream_changes_over_websocket(
+        websocket, node.store, WebSocketLoginMessage, create_work_queue_watcher, MIN_UPDATE_INTERVAL_SECONDS
+    )
