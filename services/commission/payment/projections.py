@@ -53,27 +53,26 @@ HAS_RETURNED_PAYMENT_SQL = (
 It is the equivalent of `Entitlement.has_returned_payment`. Like `HAS_PAYMENT_DETAILS_SQL`, it reads the event store,
 because earlier releases published no integration event when a bank account was entered.
 """
-IS_DUE_SQL = "$2::date >= any(due)"
-SUM_DUE_SQL = "(select sum(unpaid) from unnest(due, sums) as month(day, unpaid) where day <= $2)"
 BANK_TRANSFER_READINESS_SQL = f"""case
-  when not {IS_DUE_SQL} or goods then null
+  when months = 0 or goods then null
   when not {HAS_PAYMENT_DETAILS_SQL} then 'unbanked'
   when {HAS_RETURNED_PAYMENT_SQL} then 'returned'
   else 'payable' end"""
 """Says whether the money that is due can be sent to the bank, or why not. It is null if no money is due."""
 EntitlementCategory = Literal["due", "payable", "unbanked", "returned", "goods", "running", "stopped", "owing"]
 SQL_FILTER_BY_ENTITLEMENT_CATEGORY: Mapping[EntitlementCategory, str] = {
-    "due": f"{IS_DUE_SQL} and not goods",
+    "due": "months > 0 and not goods",
     "payable": "transfer_state = 'payable'",
     "unbanked": "transfer_state = 'unbanked'",
     "returned": "transfer_state = 'returned'",
-    "goods": f"{IS_DUE_SQL} and goods",
+    "goods": "months > 0 and goods",
     "running": "due <> '{}'",
     "stopped": "stopped",
     "owing": "owed > 0",
 }
 FROM_PROVIDER_ENTITLEMENTS_SQL = (
-    "from views.entitlements,"
+    "from views.entitlements, lateral"
+    " (select count(*) as months, sum(unpaid) as sum from unnest(due, sums) as month(day, unpaid) where day <= $2) by_today,"
     # Without `offset 0`, PostgreSQL would repeat the state's lookups wherever a query uses the column.
     f" lateral (select {BANK_TRANSFER_READINESS_SQL} as transfer_state offset 0) transfer"
     " where provider = $1"
@@ -95,9 +94,8 @@ COUNT_ENTITLEMENTS_BY_CATEGORY_SQL = ", ".join(
     f"count(*) filter (where {where}) as {part}" for part, where in SQL_FILTER_BY_ENTITLEMENT_CATEGORY.items()
 )
 PAYMENT_TOTALS_SQL = (
-    f"select {COUNT_ENTITLEMENTS_BY_CATEGORY_SQL},"
-    f" coalesce(sum({SUM_DUE_SQL}) filter (where {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['due']}), 0) as sum,"
-    f" coalesce(sum({SUM_DUE_SQL}) filter (where {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['payable']}), 0) as payable_sum,"
+    f"select {COUNT_ENTITLEMENTS_BY_CATEGORY_SQL}, coalesce(sum(sum) filter (where not goods), 0) as sum,"
+    f" coalesce(sum(sum) filter (where {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['payable']}), 0) as payable_sum,"
     f" coalesce(sum(owed), 0) as owed, coalesce(sum(owed) filter (where is_disputed), 0) as disputed"
     f" {FROM_PROVIDER_ENTITLEMENTS_SQL}"
 )
