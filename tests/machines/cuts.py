@@ -12,6 +12,7 @@ import ssl
 import sys
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import NamedTuple
 
@@ -43,7 +44,7 @@ from tests.support.webhooks import run_receiver
 
 MAX_RECOVERY_SECONDS = 10
 SETTLING_SECONDS = 3
-"""Whatever had passed the bridge before a cut began is stored after this time."""
+"""How long after the start of a cut the gateway is asked whether it is ready."""
 SHORT_CUT_SECONDS = {"intake": 14, "expertise": 5, "commission": 11, "notification": 8, "scoring": 5}
 """The lengths lie on both sides of ten seconds, after which Kafka ends a membership and PostgreSQL a transaction."""
 LONG_CUT_SECONDS = 65
@@ -71,14 +72,16 @@ async def make_cut(installation: SpreadInstallation, observer: Observer, cut: Cu
     """Make one cut, and describe how it failed to stop the services, or how they failed to recover."""
     hosts, dropped_before = [installation.hosts[s] for s in cut.services], network.count_packets("dropped")
     with network.cut_off(hosts, PORT_BY_SERVER[cut.server]):
+        cut_at = datetime.now(UTC)
         await asyncio.sleep(SETTLING_SECONDS)
-        watermarks = await observer.read_watermarks(cut.services)
         is_ready, _ = await asyncio.gather(
             is_gateway_ready(observer.url), asyncio.sleep(cut.seconds - SETTLING_SECONDS)
         )
+        # A watermark from before the cut may be stored late. Only a later one claims events that cannot have arrived.
+        watermarks = await observer.read_watermarks(cut.services)
         faults = {
             "no packet was dropped": network.count_packets("dropped") == dropped_before,
-            "watermarks passed the cut": not watermarks or watermarks != await observer.read_watermarks(cut.services),
+            "watermarks passed the cut": not watermarks or max(watermarks.values()) > cut_at,
             "the API stayed ready": is_ready and cut.server == "PostgreSQL",
         }
         if (cut.server, cut.seconds) == ("PostgreSQL", LONG_CUT_SECONDS):
