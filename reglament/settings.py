@@ -99,7 +99,7 @@ class Settings(BaseModel):
         path = self.secrets / name
         try:
             return read_secret_file(path) if path.exists() else None
-        except OSError as error:  # This process may not open the folder.
+        except OSError as error:  # `exists` fails if the folder is unreadable.
             raise ConfigurationError(f"{path}: {error.strerror}") from None
 
     def require_secret(self, name: str) -> str:

@@ -43,7 +43,7 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS, run_in_background
 from tests.support.webhooks import run_receiver
 
 MAX_RECOVERY_SECONDS = 10
-SETTLING_SECONDS = 3
+READINESS_CHECK_DELAY_SECONDS = 3
 """How long after the start of a cut the gateway is asked whether it is ready."""
 SHORT_CUT_SECONDS = {"intake": 14, "expertise": 5, "commission": 11, "notification": 8, "scoring": 5}
 """The lengths lie on both sides of ten seconds, after which Kafka ends a membership and PostgreSQL a transaction."""
@@ -73,9 +73,9 @@ async def make_cut(installation: SpreadInstallation, observer: Observer, cut: Cu
     hosts, dropped_before = [installation.hosts[s] for s in cut.services], network.count_packets("dropped")
     with network.cut_off(hosts, PORT_BY_SERVER[cut.server]):
         cut_at = datetime.now(UTC)
-        await asyncio.sleep(SETTLING_SECONDS)
+        await asyncio.sleep(READINESS_CHECK_DELAY_SECONDS)
         is_ready, _ = await asyncio.gather(
-            is_gateway_ready(observer.url), asyncio.sleep(cut.seconds - SETTLING_SECONDS)
+            is_gateway_ready(observer.url), asyncio.sleep(cut.seconds - READINESS_CHECK_DELAY_SECONDS)
         )
         # A watermark from before the cut may be stored late. Only a later one claims events that cannot have arrived.
         watermarks = await observer.read_watermarks(cut.services)
