@@ -36,7 +36,7 @@ from reglament.storage.backup_encryption import (
     parse_public_keys,
 )
 from reglament.storage.external_postgres import find_external_postgres, require_no_foreign_databases
-from reglament.storage.home import SECRET_LENGTH_BYTES
+from reglament.storage.home import SECRET_LENGTH_BYTES, parse_demo_flag
 from reglament.storage.home_folder import TEMPORARY_FILE_SUFFIX, write_owner_only_file
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
@@ -128,8 +128,9 @@ def require_installation(home: Path) -> None:
 
 
 def are_secrets_intact(content_by_file_name: Mapping[str, bytes]) -> bool:
-    """Return True if the installation's secret and signing key are both present and complete."""
+    """Return True if the installation's `SECRET_FILES` are all present and complete."""
     try:
+        parse_demo_flag(content_by_file_name["installation.json"])
         load_private_key(content_by_file_name["signing-key.pem"])
         return len(bytes.fromhex(content_by_file_name["secret"].decode())) >= SECRET_LENGTH_BYTES
     except (KeyError, ValueError):
@@ -140,7 +141,8 @@ def _require_intact_secrets(home: Path) -> None:
     """Raise BackupOrRestoreError if a secret is damaged, so that the backup keeps its intact copy."""
     if not are_secrets_intact({name: (home / name).read_bytes() for name in SECRET_FILES if (home / name).exists()}):
         raise BackupOrRestoreError(
-            f"the secret or the signing key in {home} is missing or damaged; copy it from the last backup's folder vault"
+            f"installation.json, the secret or the signing key in {home} is missing or damaged; "
+            "copy it from the last backup's folder vault"
         )
 
 
@@ -269,7 +271,7 @@ def _dump_database(
 
 def _list_demo_clock_databases(home: Path) -> list[str]:
     """Return the databases to back up for the simulated clock: one name in a demo, and an empty list otherwise."""
-    return ["demonstration"] if json.loads((home / "installation.json").read_text())["demonstration"] else []
+    return ["demonstration"] if parse_demo_flag((home / "installation.json").read_bytes()) else []
 
 
 def _write_vault_files(

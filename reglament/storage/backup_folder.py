@@ -22,6 +22,7 @@ from reglament.storage.backup_encryption import (
     read_secret_keys,
 )
 from reglament.storage.backup_rotation import find_newest_backup
+from reglament.storage.home import parse_demo_flag
 
 DUMP_HEADER_BYTES = 200
 VAULT_DATABASE_NAME_PATTERN = re.compile(rb"\0(?P<prefix>\w*)reglament_vault")
@@ -88,7 +89,7 @@ class BackupFolder:
     def read_description(self) -> BackupDescription:
         """Read the description of a full backup. Raises BackupOrRestoreError if it is damaged."""
         try:
-            is_demo = bool(json.loads(self.read_file("vault/installation.json"))["demonstration"])
+            is_demo = parse_demo_flag(self.read_file("vault/installation.json"))
             taken = json.loads(self.read_file(f"vault/{BACKUP_TIME_FILE}"))
             prefix = (
                 taken["postgres_prefix"] if "postgres_prefix" in taken else self._read_database_name_prefix_from_dump()

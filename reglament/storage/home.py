@@ -45,7 +45,7 @@ class InstallationHome:
             kind = _read_or_set_demo_flag(home_path, bool(demonstration))
             home = cls(home_path, kind)
             _ = home.secret, home.private_key
-        except (OSError, ValueError, KeyError) as error:
+        except (OSError, ValueError) as error:
             raise InstallationHomeUnusable(f"{home_path} can't be used as a data folder: {error}") from error
         if demonstration not in (None, kind):
             kind_name, start_hint = (
@@ -140,4 +140,12 @@ def _read_or_set_demo_flag(folder: Path, demonstration: bool) -> bool:
     info_file = folder / "installation.json"
     if not info_file.exists():
         write_owner_only_file(info_file, json.dumps({"demonstration": demonstration}))
-    return bool(json.loads(info_file.read_text())["demonstration"])
+    return parse_demo_flag(info_file.read_bytes())
+
+
+def parse_demo_flag(installation_json: bytes) -> bool:
+    """Return True if the content of `installation.json` describes a demo. Raises ValueError if it is damaged."""
+    try:
+        return bool(json.loads(installation_json)["demonstration"])
+    except (ValueError, KeyError, TypeError):
+        raise ValueError("installation.json is damaged") from None

@@ -76,10 +76,10 @@ def test_database_password_in_another_encoding_is_named(tmp_path) -> None:
         write_postgres_passwords(tmp_path)
 
 
-@pytest.mark.parametrize("name", ["secret", "signing-key.pem"])
-async def test_home_with_a_damaged_key_is_not_backed_up(tmp_path, name) -> None:
+@pytest.mark.parametrize("name", ["secret", "signing-key.pem", "installation.json"])
+async def test_home_with_a_damaged_secret_file_is_not_backed_up(tmp_path, name) -> None:
     home = InstallationHome.open(tmp_path / "home").path
-    (home / name).write_bytes((home / name).read_bytes()[:40])
+    (home / name).write_bytes((home / name).read_bytes()[:20])
     with pytest.raises(BackupOrRestoreError, match="missing or damaged"):
         await create_backup(home, tmp_path / "backup")
     assert not (tmp_path / "backup").exists()
