@@ -13,7 +13,7 @@ from services.scoring.body import api as bodies
 from services.scoring.body.projections import StateBodyResponse
 from services.scoring.evaluation import api
 from services.scoring.evaluation.domain import Evaluation, Stage
-from services.scoring.evaluation.handlers import get_sheet_part_titles, get_today_in_act_time_zone, list_evaluable_years
+from services.scoring.evaluation.handlers import get_sheet_part_titles, list_evaluable_years
 from services.scoring.evaluation.objections import load_objection_rules
 from services.scoring.evaluation.stages import build_stage_progress
 from services.scoring.importing import api as imports
@@ -121,7 +121,7 @@ def _list_commands_before_scores_are_sent(
     table = table_uploads.build_spreadsheet_field_schema(f"{imports_path}/template.xlsx?lang={language}", imports_path)
     yield CandidateCommand("import-table", imports.import_file, path_params, schema={"file": table})
     yield build_add_organisation_command(
-        evaluation, edition, own_bins, get_today_in_act_time_zone(edition, now), language
+        evaluation, edition, own_bins, edition.evaluation.act.get_local_date(now), language
     )
     yield CandidateCommand("close-reporting", api.close_evaluation_data_reporting, path_params)
     yield CandidateCommand("compute-points", api.compute_evaluation_scores, path_params)

@@ -17,7 +17,6 @@ from services.scoring.available_commands import list_commands_to_open_evaluation
 from services.scoring.body.projections import list_state_bodies
 from services.scoring.edition.adopted import load_scoring_rules_edition
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.evaluation.handlers import get_today_in_act_time_zone
 from services.scoring.evaluation.projections import list_existing_evaluation_keys
 from services.scoring.reporting.api import BusinessIdPathParam
 from services.scoring.reporting.available_commands import list_organisation_commands
@@ -82,7 +81,7 @@ async def get_organisation_commands(
         await load_organisation(work, evaluation, bin),
     )
     offers = list_organisation_commands(
-        aggregate, edition, organisation, get_today_in_act_time_zone(edition, work.now), language
+        aggregate, edition, organisation, edition.evaluation.act.get_local_date(work.now), language
     )
     return await filter_available_commands(
         request,

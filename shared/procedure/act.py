@@ -110,10 +110,14 @@ class LegalAct(RegulationModel):
     unnamed_part: ActOrAnnexName = "act"
     sections: tuple[Section, ...] = ()
 
+    def get_local_date(self, instant: datetime) -> date:
+        """Return the date of an instant in the act's time zone."""
+        return instant.astimezone(get_time_zone(self.zone)).date()
+
     def has_expired(self, now: datetime) -> bool:
         """Return True if the act's last day in force has passed in the act's time zone."""
         until = self.in_force.until
-        return until is not None and until <= now.astimezone(get_time_zone(self.zone)).date()
+        return until is not None and until <= self.get_local_date(now)
 
     def get_role_scope_for_office(self, code: str, unit: str | None) -> str:
         """Return the scope string that ties an official's role to this office.

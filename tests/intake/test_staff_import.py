@@ -108,6 +108,13 @@ class TestReading:
             ("D2", "ambiguous-staff-office")
         ]
 
+    def test_office_of_an_act_that_a_later_edition_ended_is_not_current(self, procedures) -> None:
+        edition = procedures["sozak-2015/hardship"].edition
+        in_force = edition.act.in_force.model_copy(update={"until": IN_2015.date()})
+        ended = edition.model_copy(update={"act": edition.act.model_copy(update={"in_force": in_force})})
+        assert "akim/shu" in build_office_directory([edition], IN_2015).current
+        assert not build_office_directory([edition, ended], IN_2015).current
+
     def test_template_is_read_back_with_the_choices_that_it_offers(
         self, procedures: dict[str, PublishedEdition], offices: OfficeDirectory, tmp_path: Path
     ) -> None:

@@ -11,7 +11,7 @@ from services.intake.act.examples import list_example_editions
 from services.intake.act.figures import list_reference_amount_codes
 from services.intake.act.remark import LegalActFileProblem
 from services.intake.act.schemas import LegalActResponse, build_act_response, build_reference_amount_response
-from services.intake.edition.editions import get_date_in_act_time_zone, list_current_editions
+from services.intake.edition.editions import list_current_editions
 from services.intake.edition.schemas import build_procedure_summary
 from shared.case.figures import load_entered_reference_amounts
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -57,7 +57,7 @@ def list_unpublished_example_acts(
     for code, group in groupby(list_example_editions(), lambda example: example.edition.act.code):
         if code not in codes:
             examples = list(group)
-            lines = [build_procedure_summary(p, get_date_in_act_time_zone(p, now), now) for p in examples]
+            lines = [build_procedure_summary(p, p.edition.act.get_local_date(now), now) for p in examples]
             response = build_act_response(examples[0].edition.act, lines, [], None, language)
             responses.append(response.model_copy(update={"published": False}))
     return responses

@@ -1,7 +1,6 @@
 """Publish editions of procedures, and select the edition that applies to a registration on a given day."""
 
 from datetime import date, datetime, timedelta
-from zoneinfo import ZoneInfo
 
 from services.intake.edition.refusals import LegalActNotInForce, UnknownProcedure
 from shared.case import loading
@@ -49,12 +48,12 @@ async def load_edition_in_force(store: EventStore, procedure: str, at: datetime)
     editions = await load_regulation_editions(store, procedure)
     if not editions:
         raise UnknownProcedure
-    editions = exclude_ended_editions(editions, get_date_in_act_time_zone(editions[-1], at))
-    candidates = [p for p in editions if p.edition.act.in_force.includes_day(get_date_in_act_time_zone(p, at))]
+    editions = exclude_ended_editions(editions, editions[-1].edition.act.get_local_date(at))
+    candidates = [p for p in editions if p.edition.act.in_force.includes_day(p.edition.act.get_local_date(at))]
     if not candidates:
         raise LegalActNotInForce(
             procedure=get_display_names(editions[-1].edition).short,
-            day=get_date_in_act_time_zone(editions[-1], at),
+            day=editions[-1].edition.act.get_local_date(at),
             in_force=sorted({_format_validity_period(p) for p in editions}),
         )
     return candidates[-1]
@@ -77,16 +76,11 @@ def select_current_edition(
 
     If no edition is in force on that day, the last published edition is returned.
     """
-    day = on or get_date_in_act_time_zone(editions[-1], now)
+    day = on or editions[-1].edition.act.get_local_date(now)
     return next(
         (p for p in reversed(exclude_ended_editions(editions, day)) if p.edition.act.in_force.includes_day(day)),
         editions[-1],
     ), day
-
-
-def get_date_in_act_time_zone(published: PublishedEdition, at: datetime) -> date:
-    """Return the date of this instant in the act's time zone."""
-    return at.astimezone(ZoneInfo(published.edition.act.zone)).date()
 
 
 def _format_validity_period(published: PublishedEdition) -> str:

@@ -12,6 +12,7 @@ from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS, Policy, load_polic
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names
+from shared.procedure.expiry import list_unexpired_editions
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
@@ -23,8 +24,8 @@ async def list_provider_policies(work: UnitOfWork, language: Language) -> list[P
     """Return each policy of each service provider, ordered by the provider's code."""
     editions = await load_regulation_edition_contents(work.store)
     titles = {edition.procedure.provider.code: get_display_names(edition).provider for edition in editions}
-    latest_editions = {edition.code: edition for edition in editions}.values()
-    active = {edition.procedure.provider.code for edition in latest_editions if not edition.act.has_expired(work.now)}
+    latest_editions = {edition.code: edition for edition in list_unexpired_editions(editions, work.now)}.values()
+    active = {edition.procedure.provider.code for edition in latest_editions}
     settings, switched_off = await load_policies(work), await _load_when_policies_were_last_disabled(work)
     return [
         ProviderPolicyResponse(

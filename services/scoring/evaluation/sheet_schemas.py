@@ -163,7 +163,7 @@ async def build_blank_printable_evaluation_sheet(
     `sibling` is another evaluation of the same state body and year.
     """
     edition, body = await load_scoring_rules_edition(work, sibling.edition), await load_state_body(work, sibling.body)
-    computed_on = sibling.since.astimezone(ZoneInfo(edition.evaluation.act.zone)).date()
+    computed_on = edition.evaluation.act.get_local_date(sibling.since)
     empty = ComputedSheetPart(edition.digest, part, sibling.period, (), edition.get_sheet_part(part).max, ())
     return build_sheet_view_model(
         empty, edition.get_sheet_part(part), SheetMetadata(body=body.name, drawn=computed_on), language

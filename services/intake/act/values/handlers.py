@@ -23,7 +23,6 @@ from services.intake.act.values.current import dump_editable_settings, list_orga
 from services.intake.act.values.lines import ProcedureValuesDescriber
 from services.intake.act.values.refusals import ActNotAmendable, AmendmentOutsideAct
 from services.intake.act.values.schemas import ProcedureValuesResponse
-from services.intake.edition.editions import get_date_in_act_time_zone
 from shared.case.figures import load_entered_reference_amounts
 from shared.documents.published import load_act_document_settings
 from shared.documents.requisites import PartyOfficialDetails, find_party_official_details
@@ -58,7 +57,7 @@ async def preview_procedure_values(
     procedure = await asyncio.to_thread(apply_requested_values_to_procedure, data, check.values)
     requisites = {} if check.takeover else await _load_printed_organisation_details(work, latest.edition)
     values = dump_editable_settings(procedure, _apply_organisation_detail_changes(procedure, requisites, check.values))
-    today = get_date_in_act_time_zone(latest, work.now)
+    today = latest.edition.act.get_local_date(work.now)
     describer = ProcedureValuesDescriber(
         latest.edition.model_copy(update={"procedure": procedure}),
         {} if check.takeover else await load_entered_reference_amounts(work, act.code),

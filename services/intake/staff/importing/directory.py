@@ -13,6 +13,7 @@ from shared.case.providers import build_provider_and_office_titles
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
+from shared.procedure.expiry import list_unexpired_editions
 from shared.texts.languages import Language
 from shared.texts.spelling import normalize_to_russian_letters
 
@@ -80,7 +81,7 @@ def build_office_directory(editions: Sequence[RegulationEdition], now: datetime)
         dict(codes_by_name),
         roles_by_office,
         frozenset(edition.procedure.provider.code for edition in editions),
-        frozenset(build_provider_and_office_titles(e for e in editions if not e.act.has_expired(now))),
+        frozenset(build_provider_and_office_titles(list_unexpired_editions(editions, now))),
     )
 
 
