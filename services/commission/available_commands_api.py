@@ -30,7 +30,7 @@ from shared.web.read_your_writes import ReadYourWrites
 
 AnyCaller = Annotated[Caller, Depends(allow_roles(*ACCOUNT_ROLES))]
 
-COMMANDS_THAT_WARN_OF_NAME_MISMATCH = ("grant-service", "grant-instead", "refuse-service", "pay-list")
+COMMANDS_THAT_WARN_OF_IIN_REPORTED_UNDER_OTHER_NAME = ("grant-service", "grant-instead", "refuse-service", "pay-list")
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
@@ -54,7 +54,9 @@ async def list_application_commands(
         await log_data_access(request, caller, [application])
     await _log_access_to_personal_data_in_forms(request, caller, commands)
     warned = [
-        command for command in commands if command.name in COMMANDS_THAT_WARN_OF_NAME_MISMATCH and not command.blocked
+        command
+        for command in commands
+        if command.name in COMMANDS_THAT_WARN_OF_IIN_REPORTED_UNDER_OTHER_NAME and not command.blocked
     ]
     if not (warned and case.procedure.gives):
         return commands

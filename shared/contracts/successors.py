@@ -67,8 +67,8 @@ class GrantReinstated(CaseFact):
 class EarlierPaymentsCounted(CaseFact, SensitiveModel):
     """Payments made under the application's cancelled decisions were deducted from the payments due in this case.
 
-    `sums` gives the tenge that count towards each month. The event is published again when they change, such as when
-    the bank returns one of those payments. Only the newest counts.
+    `sums` maps each month to the tenge treated as already paid. When these amounts change, such as when the bank
+    returns a payment, a new event replaces the previous one.
     """
 
     sums: Annotated[dict[date, str], Sensitive({})]

@@ -5,7 +5,7 @@ from functools import cache
 from typing import cast, get_args
 from xml.etree.ElementTree import Element
 
-from shared.diagrams import shapes
+from shared.diagrams import colours, shapes
 from shared.diagrams.layout import SYMBOL_SIZE_PX, Rectangle
 from shared.diagrams.marks import NODE_MARK_STATES, Marks, MarkState, select_most_important_progress_mark
 from shared.diagrams.model import BOX_NODE_KINDS, Diagram, NodeKind, translate
@@ -74,7 +74,7 @@ def draw_legend_symbol(parent: Element, code: str) -> None:
         symbol = Rectangle(x - SYMBOL_SIZE_PX / 2, y - SYMBOL_SIZE_PX / 2, SYMBOL_SIZE_PX, SYMBOL_SIZE_PX)
         shapes.draw_node_shape(parent, cast("NodeKind", code), box if code in BOX_NODE_KINDS else symbol)
     elif code == "system":
-        for height, fill in ((LEGEND_SYMBOL_HEIGHT_PX - 2, shapes.BACKGROUND_COLOUR), (9, shapes.LANE_HEADER_COLOUR)):
-            shapes.draw_rectangle(parent, Rectangle(8, 1, 28, height), fill=fill, stroke=shapes.LANE_BORDER_COLOUR)
+        for height, fill in ((LEGEND_SYMBOL_HEIGHT_PX - 2, colours.BACKGROUND_COLOUR), (9, colours.LANE_HEADER_COLOUR)):
+            shapes.draw_rectangle(parent, Rectangle(8, 1, 28, height), fill=fill, stroke=colours.LANE_BORDER_COLOUR)
     else:
         shapes.draw_arrow(parent, [(box.x, y), (box.right, y)], is_message=code == "message-flow")

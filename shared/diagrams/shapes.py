@@ -5,40 +5,28 @@ diagrams.
 """
 
 from collections.abc import Sequence
-from typing import NamedTuple
 from xml.etree.ElementTree import Element, SubElement
 
+from shared.diagrams.colours import (
+    AMBER,
+    BACKGROUND_COLOUR,
+    BLUE,
+    GREEN,
+    MUTED_TEXT_COLOUR,
+    RED,
+    SHAPE_STYLE_BY_STATE,
+    TEXT_COLOUR,
+    VIOLET,
+    ShapeStyle,
+)
 from shared.diagrams.content import ICON_INDENT_PX, TextLine
 from shared.diagrams.layout import QUESTION_NODE_TIP_WIDTH_PX, Point, Rectangle
 from shared.diagrams.marks import MarkState
 from shared.diagrams.model import QUESTION_NODE_KINDS, START_NODE_KINDS, NodeKind
 from shared.diagrams.text import BOLD_WEIGHT
 
-TEXT_COLOUR, MUTED_TEXT_COLOUR, BACKGROUND_COLOUR = "#16252b", "#46575f", "#ffffff"
-BLUE, GREEN, RED, AMBER, VIOLET = "#0a5563", "#17693a", "#a12a13", "#714800", "#5b3a94"
-LANE_BORDER_COLOUR, LANE_HEADER_COLOUR, ALTERNATE_LANE_COLOUR = "#aab7ba", "#e4eeee", "#f7f9f8"
 ARROWHEAD_LENGTH_PX = 8
 SvgAttributes = dict[str, str | float | None]
-
-
-class ShapeStyle(NamedTuple):
-    stroke: str
-    fill: str
-    width: float = 1.2
-    dashes: str | None = None
-
-
-SHAPE_STYLE_BY_STATE: dict[MarkState, ShapeStyle] = {
-    "done": ShapeStyle(GREEN, "#e2f2e7"),
-    "refused": ShapeStyle(RED, "#fbe9e4"),
-    "current": ShapeStyle(BLUE, "#dcecf7", 3),
-    "overdue": ShapeStyle(RED, "#fbe9e4", 3),
-    "stopped": ShapeStyle(MUTED_TEXT_COLOUR, "#e6eaeb", 3),
-    "not-taken": ShapeStyle("#75868d", "#f3f4f4", 1.2, "4 3"),
-    "added": ShapeStyle(GREEN, "#e2f2e7", 3),
-    "changed": ShapeStyle(VIOLET, "#efe9f8", 3, "8 3"),
-    "bottleneck": ShapeStyle(AMBER, "#fdf0cd", 3),
-}
 CIRCLE_SVG_PATH = "M.5 6a5.5 5.5 0 1 0 11 0a5.5 5.5 0 1 0-11 0"
 ICONS: dict[str, tuple[str, str, str]] = {
     "time-limit": (BLUE, "none", f"{CIRCLE_SVG_PATH}M6 2.8V6.3H8.8"),

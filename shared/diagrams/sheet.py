@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from xml.etree.ElementTree import Element
 
-from shared.diagrams import shapes
+from shared.diagrams import colours, shapes
 from shared.diagrams.content import Paragraph, measure_text_block_height, shift_text_lines, wrap_paragraphs
 from shared.diagrams.layout import Rectangle, lay_out_diagram
 from shared.diagrams.legend import (
@@ -43,7 +43,7 @@ def render_svg_with_heading_and_legend(diagram: Diagram) -> str:
         y = _draw_text_paragraphs(page, [title, *notes], width, y)
     paper = Rectangle(0, 0, width + 2 * MARGIN_PX, y - SECTION_GAP_PX + 2 * MARGIN_PX)
     svg = create_titled_svg(diagram, paper.width, paper.height)
-    shapes.draw_rectangle(svg, paper, fill=shapes.BACKGROUND_COLOUR)
+    shapes.draw_rectangle(svg, paper, fill=colours.BACKGROUND_COLOUR)
     svg.append(page)
     return serialise_svg(svg).replace("><g ", ">\n<g ") + "\n"
 

@@ -2,7 +2,7 @@
 
 from xml.etree.ElementTree import Element, tostring
 
-from shared.diagrams import shapes
+from shared.diagrams import colours, shapes
 from shared.diagrams.layout import NARROW_LAYOUT_WIDTH_PX, WIDE_LAYOUT_WIDTH_PX, Layout, Rectangle, lay_out_diagram
 from shared.diagrams.marks import Marks
 from shared.diagrams.model import Diagram, translate
@@ -58,10 +58,10 @@ def draw_lanes(parent: Element, layout: Layout, height: float) -> None:
     for number, placed in enumerate(layout.lanes):
         group = add_element(parent, "g", data_lane=placed.lane.code)
         left, right = max(placed.bounds.x, 0.5), min(placed.bounds.right, layout.width - 0.5)
-        fill = shapes.ALTERNATE_LANE_COLOUR if number % 2 else shapes.BACKGROUND_COLOUR
-        for bottom, colour in ((height - 0.5, fill), (layout.header_height, shapes.LANE_HEADER_COLOUR)):
+        fill = colours.ALTERNATE_LANE_COLOUR if number % 2 else colours.BACKGROUND_COLOUR
+        for bottom, colour in ((height - 0.5, fill), (layout.header_height, colours.LANE_HEADER_COLOUR)):
             bounds = Rectangle(left, 0.5, right - left, bottom - 0.5)
-            shapes.draw_rectangle(group, bounds, fill=colour, stroke=shapes.LANE_BORDER_COLOUR, stroke_width=0.8)
+            shapes.draw_rectangle(group, bounds, fill=colour, stroke=colours.LANE_BORDER_COLOUR, stroke_width=0.8)
         shapes.draw_text(group, placed.lines)
 
 

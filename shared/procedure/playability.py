@@ -186,8 +186,8 @@ def _explain_why_case_gets_stuck_at_sitting(
 ) -> str | None:
     """Return a message if a case could get stuck at this step of a commission's sitting, or else None.
 
-    A sitting can be cancelled or lack a quorum until its vote. The case must then be convened again, which is
-    impossible once another service has worked on it.
+    A sitting can be cancelled or lack a quorum until its vote. The case must then go to a new sitting, which is
+    impossible if a microservice other than `commission` has completed a step in between.
     """
     if len(list_outcomes_of_step_kinds(procedure, path, step.kind)) > 1:
         return translate_message("a case can have only one step of kind {kind}; leave one out", kind=step.kind)

@@ -18,7 +18,7 @@ DEFAULT_MAX_JSON_COLLECTION_ENTRIES = 5000
 """The most entries in a list or mapping whose model states no maximum."""
 MAX_BYTES_PER_CHARACTER = 12
 """The most bytes that one character can take in JSON: two escapes, such as `\\ud83d\\ude00`."""
-MAX_BYTES_PER_BASE64_CHARACTER = 2
+JSON_BYTES_ALLOWED_PER_BASE64_CHARACTER = 2
 """The bytes allowed per character of base64 text in JSON. Only a few characters, such as `/`, are escaped."""
 MAX_SCALAR_BYTES = 100
 """The size allowed for the JSON text of a number, a boolean, an id or a date."""
@@ -99,7 +99,9 @@ def _calculate_max_string_bytes(schema: JsonSchema) -> float:
         return MAX_SCALAR_BYTES
     fixed_length = LENGTH_LIMIT_IN_REGEX_PATTERN.fullmatch(schema.get("pattern", ""))
     length: float = schema.get("maxLength", int(fixed_length[1]) if fixed_length else inf)
-    return length * (MAX_BYTES_PER_BASE64_CHARACTER if schema.get("format") == "signature" else MAX_BYTES_PER_CHARACTER)
+    return length * (
+        JSON_BYTES_ALLOWED_PER_BASE64_CHARACTER if schema.get("format") == "signature" else MAX_BYTES_PER_CHARACTER
+    )
 
 
 def _merge_size_bounds_of_union_variants(variants: Sequence[JsonSizeBounds]) -> JsonSizeBounds:

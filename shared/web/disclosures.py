@@ -121,13 +121,13 @@ async def build_page_of_personal_data_reads(
     cases = {application: await load_case(work, application) for application in opened}
     titles = build_provider_and_office_titles(await load_regulation_edition_contents(work.store))
     items = [
-        _build_personal_data_read_item(disclosure, cases.get(disclosure.subject), titles, language)
+        _describe_access_to_personal_data(disclosure, cases.get(disclosure.subject), titles, language)
         for disclosure in found[:limit]
     ]
     return Page(items=items, next=items[-1].cursor if len(found) > limit else None)
 
 
-def _build_personal_data_read_item(
+def _describe_access_to_personal_data(
     disclosure: Disclosure, case: Case | None, titles: Mapping[str, TrilingualName], language: Language
 ) -> DisclosureItem:
     grants = _select_reader_roles_to_show(disclosure.grants, case)

@@ -59,7 +59,7 @@ class PaymentOrderLineSource(Protocol):
         """Return the lines with these numbers, in the same order."""
 
     async def load_benefits(self, lines: Sequence[PaymentOrderLine]) -> dict[int, BenefitPaymentReference]:
-        """Return the benefit that each of these lines paid, by line number. The result is empty for a contract's order."""
+        """Map each payment order line's number to the benefit that it paid. Empty if the order pays a grant contract."""
 
 
 @dataclass(frozen=True, slots=True)

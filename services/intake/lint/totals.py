@@ -111,9 +111,9 @@ def compute_total_duration_variants(procedure: Procedure, total: OverallTimeLimi
 
 
 def _iter_alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, PrescribedAction, Term]]:
-    """Yield the alternative time limits of the procedure's actions.
+    """Yield every time limit that an action of the procedure has besides its main one.
 
-    An alternative is a different limit stated in another paragraph of the legal text, or a limit for a specific outcome
+    Such a limit is a different limit stated in another paragraph of the legal text, or a limit for a specific outcome
     that does not end the case.
     """
     for action in procedure.actions:

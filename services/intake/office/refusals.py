@@ -16,7 +16,7 @@ class TextInOneLanguageRequired(Refused, ValueError):
 
 
 class ServiceOfAnotherOffice(Refused):
-    """The office's details cannot be saved, because they say who qualifies for a service that this office does not provide."""
+    """The office's details are rejected: they include an eligibility text for a service that the office does not provide."""
 
     status = 422
     field = "/eligibility"

@@ -134,8 +134,8 @@ def list_applications_refused_without_ground(request: Json, preview: Json) -> li
 def expand_to_individual_member_votes(request: Json, previewed_sitting: Json) -> Json:
     """Return the sitting results with a separate vote for each commission member, exactly as the preview shows them.
 
-    If a member votes differently before the secretary confirms, the API then refuses the row instead of recording
-    another result.
+    If a member changes their vote before the secretary confirms, the API then rejects that application's result. So
+    nothing is recorded that the secretary did not see.
     """
     votes = {item["application"]: item["votes"] for item in previewed_sitting["items"]}
     rows = [row if row.get("deferred") else row | {"votes": votes[row["application"]]} for row in request["items"]]

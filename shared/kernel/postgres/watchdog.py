@@ -194,8 +194,8 @@ async def _observe_stalled_connections(
 ) -> dict[WatchedConnection, object]:
     """Find the connections that await a response although their server session is idle or gone.
 
-    For each, return when the session last changed its state and how far the connection has got. If neither changes
-    between two calls, the connection is dead.
+    For each, return when the session last changed its state and a snapshot of the connection's network activity. If
+    neither changes between two calls, the connection is dead.
     """
     if not connections:
         return {}
