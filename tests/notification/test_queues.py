@@ -91,6 +91,16 @@ class TestExecutorQueue:
         assert [i["application"] for i in second["items"]] == [self.later.subject]
         assert second["next"] is None
 
+    async def test_queue_is_filtered_by_case(self, api_client: httpx.AsyncClient) -> None:
+        async def read_queue(applications, **grant):
+            headers = auth_headers(EXECUTOR, Role.EXECUTOR, **grant)
+            return await api_client.get("/queues/executor", params={"application": applications}, headers=headers)
+
+        chosen = [self.later.subject, str(uuid4())]
+        assert [task["application"] for task in (await read_queue(chosen)).json()["items"]] == chosen[:1]
+        assert (await read_queue(chosen, provider="elsewhere")).json()["items"] == []
+        assert (await read_queue(chosen[:1] * 51)).status_code == 422
+
     async def test_another_providers_queue_is_empty(self, api_client: httpx.AsyncClient) -> None:
         response = await api_client.get(
             "/queues/executor", headers=auth_headers(EXECUTOR, Role.EXECUTOR, provider="elsewhere")

@@ -77,12 +77,13 @@ from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), late
     and (office, role, holder) not in (select * from unnest($1::text[], $2::text[], $3::uuid[]))
     order by first, subject, step, part limit $5) row)"""
 DeadlineColumn = Literal["first", "earliest"]
-TASK_PAGE_FILTER_SQL = "(first, subject, step, part) > ($8, $9, $10, $11) and {deadline} < $12"
+TASK_PAGE_FILTER_SQL = "(first, subject, step, part) > ($8, $9, $10, $11) and {deadline} < $12 and {cases}"
 SELECT_TASKS_SQL_TEMPLATE = (
     f"{VISIBLE_TASKS_SQL_TEMPLATE.format(own=TASK_PAGE_FILTER_SQL, escalated=f'{TASK_PAGE_FILTER_SQL} and missed < $13')}"
     " order by first, subject, step, part limit $5"
 )
 ALL_TASKS_FILTER_SQL = "true"
+CHOSEN_CASES_FILTER_SQL = "subject = any($14::text[])"
 OVERDUE_FILTER_SQL = "first < $8"
 CASE_HAS_OVERDUE_DEADLINE_FILTER_SQL = "earliest < $8"
 DUE_TODAY_FILTER_SQL = "first >= $8 and first < $9"
@@ -180,13 +181,18 @@ async def fetch_open_tasks(
     now: datetime,
     limit: int,
     deadline: DeadlineColumn = "first",
+    applications: Sequence[UUID] | None = None,
 ) -> list[EventRow]:
     """Return the tasks after the sort key `after` whose `deadline` is before `until`, most urgent first.
 
-    `connection` may also be a pool.
+    With `applications`, return only the tasks of those cases.
     """
-    sql = SELECT_TASKS_SQL_TEMPLATE.format(deadline=deadline)
-    return cast("list[EventRow]", await connection.fetch(sql, *scope.build_sql_query_args(limit), *after, until, now))
+    cases, arguments = ALL_TASKS_FILTER_SQL, [*scope.build_sql_query_args(limit), *after, until, now]
+    if applications:
+        cases = CHOSEN_CASES_FILTER_SQL
+        arguments.append([str(application) for application in applications])
+    sql = SELECT_TASKS_SQL_TEMPLATE.format(deadline=deadline, cases=cases)
+    return cast("list[EventRow]", await connection.fetch(sql, *arguments))
 
 
 async def count_tasks(

@@ -11,7 +11,7 @@ from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.visit import PortalRequestContext
 
 ROLES_THAT_PLAN_SITTINGS = ("secretary", "chair")
-MAX_TASKS_PER_ROLE = 200
+MAX_APPLICATIONS_PER_REQUEST = 50
 
 
 async def add_hearing_deadlines_to_tasks(
@@ -23,13 +23,21 @@ async def add_hearing_deadlines_to_tasks(
     secretary or chair and has such a task.
     """
     roles = [role for role in ROLES_THAT_PLAN_SITTINGS if role in visit.roles]
-    if not roles or not any(task["sitting"] for task in tasks):
+    applications = sorted({application for task in tasks if task["sitting"] for application in task["applications"]})
+    if not roles or not applications:
         return tasks
-    requests = (visit.api.get(f"/api/notification/v1/queues/{role}", limit=MAX_TASKS_PER_ROLE) for role in roles)
+    requests = (
+        visit.api.get_all_pages(
+            f"/api/notification/v1/queues/{role}",
+            application=applications[start : start + MAX_APPLICATIONS_PER_REQUEST],
+        )
+        for role in roles
+        for start in range(0, len(applications), MAX_APPLICATIONS_PER_REQUEST)
+    )
     schedules = {
         row["application"]: row["refusal_schedule"]
         for queue in await asyncio.gather(*map(none_if_forbidden_or_not_found, requests))
-        for row in (queue["items"] if queue else ())
+        for row in queue or ()
         if row.get("refusal_schedule")
     }
     return [
