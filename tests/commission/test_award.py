@@ -275,11 +275,14 @@ async def test_provider_grants_from_the_year_in_which_its_act_takes_effect(offic
     assert (provider["is_active"], provider["grants_this_year"]) == (True, grants_this_year)
 
 
-async def test_provider_stops_granting_when_a_later_edition_ends_its_act(office) -> None:
+@pytest.mark.parametrize("changes_provider", [False, True])
+async def test_provider_stops_granting_when_a_later_edition_ends_its_act(office, changes_provider) -> None:
     edition = json.loads(load_test_edition().text)
-    edition["act"] |= {"code": "ended-2018", "in_force": {"since": "2018-01-01"}}
+    edition["act"] |= {"code": f"ended-{changes_provider:d}", "in_force": {"since": "2018-01-01"}}
     region = await open_region(office, edition)
     edition["act"]["in_force"]["until"] = "2019-01-01"
+    if changes_provider:
+        edition["procedure"]["provider"]["code"] = "successor"
     ended = parse_edition(canonical(edition))
     event = intake.EditionPublished(happened_at=RECEIVED_AT, procedure=ended.edition.code, edition=ended.text)
     await office.deliver_event("intake", ended.digest, event)

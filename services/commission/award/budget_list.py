@@ -38,17 +38,23 @@ async def load_granting_providers(work: UnitOfWork) -> dict[str, GrantingProvide
     Providers of expired acts are included, because the last cases under those acts may still await a decision.
     """
     editions_by_provider: dict[str, list[RegulationEdition]] = {}
-    for edition in await load_regulation_edition_contents(work.store):
+    all_editions = await load_regulation_edition_contents(work.store)
+    for edition in all_editions:
         if _requires_budget(edition) or edition.procedure.awards_sum:
             editions_by_provider.setdefault(edition.procedure.provider.code, []).append(edition)
-    return {code: _build_granting_provider(editions, work.now) for code, editions in editions_by_provider.items()}
+    unexpired = list_unexpired_editions(all_editions, work.now)
+    return {
+        code: _build_granting_provider(editions, unexpired, work.now) for code, editions in editions_by_provider.items()
+    }
 
 
 def _requires_budget(edition: RegulationEdition) -> bool:
     return bool(edition.procedure.gives and edition.procedure.gives.budget)
 
 
-def _build_granting_provider(editions: list[RegulationEdition], now: datetime) -> GrantingProvider:
+def _build_granting_provider(
+    editions: list[RegulationEdition], unexpired: list[RegulationEdition], now: datetime
+) -> GrantingProvider:
     provider, zone = editions[-1].procedure.provider, ZoneInfo(editions[-1].act.zone)
     year = now.astimezone(zone).year
     return GrantingProvider(
@@ -57,9 +63,7 @@ def _build_granting_provider(editions: list[RegulationEdition], now: datetime) -
         zone,
         (year, year + 1),
         is_required=any(map(_requires_budget, editions)),
-        first_year=min(
-            (edition.act.in_force.since.year for edition in list_unexpired_editions(editions, now)), default=None
-        ),
+        first_year=min((edition.act.in_force.since.year for edition in editions if edition in unexpired), default=None),
     )
 
 

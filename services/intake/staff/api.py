@@ -12,7 +12,6 @@ from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.account.password_codes import PASSWORD_CODE_LIFETIME
 from services.intake.account.schemas import PasswordSetupCodeResponse
-from services.intake.edition.editions import list_current_editions
 from services.intake.staff import commands, handlers
 from services.intake.staff.lookup import (
     build_official_summaries,
@@ -52,8 +51,11 @@ async def list_staff_positions(
     request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> list[StaffPositionResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    current = (published.edition for published, _ in await list_current_editions(work.store, work.now))
-    editions = [edition for edition in current if not edition.act.has_expired(work.now)]
+    unexpired = await load_regulation_edition_contents(work.store, active_at=work.now)
+    in_force = [e for e in unexpired if e.act.in_force.includes_day(e.act.get_local_date(work.now))]
+    # A procedure's last edition in force counts, or else its last future one.
+    edition_by_procedure = {edition.code: edition for edition in (*unexpired, *in_force)}
+    editions = [edition_by_procedure[code] for code in sorted(edition_by_procedure)]
     if is_demo_installation(request):
         # A demonstration publishes the example act by itself, and brings the people for it.
         editions = [edition for edition in editions if not edition.act.example]
