@@ -26,7 +26,7 @@ class CompetitionActions:
     ranking: dict[str, Any] | None = None
     _scored_sitting: str = ""
 
-    async def score(self, act: ScriptedCaseAction) -> str:
+    async def score_competing_applications(self, act: ScriptedCaseAction) -> str:
         """Enter the commission members' points for the competing applications, then close the ranking.
 
         The ranking stays open if the script has another `score` or `decide` action before its next `draw-protocol`.

@@ -22,7 +22,7 @@ class ComplaintActions:
     latest: dict[str, Any] | None = None
     _path: str = ""
 
-    async def complain(self, act: ScriptedCaseAction) -> str:
+    async def file_complaint(self, act: ScriptedCaseAction) -> str:
         """File the applicant's complaint about the case."""
         self._path = f"/api/intake/v1/applications/{self.case.application}/complaints"
         await self._fetch_latest_complaint(self.case.after)  # Intake must know how the case has ended.

@@ -42,7 +42,7 @@ class ScriptedRefusalMissing(Exception):
 class ExampleCaseDriver(ScriptedCase):
     """Plays the script of one example case, and takes its competing applications (rivals) through the same steps.
 
-    Each kind of scripted action has a method of the same name in one of the groups of actions, such as `intake`. The
+    `get_action_method` maps each kind of scripted action to a method in a group of actions, such as `intake`. The
     method returns the consistency token (`after`) of its last command, or an empty string.
 
     `seen` is called after each action with the case's state, as the applicant sees it. The state's extra key `script`
@@ -119,26 +119,61 @@ class ExampleCaseDriver(ScriptedCase):
         after = await self.get_action_method(act.do)(act)
         self.after, self.state = after or self.after, await self.wait_for_automatic_steps(after)
 
-    async def overdue(self, act: ScriptedCaseAction) -> str:
+    async def wait_for_escalation(self, act: ScriptedCaseAction) -> str:
         """Wait until the periodic deadline check has escalated every overdue open step of the case."""
         now = self.parse_local_time(act.at)
         await self.wait_for_state("", lambda state: are_overdue_steps_escalated(state, now))
         return ""
 
     def get_action_method(self, kind: str) -> ActionMethod:
-        """Return the method that performs this kind of action in an example case's script. It is named after the kind."""
-        groups = (
-            self.intake,
-            self.expertise,
-            self.sittings,
-            self.results,
-            self.hearing,
-            self.complaints,
-            self.competition,
-        )
-        name = kind.replace("-", "_")
-        method: ActionMethod = getattr(next((g for g in groups if hasattr(g, name)), self), name)
-        return method
+        """Return the method that performs this kind of action in an example case's script."""
+        return (self._methods_by_step_kind | self._methods_by_non_step_kind)[kind]
+
+    @property
+    def _methods_by_step_kind(self) -> dict[str, ActionMethod]:
+        return {
+            "register": self.intake.file_application,
+            "assign": self.intake.assign_executor,
+            "check": self.intake.check_documents,
+            "send": self.intake.send_documents_for_review,
+            "bring": self.intake.bring_requested_documents,
+            "examine": self.expertise.run_expert_review,
+            "pass-on": self.expertise.forward_documents,
+            "inquire": self.expertise.record_inquiry,
+            "report": self.expertise.submit_report,
+            "compute-income": self.expertise.compute_income,
+            "convene": self.sittings.convene_sitting,
+            "sit": self.sittings.hold_sitting,
+            "decide": self.sittings.decide_agenda_item,
+            "draw-protocol": self.sittings.draw_protocol,
+            "sign-protocol": self.sittings.sign_protocol,
+            "approve-protocol": self.sittings.approve_protocol,
+            "determine": self.results.grant_or_refuse_application,
+            "pay": self.results.record_payment,
+            "prepare-result": self.results.prepare_result,
+            "sign-result": self.results.sign_result,
+            "register-result": self.results.register_result,
+            "issue": self.results.issue_result,
+            "sign-contract": self.results.sign_contract,
+            "notify": self.results.notify_applicant,
+        }
+
+    @property
+    def _methods_by_non_step_kind(self) -> dict[str, ActionMethod]:
+        return {
+            "ask-for-corrections": self.intake.ask_for_corrections,
+            "correct-package": self.intake.correct_package,
+            "withdraw": self.intake.withdraw_application,
+            "decline": self.results.decline_contract,
+            "close": self.results.close_case_with_unsigned_contract,
+            "intend-refusal": self.hearing.announce_refusal,
+            "object": self.hearing.submit_objection,
+            "waive-hearing": self.hearing.waive_hearing,
+            "complain": self.complaints.file_complaint,
+            "decide-complaint": self.complaints.decide_complaint,
+            "score": self.competition.score_competing_applications,
+            "overdue": self.wait_for_escalation,
+        }
 
     async def _file_competing_applications_before(self, act: ScriptedCaseAction) -> None:
         """Register the competing applications that are due before this action.

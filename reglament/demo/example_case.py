@@ -31,18 +31,18 @@ RUNNING_CASE_OUTCOME = "in-progress"
 """The value of `expect.outcome` for an example case that is still open when its script ends."""
 BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
 """The script actions that can be recorded with a time in the past, which is given in `stated`."""
+SCRIPTED_ACTION_KINDS = (
+    *STEP_KINDS,
+    *CASE_OUTCOME_BY_ENDING_ACTION,
+    *CORRECTION_ACTIONS,
+    *ACTIONS_OUTSIDE_PROCEDURE_STEPS,
+    WAIT_FOR_ESCALATION_ACTION,
+)
 
 
 def _validate_action_kind(do: str) -> str:
-    known = (
-        *STEP_KINDS,
-        *CASE_OUTCOME_BY_ENDING_ACTION,
-        *CORRECTION_ACTIONS,
-        *ACTIONS_OUTSIDE_PROCEDURE_STEPS,
-        WAIT_FOR_ESCALATION_ACTION,
-    )
-    if do not in known:
-        raise ValueError(f"unknown action {do}; known: {', '.join(known)}")
+    if do not in SCRIPTED_ACTION_KINDS:
+        raise ValueError(f"unknown action {do}; known: {', '.join(SCRIPTED_ACTION_KINDS)}")
     return do
 
 

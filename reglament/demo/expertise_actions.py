@@ -17,7 +17,7 @@ from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 class ExpertiseActions:
     case: ScriptedCase
 
-    async def examine(self, act: ScriptedCaseAction) -> str:
+    async def run_expert_review(self, act: ScriptedCaseAction) -> str:
         """Run the expert review of the application: appoint the experts, submit their opinions, and file the lead
         expert's conclusion.
         """
@@ -31,7 +31,7 @@ class ExpertiseActions:
             await self.case.send_command(expert, f"{path}/opinions", payload)
         return await self.case.send_signed_command(EXPERT_USERNAMES[0], f"{path}/conclusion", payload)
 
-    async def report(self, act: ScriptedCaseAction) -> str:
+    async def submit_report(self, act: ScriptedCaseAction) -> str:
         """Submit a signed report on the application, with the outcome that the example case's script states."""
         step = self.case.find_step_for_action(act)
         payload = {"step": step.code, "outcome": act.outcome, "findings": "Үй-жай орнында қаралды."}
@@ -39,13 +39,13 @@ class ExpertiseActions:
             DEMO_USERNAME_BY_ROLE[step.role], f"/api/expertise/v1/applications/{self.case.application}/reports", payload
         )
 
-    async def pass_on(self, act: ScriptedCaseAction) -> str:
+    async def forward_documents(self, act: ScriptedCaseAction) -> str:
         """Forward the case's documents to the next participant, as the demo user responsible for this step."""
         step = self.case.find_step_for_action(act)
         path = f"/api/expertise/v1/applications/{self.case.application}/passed-papers"
         return await self.case.send_command(DEMO_USERNAME_BY_ROLE[step.role], path, {"step": step.code})
 
-    async def inquire(self, act: ScriptedCaseAction) -> str:
+    async def record_inquiry(self, act: ScriptedCaseAction) -> str:
         """Record that a missing document was requested, or that no request was needed."""
         payload = {"asked": "Мұрағаттан тұрғын үй туралы анықтама сұратылды."} if act.outcome == "asked" else {}
         return await self.case.send_command(

@@ -15,7 +15,7 @@ ANSWER_TO_OBJECTION = "Қарсылық қаралды. Онда шешімді 
 class HearingActions:
     case: ScriptedCase
 
-    async def intend_refusal(self, act: ScriptedCaseAction) -> str:
+    async def announce_refusal(self, act: ScriptedCaseAction) -> str:
         """Announce the intention to refuse, at the step that the case has reached: the document check or the decision."""
         case, ground = self.case, act.ground or self._choose_refusal_ground(act)
         kinds = {step.kind for _, step in case.procedure.steps.values()}
@@ -54,14 +54,14 @@ class HearingActions:
     def choose_default_refusal_ground(self, shown_by: str | None = None) -> str:
         """Choose a legal ground for refusal when the example's script names none.
 
-        Prefer a ground that follows from the outcome of a step of the kind `shown_by`, such as `decide`. The second
-        choice is a ground that depends on no step.
+        `shown_by` names a kind of procedure step, such as `decide`. Prefer a ground that follows from the outcome of
+        such a step. The second choice is a ground that depends on no step.
         """
         procedure = self.case.procedure
         kinds = {g.code: g.shown_by and procedure.steps[g.shown_by.step][1].kind for g in procedure.refusal_grounds}
         return min(kinds, key=lambda code: (kinds[code] != shown_by, kinds[code] is not None))
 
-    async def object(self, act: ScriptedCaseAction) -> str:
+    async def submit_objection(self, act: ScriptedCaseAction) -> str:
         """Send the applicant's objection to the announced refusal."""
         return await self._send_objection_or_hearing_waiver("objections", OBJECTION_TEXT)
 

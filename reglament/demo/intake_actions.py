@@ -21,7 +21,7 @@ class IntakeActions:
     case: ScriptedCase
     hearing: HearingActions
 
-    async def register(self, act: ScriptedCaseAction) -> str:
+    async def file_application(self, act: ScriptedCaseAction) -> str:
         """File the application, online or at the counter."""
         if act.amount is not None:
             self.case.applicant = replace(
@@ -73,7 +73,7 @@ class IntakeActions:
             result = await clerk.command(f"/api/intake/v1/applications/{self.case.application}/people", files=file)
         return str(result["after"])
 
-    async def check(self, act: ScriptedCaseAction) -> str:
+    async def check_documents(self, act: ScriptedCaseAction) -> str:
         """Record the result of the document check: admit the application, or refuse it for the example case's reason."""
         path = f"/api/intake/v1/applications/{self.case.application}"
         if act.outcome == "admitted":
@@ -89,14 +89,14 @@ class IntakeActions:
             {**self.hearing.build_refusal_fields(act), "reasons": reasons, **self.case.build_backdated_time_field(act)},
         )
 
-    async def assign(self, act: ScriptedCaseAction) -> str:
+    async def assign_executor(self, act: ScriptedCaseAction) -> str:
         """Assign the application to the demo executor."""
         path = f"/api/intake/v1/applications/{self.case.application}/executor"
         return await self.case.send_command(
             self.case.find_username_for_step_kind("assign"), path, {"executor": self.case.stage.accounts["executor"]}
         )
 
-    async def send(self, act: ScriptedCaseAction) -> str:
+    async def send_documents_for_review(self, act: ScriptedCaseAction) -> str:
         """Send the application's documents on for review, as the demo user responsible for the `send` step."""
         return await self.case.send_command(
             self.case.find_username_for_step_kind("send"),
@@ -116,7 +116,7 @@ class IntakeActions:
         """Act as the applicant and upload a new scan of the document that must be corrected."""
         return await self._submit_documents("corrected-documents", self.case.applicant.documents[0][0])
 
-    async def bring(self, act: ScriptedCaseAction) -> str:
+    async def bring_requested_documents(self, act: ScriptedCaseAction) -> str:
         """Submit the requested documents as the applicant, or record that the applicant did not bring them."""
         if act.outcome == "missed":
             return await self.case.send_command(
@@ -138,7 +138,7 @@ class IntakeActions:
         path = f"/api/intake/v1/applications/{self.case.application}/{route}"
         return str((await cabinet.command(path, {"documents": documents}))["after"])
 
-    async def withdraw(self, act: ScriptedCaseAction) -> str:
+    async def withdraw_application(self, act: ScriptedCaseAction) -> str:
         """Ask to withdraw the application, as the applicant."""
         result = await (await self.case.get_applicant_client()).command(
             f"/api/intake/v1/applications/{self.case.application}/withdrawal", {}

@@ -31,7 +31,7 @@ class ResultActions:
     def _delivery_channel(self) -> str:
         return "cabinet" if self.case.is_filed_online else "paper"
 
-    async def determine(self, act: ScriptedCaseAction) -> str:
+    async def grant_or_refuse_application(self, act: ScriptedCaseAction) -> str:
         """Record the official's decision to grant or refuse the application."""
         path, procedure = (
             f"/api/commission/v1/determinations/{self.case.application}",
@@ -62,18 +62,18 @@ class ResultActions:
         signed = {"digest": contract["digest"]}
         return await self.case.send_command("clerk", f"{self.contract_path}/paper-signature", data=signed, files=file)
 
-    async def decline(self, act: ScriptedCaseAction) -> str:
+    async def decline_contract(self, act: ScriptedCaseAction) -> str:
         """Decline the contract, as the applicant."""
         result = await (await self.case.get_applicant_client()).command(f"{self.contract_path}/decline", {})
         return str(result["after"])
 
-    async def close(self, act: ScriptedCaseAction) -> str:
+    async def close_case_with_unsigned_contract(self, act: ScriptedCaseAction) -> str:
         """Close the case because the contract was not signed in time."""
         return await self.case.send_command(
             "head", f"{self.contract_path}/closure", {"reason": "Мерзімі өтті, шартқа қол қойылмады."}
         )
 
-    async def pay(self, act: ScriptedCaseAction) -> str:
+    async def record_payment(self, act: ScriptedCaseAction) -> str:
         """Record that the benefit was paid to the people on the application's list, or else to the applicant."""
         if not self.case.procedure.people:
             await self.case.wait_until_service_has_events("commission", self.case.after)
@@ -110,7 +110,7 @@ class ResultActions:
             self.case.find_username_for_step_kind("register-result"), f"{self._result_path}/registration", {}
         )
 
-    async def issue(self, act: ScriptedCaseAction) -> str:
+    async def issue_result(self, act: ScriptedCaseAction) -> str:
         """Issue the result to the applicant, in the cabinet or on paper."""
         return await self.case.send_command(
             self.case.find_username_for_step_kind("issue"),
@@ -118,7 +118,7 @@ class ResultActions:
             {"channel": self._delivery_channel},
         )
 
-    async def notify(self, act: ScriptedCaseAction) -> str:
+    async def notify_applicant(self, act: ScriptedCaseAction) -> str:
         """Send the applicant a signed notice of the decision, in the cabinet or on paper."""
         path = f"/api/notification/v1/applications/{self.case.application}/notices"
         return await self.case.send_signed_command(

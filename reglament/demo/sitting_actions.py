@@ -29,7 +29,7 @@ class SittingActions:
     def agenda_item_api_path(self) -> str:
         return f"{self.path}/items/{self.case.application}"
 
-    async def convene(self, act: ScriptedCaseAction) -> str:
+    async def convene_sitting(self, act: ScriptedCaseAction) -> str:
         """Schedule a commission sitting with the application on its agenda."""
         starts_at = self.case.parse_local_time(act.sitting or act.at).isoformat()
         items = [self.case.application, *self.case.active_competing_applications.values()]
@@ -42,7 +42,7 @@ class SittingActions:
         self.case.sitting = result["id"]
         return ""
 
-    async def sit(self, act: ScriptedCaseAction) -> str:
+    async def hold_sitting(self, act: ScriptedCaseAction) -> str:
         """Hold the sitting: record attendance, a note on the application and the proposed benefit, if any."""
         self.case.present = self.case.example_case.member_usernames[: self.case.example_case.members - act.absent]
         present_accounts = [self.case.stage.accounts[m] for m in self.case.present]
@@ -55,7 +55,7 @@ class SittingActions:
             )
         return result
 
-    async def decide(self, act: ScriptedCaseAction) -> str:
+    async def decide_agenda_item(self, act: ScriptedCaseAction) -> str:
         """Cast the votes given in the example's script, and record the commission's decision.
 
         In a competition nobody votes, so close the ranking instead.

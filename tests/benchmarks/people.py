@@ -85,8 +85,8 @@ class ListCase:
     async def grant(self) -> None:
         """Admit and approve the list, and wait until it can be paid."""
         _, admission, approval, *_ = self.driver.example_case.acts
-        await self.driver.intake.check(admission)
-        await self.driver.results.determine(approval)
+        await self.driver.intake.check_documents(admission)
+        await self.driver.results.grant_or_refuse_application(approval)
         path = f"/api/commission/v1/applications/{self.driver.application}/commands"
         executor = await self.stage.get_client("executor")
         async with asyncio.timeout(HTTP_TIMEOUT_SECONDS):
@@ -194,7 +194,7 @@ async def _prepare_registrations(case: ListCase) -> Callable[[], Awaitable[str]]
     registration = case.driver.example_case.acts[0]
     stage = DemoEnvironment(case.stage.http, case.stage.operator, published)
     await stage.prepare_demo_data(parse_local_time(registration.at, stage.time_zone) + timedelta(hours=1))
-    return lambda: ExampleCaseDriver(stage, example_case).intake.register(registration)
+    return lambda: ExampleCaseDriver(stage, example_case).intake.file_application(registration)
 
 
 async def _register_continuously(register: Callable[[], Awaitable[str]], durations: list[float]) -> None:

@@ -167,7 +167,7 @@ async def test_applicant_with_a_counter_code_can_file_without_javascript(
 
 async def test_official_signs_a_refusal_with_their_certificate(installation: Installation, visitors: Visitors) -> None:
     case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-refused")[1])
-    await case.wait_for_automatic_steps(await case.intake.register(case.example_case.acts[0]))
+    await case.wait_for_automatic_steps(await case.intake.file_application(case.example_case.acts[0]))
     async with visitors.page("executor", PHONE) as page:
         await page.goto(f"/cases/{case.application}/refuse")
         await page.locator("[name=ground]").first.check()

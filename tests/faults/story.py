@@ -68,17 +68,18 @@ class RealTimeDriver(ExampleCaseDriver):
             await asyncio.sleep(0.1)  # its registration has not arrived yet
 
     def get_action_method(self, kind: str) -> ActionMethod:
-        return {"convene": self.convene, "sit": self.sit}.get(kind) or super().get_action_method(kind)
+        overrides = {"convene": self.convene_sitting_soon, "sit": self.move_clock_and_hold_sitting}
+        return overrides.get(kind) or super().get_action_method(kind)
 
-    async def convene(self, act: ScriptedCaseAction) -> str:
+    async def convene_sitting_soon(self, act: ScriptedCaseAction) -> str:
         async with self.stage.clock_lock:
             self.starts_at = await self.stage.now() + SITTING_LEAD_TIME
             sitting = self._format_local_time(self.starts_at)
-            return await self.sittings.convene(act.model_copy(update={"sitting": sitting}))
+            return await self.sittings.convene_sitting(act.model_copy(update={"sitting": sitting}))
 
-    async def sit(self, act: ScriptedCaseAction) -> str:
+    async def move_clock_and_hold_sitting(self, act: ScriptedCaseAction) -> str:
         await self.stage.move_demo_clock(self.starts_at)
-        return await self.sittings.sit(act)
+        return await self.sittings.hold_sitting(act)
 
     def _format_local_time(self, at: datetime) -> str:
         return at.astimezone(ZoneInfo(self.stage.time_zone)).replace(tzinfo=None).isoformat()

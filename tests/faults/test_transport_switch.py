@@ -105,7 +105,7 @@ class TestSwitchMidCase:
                 await sign(signed, slice(1))
                 await play_acts(unlucky, "register")
                 failing_subjects.add(unlucky.application)
-                await unlucky.intake.check(next(a for a in example_case.acts if a.do == "check"))
+                await unlucky.intake.check_documents(next(a for a in example_case.acts if a.do == "check"))
                 await eventually(lambda: is_parked(operator, unlucky))
                 await play_acts(fresh, "register")
                 admitted = await admit(http, fresh, key)

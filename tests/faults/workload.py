@@ -97,9 +97,9 @@ class PlanDriver(RealTimeDriver):
         self.is_finished = True
 
     def get_action_method(self, kind: str) -> ActionMethod:
-        return self.pay if kind == "pay" else super().get_action_method(kind)
+        return self.wait_for_payment if kind == "pay" else super().get_action_method(kind)
 
-    async def pay(self, act: ScriptedCaseAction) -> str:
+    async def wait_for_payment(self, act: ScriptedCaseAction) -> str:
         if self.plan.has_closed_account:
             await self._wait_for_bank("payment.returned")
             path = f"{COMMISSION_API}/entitlements/{self.application}/account"

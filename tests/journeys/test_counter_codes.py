@@ -100,7 +100,7 @@ async def newcomer(installation: Installation) -> Citizen:
     """A citizen who has not opened the cabinet yet."""
     sozak = await prepare_hardship_case(installation)
     await sozak.stage.move_demo_clock(sozak.parse_local_time(sozak.example_case.acts[0].at))
-    await sozak.intake.register(sozak.example_case.acts[0])
+    await sozak.intake.file_application(sozak.example_case.acts[0])
     await installation.wait_until_consistent(sozak.application)
     return Citizen(installation, sozak)
 

@@ -211,7 +211,7 @@ def determination_path(case: ExampleCaseDriver) -> str:
 
 async def notify_applicant(installation: Installation, case: ExampleCaseDriver) -> dict[str, Any]:
     await installation.wait_until_consistent(case.application)
-    state = await case.fetch_case_state(await case.results.notify(case.example_case.acts[-1]))
+    state = await case.fetch_case_state(await case.results.notify_applicant(case.example_case.acts[-1]))
     await installation.wait_until_consistent(case.application)
     return state
 
@@ -279,7 +279,7 @@ class TestDeterminationCorrection:
     ) -> None:
         case = await play_until_before(installation, GREENHOUSE, "notify")
         async with installation.system.links.cut():
-            await case.results.notify(case.example_case.acts[-1])
+            await case.results.notify_applicant(case.example_case.acts[-1])
             await case.send_command(
                 "head", f"{determination_path(case)}/corrections/grant", SUBSIDY_REQUEST | CORRECTION_REASON
             )
@@ -292,7 +292,7 @@ async def test_payment_before_the_notice_arrives_is_refused_with_retry_after(ins
     case = await play_until_before(installation, GREENHOUSE, "notify")
     executor, path = await case.stage.get_client("executor"), f"{COMMISSION}/entitlements/{case.application}/payments"
     async with installation.system.links.cut():
-        await case.results.notify(case.example_case.acts[-1])
+        await case.results.notify_applicant(case.example_case.acts[-1])
         early = await installation.send(executor, path, {})
     assert (early.status_code, early.json()["code"], early.headers["Retry-After"]) == (409, "not-told-yet", "1")
     paid = await case.send_command("executor", path, {})

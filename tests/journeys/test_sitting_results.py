@@ -125,13 +125,13 @@ async def test_withdrawal_is_accepted_after_a_revote_and_after_a_case_is_sent_ba
     sitting = await convene_hardship_sitting(installation, 2)
     sent_back, reopened = sitting.cases
     await sitting.record(TEN_MCI, TEN_MCI)
-    await reopened.intake.withdraw(reopened.example_case.acts[0])
+    await reopened.intake.withdraw_application(reopened.example_case.acts[0])
     assert (await sitting.get_state(reopened))["status"]["code"] == "in-progress"
     await sitting.send("secretary", f"{sitting.path}/items/{reopened.application}/revote", REASON)
     assert [item["state"] for item in await sitting.get_items()] == ["granted", "withdrawn"]
     await sitting.sign(await sitting.draft_protocol())
     await send_first_case_back(sitting)
-    await sent_back.intake.withdraw(sent_back.example_case.acts[0])
+    await sent_back.intake.withdraw_application(sent_back.example_case.acts[0])
     assert [(await sitting.get_state(case))["status"]["code"] for case in sitting.cases] == ["withdrawn"] * 2
 
 

@@ -217,7 +217,7 @@ async def test_withdrawal_after_the_vote_is_accepted_once_the_protocol_is_signed
     case = await prepare_hardship_case(installation)
     await play_acts(case, until=before)
     acts = {act.do: act for act in case.example_case.acts}
-    await case.intake.withdraw(acts[before])
+    await case.intake.withdraw_application(acts[before])
     await installation.wait_until_consistent(case.application)
     if before == "draw-protocol":
         for act in (acts["draw-protocol"], acts["sign-protocol"]):

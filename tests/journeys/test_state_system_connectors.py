@@ -45,7 +45,7 @@ async def test_workplace_saves_a_filing_and_deletes_it_after_an_erasure(
     scans = {path.name: path.read_bytes() for path in folder.glob("*.pdf")}
     assert scans == {f"{code}-1.pdf": content for code, content in case.applicant.documents} != {}
 
-    await case.intake.withdraw(case.example_case.acts[0])
+    await case.intake.withdraw_application(case.example_case.acts[0])
     await installation.wait_until_consistent(case.application)
     await erase_applicant(installation, case)
 

@@ -9,7 +9,13 @@ from reglament.demo.competition_actions import split_score_among_criteria
 from reglament.demo.filling.example_office import COMPETITION_ACTION_TIME_OF_DAY, ExampleOfficePlan, load_example_office
 from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
-from reglament.demo.filling.sender import COMMISSION_PATH, INTAKE_PATH, ensure_commission_exists, sign_protocol
+from reglament.demo.filling.sender import (
+    COMMISSION_PATH,
+    INTAKE_PATH,
+    PlannedActionMethod,
+    ensure_commission_exists,
+    sign_protocol,
+)
 from reglament.demo.filling.staff import LoggedInDemoClients
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import Role
@@ -21,8 +27,6 @@ from shared.procedure.editions import load_all_editions
 class CompetitionActionSender:
     """Sends the API commands that create the demo's sample competitions (calls for applications).
 
-    Each kind of planned action has a method of the same name.
-
     A call has at most one action a day. The commands carry no time of their own, so they take effect at the time of
     that day's last action in the office.
     """
@@ -33,6 +37,18 @@ class CompetitionActionSender:
     _body: str = ""
     _ids_by_day: dict[date, str] = field(default_factory=dict)
     _sittings_by_day: dict[date, str] = field(default_factory=dict)
+
+    @property
+    def methods_by_action_kind(self) -> dict[str, PlannedActionMethod]:
+        return {
+            "announce": self.announce_call_for_applications,
+            "enter": self.register_and_admit_application,
+            "convene": self.convene_sitting,
+            "score": self.record_attendance_and_points,
+            "rank": self.close_ranking_and_sign_protocol,
+            "approve": self.approve_protocol_and_notify_applicants,
+            "conclude": self.sign_contracts,
+        }
 
     @property
     def _edition(self) -> RegulationEdition:
@@ -61,12 +77,12 @@ class CompetitionActionSender:
     def _list_applications(self, action: Action) -> list[str]:
         return [self._ids_by_day[project.day] for project in self.plan.calls[action.step].projects]
 
-    async def announce(self, action: Action) -> None:
+    async def announce_call_for_applications(self, action: Action) -> None:
         """Announce a call for applications."""
         body = {"code": action.step, **(self.plan.calls[action.step].announced or {})}
         await self._send(action, self.logins.operator, f"{INTAKE_PATH}/procedures/{self._edition.code}/calls", body)
 
-    async def enter(self, action: Action) -> None:
+    async def register_and_admit_application(self, action: Action) -> None:
         """Register the competing application that is planned for this day, and admit it to the competition."""
         project = next(p for p in self.plan.calls[action.step].projects if p.day == action.at.date())
         clerk, entrant, documents = await self._get_client(Role.CHANCELLERY), self.plan.entrants[project], []
@@ -89,7 +105,7 @@ class CompetitionActionSender:
             action, await self._get_client(Role.EXECUTOR), f"{INTAKE_PATH}/applications/{id_}/admission", {}
         )
 
-    async def convene(self, action: Action) -> None:
+    async def convene_sitting(self, action: Action) -> None:
         """Schedule a commission sitting with all of the competition's applications on its agenda."""
         day = self.plan.calls[action.step].days["score"]
         starts_at = datetime.combine(day, COMPETITION_ACTION_TIME_OF_DAY, action.at.tzinfo).isoformat()
@@ -101,7 +117,7 @@ class CompetitionActionSender:
             body | {"agenda": self._list_applications(action)},
         )
 
-    async def score(self, action: Action) -> None:
+    async def record_attendance_and_points(self, action: Action) -> None:
         """Record who attends the sitting, and enter each member's points as the secretary."""
         secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
         members = [await self.logins.get_account_id(handle) for handle in self.office.member_usernames]
@@ -119,14 +135,14 @@ class CompetitionActionSender:
         ]
         await self._send(action, secretary, f"{path}/points", {"rows": rows})
 
-    async def rank(self, action: Action) -> None:
+    async def close_ranking_and_sign_protocol(self, action: Action) -> None:
         """Close the ranking, then draw up and sign the sitting's protocol."""
         secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
         await self._send(action, secretary, f"{path}/ranking", {})
         await self._send(action, secretary, f"{path}/protocol", {})
         await sign_protocol(self.office, self.logins, f"{path}/protocol", {})
 
-    async def approve(self, action: Action) -> None:
+    async def approve_protocol_and_notify_applicants(self, action: Action) -> None:
         """Approve the sitting's protocol (minutes) and notify every applicant of the result.
 
         This action is planned for a day after the deadline for objections.
@@ -137,7 +153,7 @@ class CompetitionActionSender:
             path = f"/api/notification/v1/applications/{application}/notices"
             await self._send(action, await self._get_client(Role.CHANCELLERY), path, {"channel": "paper"})
 
-    async def conclude(self, action: Action) -> None:
+    async def sign_contracts(self, action: Action) -> None:
         """Sign the winners' contracts."""
         head, clerk = await self._get_client(Role.HEAD), await self._get_client(Role.CHANCELLERY)
         for row in (await head.get(f"{self._get_sitting_path(action)}/ranking"))["rows"]:

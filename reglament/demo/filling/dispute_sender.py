@@ -7,7 +7,7 @@ from reglament.demo.filling.call_sender import CompetitionActionSender
 from reglament.demo.filling.cases import PlannedCase
 from reglament.demo.filling.example_office import ExampleOfficePlan
 from reglament.demo.filling.schedule import Action
-from reglament.demo.filling.sender import ActionSender
+from reglament.demo.filling.sender import ActionSender, PlannedActionMethod
 from reglament.demo.policies import enable_provider_policies
 from shared.case.policies import Policy
 from shared.documents.sample_scan import make_sample_scan_pdf
@@ -27,6 +27,19 @@ class ExampleOfficeActionSender(ActionSender):
     def __post_init__(self) -> None:
         self._calls = CompetitionActionSender(self.office, self.logins, self.plan)
 
+    @property
+    def methods_by_action_kind(self) -> dict[str, PlannedActionMethod]:
+        return {
+            **super().methods_by_action_kind,
+            "announce": self.announce_refusal,
+            "object": self.record_objection,
+            "waive": self.record_hearing_waiver,
+            "complain": self.record_complaint,
+            "pass-complaint-on": self.forward_complaint,
+            "dismiss": self.record_complaint_dismissal,
+            "satisfy": self.uphold_complaint,
+        }
+
     async def set_up_office(self, cases: int) -> None:
         await super().set_up_office(cases)
         await enable_provider_policies(self.logins.operator, self.office.provider, [Policy.HEARING])
@@ -43,7 +56,7 @@ class ExampleOfficeActionSender(ActionSender):
             await super().send_action(action)
         elif (index := self.plan.call_indexes[action.step]) not in self.abandoned:
             async with self._abandon_cases_if_command_rejected(index):
-                await getattr(self._calls, action.kind)(action)
+                await self._calls.methods_by_action_kind[action.kind](action)
 
     async def _fetch_case_data_after_last_command(self, case: PlannedCase, service: str, route: str = "") -> Any:
         """Fetch data about a sample case from a service's API.
@@ -72,21 +85,21 @@ class ExampleOfficeActionSender(ActionSender):
 
     # -- hearing
 
-    async def announce(self, action: Action) -> None:
+    async def announce_refusal(self, action: Action) -> None:
         """Announce to the applicant that the office intends to refuse the application."""
         case = action.cases[0]
         body = {"ground": self.plan.disputes[case.index].ground, "reasons": self._get_dispute_text(action, "reasons")}
         path = f"/api/commission/v1/determinations/{self._get_application_id(case)}/announcements"
         await self._send(action, self.office.find_official_username(Role.HEAD), path, body)
 
-    async def object(self, action: Action) -> None:
+    async def record_objection(self, action: Action) -> None:
         """Record the applicant's objection to the announced refusal."""
         await self._send_command_with_scanned_document(
             action, "hearing/objections", {"text": self._get_dispute_text(action, "objection")}
         )
         await self._fetch_case_data_after_last_command(action.cases[0], "commission", "/commands")
 
-    async def waive(self, action: Action) -> None:
+    async def record_hearing_waiver(self, action: Action) -> None:
         """Record that the applicant does not want a hearing before the refusal."""
         await self._send_command_with_scanned_document(action, "hearing/waiver", {})
         await self._fetch_case_data_after_last_command(action.cases[0], "commission", "/commands")
@@ -99,7 +112,7 @@ class ExampleOfficeActionSender(ActionSender):
 
     # -- complaint
 
-    async def complain(self, action: Action) -> None:
+    async def record_complaint(self, action: Action) -> None:
         """Record the applicant's complaint."""
         await self._send_command_with_scanned_document(
             action, "complaints", {"text": self._get_dispute_text(action, "complaint")}
@@ -109,19 +122,19 @@ class ExampleOfficeActionSender(ActionSender):
         complaints = await self._fetch_case_data_after_last_command(action.cases[0], "intake", "/complaints")
         return f"complaints/{complaints['items'][-1]['id']}"
 
-    async def pass_complaint_on(self, action: Action) -> None:
+    async def forward_complaint(self, action: Action) -> None:
         """Forward the applicant's complaint to the higher authority."""
         path = f"{self._get_case_path(action)}/{await self._fetch_latest_complaint_api_path(action)}/passing-on"
         await self._send(action, self.office.find_official_username(Role.CHANCELLERY), path, {})
 
-    async def dismiss(self, action: Action) -> None:
+    async def record_complaint_dismissal(self, action: Action) -> None:
         """Record that the higher authority has dismissed the applicant's complaint."""
         body = {"outcome": "dismissed", "reasons": self._get_dispute_text(action, "verdict")}
         await self._send_command_with_scanned_document(
             action, f"{await self._fetch_latest_complaint_api_path(action)}/decisions", body
         )
 
-    async def satisfy(self, action: Action) -> None:
+    async def uphold_complaint(self, action: Action) -> None:
         """Uphold the applicant's complaint, as the head of the office."""
         path = f"{self._get_case_path(action)}/{await self._fetch_latest_complaint_api_path(action)}/satisfaction"
         body = {"reasons": self._get_dispute_text(action, "verdict")}

@@ -1,6 +1,6 @@
 """Send the planned actions of the sample cases as ordinary API commands, each as the person who is responsible for it."""
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
@@ -29,6 +29,8 @@ ACTION_KINDS_WITHOUT_TIME_FIELD = ("answer", "note", "pay", "announce", "satisfy
 HTTP_STATUSES_MEANING_USER_CHANGED_CASE = (403, 409, 422)
 """The HTTP statuses which mean that a user has changed the case, so that its planned command no longer applies."""
 
+PlannedActionMethod = Callable[[Action], Awaitable[None]]
+
 
 async def ensure_commission_exists(office: DemoOffice, logins: LoggedInDemoClients, procedure: Procedure) -> str:
     """Return the id of the procedure's commission whose members are the office's people. Create it if it is missing."""
@@ -52,7 +54,7 @@ async def sign_protocol(
 
 @dataclass
 class ActionSender:
-    """Sends the planned actions of one demo office as API commands. Each kind of action has a method of the same name.
+    """Sends the planned actions of one demo office as API commands.
 
     Users may work in the office while it fills. If they change a case so that its planned command is refused, the case
     is added to `abandoned` and left as it is.
@@ -65,6 +67,29 @@ class ActionSender:
     _tokens_by_case: dict[int, str] = field(default_factory=dict)
     _ids_by_receipt: dict[datetime, str] = field(default_factory=dict)
     _sittings_by_day: dict[date, str] = field(default_factory=dict)
+
+    @property
+    def methods_by_action_kind(self) -> dict[str, PlannedActionMethod]:
+        return {
+            "register": self.register_application,
+            "assign": self.assign_executor,
+            "withdraw": self.withdraw_application,
+            "ask": self.send_applicant_question,
+            "answer": self.answer_applicant_question,
+            "note": self.add_case_note,
+            "pass-on": self.forward_documents,
+            "report": self.submit_report,
+            "inquire": self.record_inquiry,
+            "compute-income": self.compute_income,
+            "convene": self.convene_sitting,
+            "sit": self.record_attendance,
+            "decide": self.record_votes,
+            "draw-protocol": self.draw_protocol,
+            "sign-protocol": self.sign_protocol,
+            "determine": self.grant_or_refuse_application,
+            "pay": self.send_pay_list,
+            "notify": self.notify_applicant,
+        }
 
     async def set_up_office(self, cases: int) -> None:
         """Enter the office's contact details, and raise the year's budget if it is too small for this many cases."""
@@ -91,10 +116,10 @@ class ActionSender:
     async def send_action(self, action: Action) -> None:
         """Send the action's commands. Raises Answered if a registration is refused or the API does not work."""
         if action.kind == "register":
-            await self.register(action)
+            await self.register_application(action)
         elif (cases := tuple(c for c in action.cases if c.index not in self.abandoned)) or not action.cases:
             async with self._abandon_cases_if_command_rejected(*(case.index for case in cases)):
-                await getattr(self, action.kind.replace("-", "_"))(replace(action, cases=cases))
+                await self.methods_by_action_kind[action.kind](replace(action, cases=cases))
 
     @asynccontextmanager
     async def _abandon_cases_if_command_rejected(self, *indexes: int) -> AsyncIterator[None]:
@@ -161,7 +186,7 @@ class ActionSender:
 
     # -- intake
 
-    async def register(self, action: Action) -> None:
+    async def register_application(self, action: Action) -> None:
         """Register the sample application, unless it is already registered."""
         case, scans = action.cases[0], {}
         if case.received_at in self._ids_by_receipt:
@@ -174,25 +199,25 @@ class ActionSender:
         body = payloads.build_case_registration_payload(self.office, case, scans)
         self._ids_by_receipt[case.received_at] = await self._send(action, handle, f"{INTAKE_PATH}/applications", body)
 
-    async def assign(self, action: Action) -> None:
+    async def assign_executor(self, action: Action) -> None:
         """Assign the case to the executor who is responsible for the applicant's settlement."""
         body = {"executor": await self.logins.get_account_id(self._find_executor_username(action.cases[0]))}
         await self._send(
             action, self.office.find_official_username(Role.HEAD), f"{self._get_case_path(action)}/executor", body
         )
 
-    async def withdraw(self, action: Action) -> None:
+    async def withdraw_application(self, action: Action) -> None:
         clerk = self.office.find_official_username(Role.CHANCELLERY)
         await self._send(action, clerk, f"{self._get_case_path(action)}/withdrawal", {})
 
-    async def ask(self, action: Action) -> None:
+    async def send_applicant_question(self, action: Action) -> None:
         """Send the applicant's question to the office."""
         case = action.cases[0]
         applicant = await self.logins.get_client(case.resident.person.number)
         text = payloads.choose_applicant_question(self.office, case).question[case.resident.language]
         await applicant.command(f"{self._get_case_path(action)}/messages", {"text": text}, key="filling-question")
 
-    async def answer(self, action: Action) -> None:
+    async def answer_applicant_question(self, action: Action) -> None:
         """Send the executor's answer to the applicant's question."""
         case = action.cases[0]
         text = payloads.choose_applicant_question(self.office, case).answer[case.resident.language]
@@ -200,7 +225,7 @@ class ActionSender:
             action, self._find_executor_username(case), f"{self._get_case_path(action)}/messages", {"text": text}
         )
 
-    async def note(self, action: Action) -> None:
+    async def add_case_note(self, action: Action) -> None:
         """Add the executor's note to the case."""
         case = action.cases[0]
         text = case.scenario.note[case.resident.language]
@@ -210,18 +235,18 @@ class ActionSender:
 
     # -- expertise
 
-    async def pass_on(self, action: Action) -> None:
+    async def forward_documents(self, action: Action) -> None:
         """Forward the case's documents to the next participant."""
         await self._send_procedure_step_command(
             action, "expertise", "applications/{}/passed-papers", {"step": action.step}
         )
 
-    async def report(self, action: Action) -> None:
+    async def submit_report(self, action: Action) -> None:
         """Submit an official's report on the application, with the planned outcome."""
         body = payloads.build_official_report_payload(self.office, action.cases[0], action.step)
         await self._send_procedure_step_command(action, "expertise", "applications/{}/reports", body)
 
-    async def inquire(self, action: Action) -> None:
+    async def record_inquiry(self, action: Action) -> None:
         """Record that a missing document was requested, or that no request was needed."""
         case = action.cases[0]
         outcome = case.scenario.outcomes.get(action.step)
@@ -234,7 +259,7 @@ class ActionSender:
 
     # -- commission
 
-    async def convene(self, action: Action) -> None:
+    async def convene_sitting(self, action: Action) -> None:
         """Put the action's cases on the agenda of a commission sitting, creating the sitting if needed.
 
         Each case is added by its own executor.
@@ -262,14 +287,14 @@ class ActionSender:
         is_somebody_absent = action.at.day % 3 == 0
         return self.office.member_usernames[: -1 if is_somebody_absent else None]
 
-    async def sit(self, action: Action) -> None:
+    async def record_attendance(self, action: Action) -> None:
         """Record which members attend the commission's sitting."""
         present = [await self.logins.get_account_id(member) for member in self._list_present_members(action)]
         await self._send(
             action, self.office.secretary_username, f"{self._get_sitting_path(action)}/roll-call", {"present": present}
         )
 
-    async def decide(self, action: Action) -> None:
+    async def record_votes(self, action: Action) -> None:
         """Record the votes on the cases that are still on the agenda. A user may have withdrawn some."""
         present = [await self.logins.get_account_id(member) for member in self._list_present_members(action)]
         sitting = await (await self.logins.get_official_client(self.office.secretary_username)).get(
@@ -296,7 +321,7 @@ class ActionSender:
         path = f"{self._get_sitting_path(action)}/protocol"
         await sign_protocol(self.office, self.logins, path, {"at": action.at.isoformat()})
 
-    async def determine(self, action: Action) -> None:
+    async def grant_or_refuse_application(self, action: Action) -> None:
         """Record the official's decision to grant or refuse the application."""
         if action.cases[0].scenario.ground:
             await self._send_procedure_step_command(
@@ -309,12 +334,12 @@ class ActionSender:
         case = action.cases[0]
         return {"ground": case.scenario.ground, "reasons": case.scenario.reasons[case.resident.language]}
 
-    async def pay(self, action: Action) -> None:
+    async def send_pay_list(self, action: Action) -> None:
         """Send the bank a list of all payments that are due. The API refuses the command if none is due."""
         path = f"{COMMISSION_PATH}/payments/{self.office.provider}/pay-lists"
         await self._send(action, self.office.find_official_username(Role.EXECUTOR), path, {})
 
     # -- notification
 
-    async def notify(self, action: Action) -> None:
+    async def notify_applicant(self, action: Action) -> None:
         await self._send_procedure_step_command(action, "notification", "applications/{}/notices", {"channel": "paper"})

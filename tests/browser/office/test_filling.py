@@ -42,7 +42,7 @@ class Interruption:
     may_fail: asyncio.Event = field(default_factory=asyncio.Event)
 
     def install(self, patch: pytest.MonkeyPatch) -> None:
-        determine = ActionSender.determine
+        determine = ActionSender.grant_or_refuse_application
 
         async def determine_and_fail_once(sender: ActionSender, action: Action) -> None:
             await determine(sender, action)
@@ -51,7 +51,7 @@ class Interruption:
                 await self.may_fail.wait()
                 raise ConnectionError
 
-        patch.setattr(ActionSender, "determine", determine_and_fail_once)
+        patch.setattr(ActionSender, "grant_or_refuse_application", determine_and_fail_once)
 
 
 @pytest.fixture(scope="module", params=[12, exhaustive_case(300)])
