@@ -32,7 +32,9 @@ from shared.progress import track_progress
 
 ROWS_PER_PAGE = 5000
 COUNT_EVENTS_SQL = "select count(*) from events"
-SELECT_FAILED_PROJECTIONS_SQL = "select distinct subject, error from held where reader = $1 and error is not null"
+SELECT_FAILED_SUBJECTS_OF_PROJECTION_SQL = (
+    "select distinct subject, error from held where reader = $1 and error is not null"
+)
 
 
 async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, Any]:
@@ -109,5 +111,5 @@ async def _find_restored_data_problems(node: ServiceNode) -> AsyncIterator[Consi
     for projector in node.read_model_projectors:
         await ensure_read_model_built(projector)
         view = projector.projection.name
-        for row in await node.store.pool.fetch(SELECT_FAILED_PROJECTIONS_SQL, view):
+        for row in await node.store.pool.fetch(SELECT_FAILED_SUBJECTS_OF_PROJECTION_SQL, view):
             yield ConsistencyProblem("view", f"{view}/{row['subject']}", f"the projection fails: {row['error']}")

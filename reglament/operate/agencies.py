@@ -189,7 +189,7 @@ def resume_hook(name: NameArgument, as_json: JsonOutputOption = False) -> None:
 
 
 @app.command("end")
-def end_agency(name: NameArgument, as_json: JsonOutputOption = False) -> None:
+def end_agency_access(name: NameArgument, as_json: JsonOutputOption = False) -> None:
     """End an agency's access. This cannot be undone, and its name cannot be used again."""
     call_api(lambda client: client.command(f"{AGENCIES_PATH}/{name}/end"))
     print_result(_fetch_agency(name), as_json, _format_agency_ended_message)

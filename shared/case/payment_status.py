@@ -118,7 +118,8 @@ def calculate_overpayment_debt(status: Standing, paid_sum_by_month: Mapping[date
 def get_latest_payment_change_per_recipient(rows: Iterable[EventRow], keys: KeyRing) -> dict[UUID, ShareChanged]:
     """Return the latest payment change (`ShareChanged`) of each person on a list of benefit recipients.
 
-    The payment status of a person whose key is missing is blank, even if an earlier release stored it unencrypted.
+    The payment status of a person whose encryption key is missing is blank, even if an earlier release stored it
+    unencrypted.
     """
     changes = sorted((row for row in rows if row.type == ShareChanged.name()), key=lambda row: row.version)
     latest = {c.person: c for c in (ShareChanged.model_validate_json(row.data, context=keys) for row in changes)}

@@ -28,10 +28,10 @@ def sort_nodes_in_reading_order(nodes: Sequence[Node], edges: Sequence[Edge]) ->
     sources = {node.code: {edge.source for edge in edges if edge.target == node.code} for node in nodes}
     position: dict[str, int] = {}
 
-    def rank(node: Node) -> tuple[bool, int]:
+    def get_sort_key(node: Node) -> tuple[bool, int]:
         return node.code in main_line, -max((position.get(code, -1) for code in sources[node.code]), default=-1)
 
     while waiting := [node for node in nodes if node.code not in position]:
         ready = [node for node in waiting if sources[node.code] <= position.keys()]
-        position[min(ready or waiting[:1], key=rank).code] = len(position)  # in a loop, no node is ready
+        position[min(ready or waiting[:1], key=get_sort_key).code] = len(position)  # in a loop, no node is ready
     return sorted(nodes, key=lambda node: position[node.code])

@@ -70,8 +70,8 @@ def _collect_discriminator_values(schemas: list[Schema]) -> frozenset[str]:
 
 
 def _redirect_refs_to_response_schemas(schema: Schema, copied: set[str]) -> Schema:
-    def rename(match: re.Match[str]) -> str:
+    def redirect_ref(match: re.Match[str]) -> str:
         return f'"{SCHEMA_REF_PREFIX}{match[1]}{RESPONSE_SCHEMA_NAME_SUFFIX}"' if match[1] in copied else match[0]
 
-    renamed: Schema = json.loads(SCHEMA_REF_PATTERN.sub(rename, json.dumps(schema)))
+    renamed: Schema = json.loads(SCHEMA_REF_PATTERN.sub(redirect_ref, json.dumps(schema)))
     return renamed

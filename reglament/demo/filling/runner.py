@@ -228,7 +228,7 @@ async def _send_actions_of_one_day(sender: ActionSender, actions: Sequence[Actio
     """
     slots, tasks, latest = asyncio.Semaphore(MAX_CONCURRENT_ACTIONS), [], dict[int | str, asyncio.Task[None]]()
 
-    async def send(action: Action, prerequisites: list[asyncio.Task[None]]) -> None:
+    async def send_after_prerequisites(action: Action, prerequisites: list[asyncio.Task[None]]) -> None:
         for prerequisite in prerequisites:
             await prerequisite
         async with slots:
@@ -237,7 +237,9 @@ async def _send_actions_of_one_day(sender: ActionSender, actions: Sequence[Actio
     for action in actions:
         lanes: list[int | str] = [case.index for case in action.cases]
         lanes += [action.kind] if action.kind == "register" else []
-        tasks.append(asyncio.create_task(send(action, [latest[lane] for lane in lanes if lane in latest])))
+        tasks.append(
+            asyncio.create_task(send_after_prerequisites(action, [latest[lane] for lane in lanes if lane in latest]))
+        )
         latest |= dict.fromkeys(lanes, tasks[-1])
     for result in await asyncio.gather(*tasks, return_exceptions=True):
         if result is not None:

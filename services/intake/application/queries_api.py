@@ -128,8 +128,8 @@ async def build_scan_download_response(request: Request, person: UUID, digest: s
 def collect_case_scan_digests(case: Case) -> set[str]:
     """Return the digests of all scans in a case.
 
-    These are the scans filed with the application or later, those made for the national institute, and the files
-    attached to reports, complaints and hearing replies.
+    These are the scans filed with the application or later, the scans sent to the national institute for expert
+    review, and the files attached to reports, complaints and hearing replies.
     """
     sent = case.get_latest_event(MaterialsSent)
     scanned = sent.digests if sent else ()

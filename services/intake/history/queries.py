@@ -81,7 +81,7 @@ def _build_history_entry_for_application(case: Case, year: int, language: Langua
     determination = case.get_latest_event(ApplicationDetermined) if is_granted else None
     decided_at = determination.happened_at if determination else ended.at if ended and is_granted else None
     return EarlierCaseResponse(
-        **_describe_case(case, language),
+        **_build_common_earlier_case_fields(case, language),
         about=case.corrected_fields.get("project.title") or case.registered.project.title,
         by_list=False,
         outcome=outcome,
@@ -99,7 +99,7 @@ def _build_history_entry_for_listed_recipient(
     case: Case, grant: PeopleGranted, year: int, language: Language
 ) -> EarlierCaseResponse:
     return EarlierCaseResponse(
-        **_describe_case(case, language),
+        **_build_common_earlier_case_fields(case, language),
         about=None,
         by_list=True,
         outcome="granted",
@@ -109,7 +109,7 @@ def _build_history_entry_for_listed_recipient(
     )
 
 
-def _describe_case(case: Case, language: Language) -> dict[str, Any]:
+def _build_common_earlier_case_fields(case: Case, language: Language) -> dict[str, Any]:
     ended = case.progress.ended
     return {
         "id": case.application,

@@ -127,12 +127,12 @@ def _build_register_row_response(
     now: datetime,
     language: Language,
 ) -> RegisterRow:
-    def localise(at: datetime | str | None) -> datetime | None:
+    def to_local_time(at: datetime | str | None) -> datetime | None:
         instant = datetime.fromisoformat(at) if isinstance(at, str) else at
         return instant and instant.astimezone(edition.provider_calendar.zone)
 
     limits = [
-        MissedTimeLimit(action=action, due=localise(due), done_at=localise(done_at))
+        MissedTimeLimit(action=action, due=to_local_time(due), done_at=to_local_time(done_at))
         for action, due, done_at in from_json(row["limits"] or "[]")
     ]
     missed = [limit for limit in limits if limit.due < now]
@@ -141,7 +141,7 @@ def _build_register_row_response(
     return RegisterRow(
         **{name: row[name] for name in ("number", "procedure", "unit", "step", "outcome", "unanswered")},
         **{name: row[name] for name in ("channel", "anew_of", "has_open_complaint")},
-        **{name: localise(row[name]) for name in ("received_at", "ended_at", "due", "refuse_from")},
+        **{name: to_local_time(row[name]) for name in ("received_at", "ended_at", "due", "refuse_from")},
         id=row["subject"],
         applicant=row["applicant"] if is_readable else None,
         about=row["about"] if is_readable and row["applicant"] and row["about"] else None,

@@ -18,19 +18,19 @@ async def fetch_applicant_and_office(
     """
     path = f"{INTAKE_API_PATH}/applications/{application}"
 
-    async def fetch(url: str, *, is_wanted: bool, **params: str | None) -> Any:
+    async def fetch_if_wanted(url: str, *, is_wanted: bool, **params: str | None) -> Any:
         if not is_wanted:
             return None
         return await none_if_service_down(none_if_forbidden_or_not_found(visit.api.get(url, **params)))
 
     async def fetch_application_and_office() -> tuple[Any, Any]:
-        details = await fetch(path, is_wanted=visit.roles != ["operator"], after=after)
+        details = await fetch_if_wanted(path, is_wanted=visit.roles != ["operator"], after=after)
         provider = details and details.get("provider")
         is_shown = provider and (visit.is_applicant or "head" in visit.roles or details.get("remedies"))
-        return details, await fetch(f"{INTAKE_API_PATH}/offices/{provider}/details", is_wanted=bool(is_shown))
+        return details, await fetch_if_wanted(f"{INTAKE_API_PATH}/offices/{provider}/details", is_wanted=bool(is_shown))
 
     (details, office), history = await asyncio.gather(
         fetch_application_and_office(),
-        fetch(f"{path}/history", is_wanted=visit.handles_cases or "auditor" in visit.roles),
+        fetch_if_wanted(f"{path}/history", is_wanted=visit.handles_cases or "auditor" in visit.roles),
     )
     return {"application": details, "office": office, "history": history}

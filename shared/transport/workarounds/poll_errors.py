@@ -16,7 +16,7 @@ def patch_consumer_to_report_poll_errors(
 ) -> None:
     """Make the consumer's `getmany` pass each error to `on_error` and then poll again."""
 
-    async def poll(**options: int | None) -> dict[TopicPartition, list[ConsumerRecord]]:
+    async def poll_and_report_errors(**options: int | None) -> dict[TopicPartition, list[ConsumerRecord]]:
         while True:
             try:
                 records: dict[TopicPartition, list[ConsumerRecord]] = await type(consumer).getmany(consumer, **options)
@@ -27,4 +27,4 @@ def patch_consumer_to_report_poll_errors(
             else:
                 return records
 
-    consumer.getmany = poll
+    consumer.getmany = poll_and_report_errors

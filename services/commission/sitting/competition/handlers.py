@@ -143,7 +143,10 @@ async def close_ranking(
 
 
 async def recalculate_ranking_and_save_sitting(work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting) -> None:
-    """Save a correction of the points or the roll call. If the ranking is closed, the whole call is ranked again."""
+    """Save a sitting after a correction of the members' points or attendance.
+
+    If the sitting has already ranked the competing applications, calculate the whole competition's ranking again.
+    """
     ranked = [item for item in sitting.active_agenda_items if item.standing]
     if not (ranked and sitting.pending_events):
         work.save_aggregate(sitting)

@@ -156,12 +156,12 @@ def _build_amended_act_archive(
         folder = unpack_act_bytes(archive, Path(temp_dir))
         if (path := files.find_procedure_file(folder, procedure)) is None:
             raise ActNotAmendable
-        before = _read_yaml_texts(folder)
+        before = _read_raw_yaml_by_path(folder)
         files.write_procedure_settings_to_yaml(path, command.values, requisites)
         if command.since:
             files.write_act_effective_date(folder, command.since)
-        return None if _read_yaml_texts(folder) == before else pack_act_archive(folder)
+        return None if _read_raw_yaml_by_path(folder) == before else pack_act_archive(folder)
 
 
-def _read_yaml_texts(folder: Path) -> dict[Path, str]:
+def _read_raw_yaml_by_path(folder: Path) -> dict[Path, str]:
     return {path: path.read_text("utf-8-sig", errors="replace").rstrip() for path in folder.rglob("*.yaml")}
