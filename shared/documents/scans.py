@@ -16,13 +16,13 @@ from shared.kernel.runtime.limited_subprocess import (
     run_in_subprocess,
 )
 from shared.kernel.store.documents import (
-    MAX_DOCUMENT_MEGABYTES,
     MAX_FILES_PER_DOCUMENT,
     UnsupportedDocumentFormat,
     detect_media_type,
     require_allowed_file_count,
 )
 from shared.refusal import Refused
+from shared.upload_limits import MAX_DOCUMENT_MEGABYTES
 
 SCAN_FILE_DESCRIPTION = f"PDF, JPEG or PNG, {MAX_DOCUMENT_MEGABYTES} MB at most"
 SCAN_LIMITS_SCHEMA = {"max_files": MAX_FILES_PER_DOCUMENT, "max_megabytes": MAX_DOCUMENT_MEGABYTES}

@@ -12,7 +12,7 @@ import pytest
 from prometheus_client import generate_latest
 from standardwebhooks import Webhook
 
-from services.intake.delivery import progress, supervisor, webhook
+from services.intake.delivery import retry_schedule, supervisor, webhook
 from services.intake.delivery.webhook import WebhookTransport
 from services.intake.feed import subscription as feed
 from shared.identity.roles import Role
@@ -42,7 +42,7 @@ def short_waits(monkeypatch: pytest.MonkeyPatch) -> None:
     """Shorten the pauses. The fallback poll and the timeout get longer than any test, so that none relies on them."""
     monkeypatch.setattr(feed, "PAUSE_BETWEEN_BATCHES_SECONDS", 0)
     monkeypatch.setattr(feed, "IDLE_POLL_SECONDS", 0.05)
-    monkeypatch.setattr(progress, "RETRY_DELAYS_SECONDS", (0.01,))
+    monkeypatch.setattr(retry_schedule, "RETRY_DELAYS_SECONDS", (0.01,))
     monkeypatch.setattr(supervisor, "MIN_SECONDS_BETWEEN_PROGRESS_SAVES", 0.01)
     monkeypatch.setattr(supervisor, "LOCK_RETRY_SECONDS", 0.01)
     monkeypatch.setattr(supervisor, "AGENCY_POLL_SECONDS", 3600)
@@ -137,7 +137,7 @@ async def is_failure_in_metrics() -> bool:
 async def test_failure_is_reported_and_its_wait_outlasts_a_restart_but_not_a_resumption(
     counter: IntakeClient, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    monkeypatch.setattr(progress, "RETRY_DELAYS_SECONDS", (3600,))
+    monkeypatch.setattr(retry_schedule, "RETRY_DELAYS_SECONDS", (3600,))
     caplog.set_level(logging.INFO, "reglament")
     async with run_receiver(503) as receiver, run_receiver() as other, open_browser(counter, Role.OPERATOR) as browser:
         agency = await add_agency(counter.operator, "cases", hook=receiver.url)

@@ -16,6 +16,7 @@ from services.commission.entitlement.four_eyes import run_or_queue_for_confirmat
 from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
+from shared.upload_limits import MAX_CIRCUMSTANCE_SPREADSHEET_MEGABYTES
 from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.language import RequestLanguage
@@ -23,7 +24,6 @@ from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import IinsConfirmedDespiteNameMismatch, build_cell_errors_response, parse_confirmed_iins
 
-MAX_SPREADSHEET_MEGABYTES = 60
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/payments/{provider}/circumstances", tags=["payments"])
@@ -43,7 +43,7 @@ async def report_reason_to_stop_benefits(
     status_code=201,
     summary="Record circumstances from a table",
     dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
-    openapi_extra=declare_upload_size_limit(MAX_SPREADSHEET_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_CIRCUMSTANCE_SPREADSHEET_MEGABYTES),
 )
 async def import_benefit_stop_reason_table(
     provider: str,

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from pydantic import AfterValidator, BeforeValidator, Field
 
-from services.intake.account.refusals import PasswordTooShort
+from services.intake.account.password_length import Password
 from shared.contracts.schema_names import published_as
 from shared.identity.contact import trim_invisible_characters_at_ends
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
@@ -23,21 +23,6 @@ IinOrBin = Annotated[
         json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN},
         examples=["900101300017"],
     ),
-]
-MIN_PASSWORD_LENGTH = 10
-
-
-def _validate_password_length(password: str) -> str:
-    """Return the password, or raise PasswordTooShort if it has too few characters."""
-    if len(password.strip()) < MIN_PASSWORD_LENGTH:
-        raise PasswordTooShort(characters=MIN_PASSWORD_LENGTH)
-    return password
-
-
-Password = Annotated[
-    str,
-    AfterValidator(_validate_password_length),
-    Field(max_length=200, json_schema_extra={"minLength": MIN_PASSWORD_LENGTH}, examples=["correct horse battery"]),
 ]
 NameText = Annotated[
     str,

@@ -21,6 +21,7 @@ from services.intake.diagram.changes import build_edition_diagrams_and_changes
 from shared.case.policies import Policy
 from shared.identity.roles import Role
 from shared.refusal import NotFound
+from shared.upload_limits import MAX_ACT_ARCHIVE_MEGABYTES
 from shared.web import openapi
 from shared.web.access import allow_roles
 from shared.web.body_limit import declare_upload_size_limit
@@ -31,7 +32,6 @@ from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 
 ZIP_MEDIA_TYPE = "application/zip"
-MAX_ARCHIVE_MEGABYTES = 5
 ACT_PARSING_CONCURRENCY_LIMIT = Depends(ConcurrencyLimit(1, retry_after_seconds=2))
 """Parsing an act takes about a second of CPU time and several hundred megabytes, so only one is parsed at a time."""
 
@@ -42,7 +42,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["acts"])
     "/acts/checks",
     name="check",
     summary="Validate an act and list its open questions, without publishing it",
-    openapi_extra=declare_upload_size_limit(MAX_ARCHIVE_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_ACT_ARCHIVE_MEGABYTES),
     dependencies=[
         ACT_PARSING_CONCURRENCY_LIMIT,
         Depends(allow_roles(Role.OPERATOR)),
@@ -73,7 +73,7 @@ async def validate_act_archive(
     name="publish",
     status_code=201,
     summary="Publish an act atomically",
-    openapi_extra=declare_upload_size_limit(MAX_ARCHIVE_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_ACT_ARCHIVE_MEGABYTES),
     dependencies=[ACT_PARSING_CONCURRENCY_LIMIT],
 )
 async def publish_act_archive(

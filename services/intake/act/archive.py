@@ -19,12 +19,12 @@ from services.intake.act.refusals import (
     FileIsNotZipArchive,
     LegalActFileMissingFromArchive,
 )
+from shared.upload_limits import MAX_UNPACKED_ACT_MEGABYTES
 
 ACT_FILE_NAME = "act.yaml"
 ACT_FILE_SUFFIXES = (".yaml", ".yml", ".typ")
 """The file types that make up an act. Other files in the archive are ignored."""
 MAX_FILES_IN_ARCHIVE = 1000
-MAX_UNPACKED_MEGABYTES = 10
 ZIP_UTF8_FLAG = 0x800
 ZIP_ENCRYPTED_FLAG = 0x1
 
@@ -121,9 +121,9 @@ def _validate_zip_entries(entries: Collection[ZipInfo]) -> None:
     """Raise ArchiveTooLarge if the files exceed the limits, or ArchiveIsPasswordProtected if any file is encrypted."""
     if (
         len(entries) > MAX_FILES_IN_ARCHIVE
-        or sum(entry.file_size for entry in entries) > MAX_UNPACKED_MEGABYTES * 1_000_000
+        or sum(entry.file_size for entry in entries) > MAX_UNPACKED_ACT_MEGABYTES * 1_000_000
     ):
-        raise ArchiveTooLarge(files=MAX_FILES_IN_ARCHIVE, megabytes=MAX_UNPACKED_MEGABYTES)
+        raise ArchiveTooLarge(files=MAX_FILES_IN_ARCHIVE, megabytes=MAX_UNPACKED_ACT_MEGABYTES)
     if any(entry.flag_bits & ZIP_ENCRYPTED_FLAG for entry in entries):
         raise ArchiveIsPasswordProtected
 

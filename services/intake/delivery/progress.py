@@ -6,16 +6,15 @@ change the order of the stored events. The delivery then starts again from the f
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import datetime
 from uuid import UUID
 
 from pydantic_core import to_json
 
+from services.intake.delivery.retry_schedule import compute_retry_delay
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.event_store import START_POSITION, EventStore, EventStorePosition
 
-RETRY_DELAYS_SECONDS = (5, 30, 300, 1800, 3600)
-"""How long to wait after the first, second and later consecutive delivery failures. The last delay repeats."""
 SELECT_PROGRESS_SQL = "select * from agency_deliveries left join cursors using (name) where name = $1"
 SAVE_PROGRESS_SQL = """with checkpoints as (
   insert into cursors select name, tx, position from json_populate_recordset(null::cursors, $1)
@@ -66,8 +65,7 @@ class DeliveryProgress:
     def record_failure(self, reason: str, agency_version: int, now: datetime, max_delay_seconds: float) -> None:
         self.failures = self.failures + 1 if agency_version == self.agency_version else 1
         self.failing_since, self.reason, self.agency_version = self.failing_since or now, reason, agency_version
-        delay_seconds = RETRY_DELAYS_SECONDS[min(self.failures, len(RETRY_DELAYS_SECONDS)) - 1]
-        self.retry_at = now + timedelta(seconds=min(delay_seconds, max_delay_seconds))
+        self.retry_at = now + compute_retry_delay(self.failures, max_delay_seconds)
 
     def clear_failure(self) -> None:
         self.failing_since, self.reason, self.failures, self.retry_at = None, None, 0, None

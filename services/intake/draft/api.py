@@ -27,6 +27,7 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.store import documents
 from shared.refusal import NotFound, Refused
+from shared.upload_limits import MAX_DOCUMENT_MEGABYTES
 from shared.web.access import allow_roles
 from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
@@ -114,7 +115,7 @@ async def set_draft_representative(
     name="upload",
     status_code=201,
     summary=f"Upload a scan: {SCAN_FILE_DESCRIPTION}",
-    openapi_extra=declare_upload_size_limit(documents.MAX_DOCUMENT_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_DOCUMENT_MEGABYTES),
 )
 async def upload_draft_scan(
     draft: UUID, by: ApplicantRequestWithoutDryRun, file: UploadFile

@@ -36,6 +36,7 @@ from shared.refusal import NotFound
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
+from shared.upload_limits import MAX_RECIPIENT_SPREADSHEET_MEGABYTES
 from shared.web.access import allow_roles
 from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import CommandAcceptedResponse
@@ -51,7 +52,6 @@ from shared.web.table_uploads import (
     parse_confirmed_iins,
 )
 
-MAX_SPREADSHEET_MEGABYTES = 60
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 """Limits how many lists of benefit recipients one process imports at a time.
 
@@ -73,7 +73,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX + "/applications/{application}", tag
     status_code=201,
     summary="Send the list of people as XLSX or CSV",
     dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
-    openapi_extra=declare_upload_size_limit(MAX_SPREADSHEET_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_RECIPIENT_SPREADSHEET_MEGABYTES),
 )
 async def upload_recipient_list(
     application: UUID,

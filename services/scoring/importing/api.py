@@ -22,6 +22,7 @@ from services.scoring.reporting import handlers
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
+from shared.upload_limits import MAX_SCORING_SPREADSHEET_MEGABYTES
 from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
@@ -30,7 +31,6 @@ from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import build_cell_errors_response
 
-MAX_UPLOAD_MEGABYTES = 60
 IMPORT_LIMITER = ConcurrencyLimit(2, retry_after_seconds=10)
 """Limit on concurrent imports per process. Each import uses a CPU core for minutes and disk space for its file."""
 DRY_RUN_IMPORT_SUMMARY = ImportedFileSummary(file="", rows=0, organisations=0, facts=0, new=0)
@@ -43,7 +43,7 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags
     "",
     summary="Import facts from XLSX or CSV: the whole file, or nothing and a list of errors",
     dependencies=[Depends(IMPORT_LIMITER)],
-    openapi_extra=declare_upload_size_limit(MAX_UPLOAD_MEGABYTES),
+    openapi_extra=declare_upload_size_limit(MAX_SCORING_SPREADSHEET_MEGABYTES),
 )
 async def import_file(
     evaluation: UUID,

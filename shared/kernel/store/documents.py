@@ -13,6 +13,7 @@ from uuid import UUID
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.vault import KeyRing
 from shared.refusal import NotFound, Refused, RequestBodyTooLarge
+from shared.upload_limits import MAX_DOCUMENT_MEGABYTES
 
 INSERT_DOCUMENT_SQL = (
     "insert into documents(person, digest, media_type, size, sealed) values($1, $2, $3, $4, $5) on conflict do nothing"
@@ -26,7 +27,6 @@ DELETE_ALL_DOCUMENTS_OF_PERSON_SQL = "delete from documents where person = $1"
 
 MAX_DOCUMENT_BATCH_BYTES = 10_000_000
 """The maximum total size of the documents that are encrypted and inserted as one batch."""
-MAX_DOCUMENT_MEGABYTES = 20
 MAX_FILES_PER_DOCUMENT = 20
 """The maximum number of files in one document, which may have a separate photo of each page."""
 MEDIA_TYPE_BY_MAGIC_BYTES = {

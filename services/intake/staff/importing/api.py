@@ -25,6 +25,7 @@ from shared.tables.check import TableHasInvalidRows, TableValidationResult, read
 from shared.tables.check_process import validate_table_in_subprocess
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
+from shared.upload_limits import MAX_STAFF_SPREADSHEET_MEGABYTES
 from shared.web.body_limit import declare_upload_size_limit
 from shared.web.command_request import CommandRequest, begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
@@ -37,8 +38,6 @@ from shared.web.table_uploads import (
     parse_confirmed_iins,
     save_upload_and_compute_sha256,
 )
-
-MAX_STAFF_SPREADSHEET_MEGABYTES = 5
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/accounts/imports", tags=["staff"])
 
