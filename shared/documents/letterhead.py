@@ -10,7 +10,7 @@ from shared.texts.phones import format_phone
 from shared.texts.texts import load_display_names
 
 
-def build_letterhead_values(edition: RegulationEdition, details: OfficeDetailsSet | None) -> dict[str, Any]:
+def build_office_template_values(edition: RegulationEdition, details: OfficeDetailsSet | None) -> dict[str, Any]:
     """Return the template values that depend on the issuing office: `office`, `posts`, `by_citizen` and `by_council`.
 
     - `posts`: the post that is printed beside a signature, by the Russian title of the signer's role in the act.

@@ -21,7 +21,7 @@ from shared.address import get_public_base_url
 from shared.contracts.offices import OfficeDetailsSet
 from shared.documents.compiler_processes import MAX_IDLE_PROCESSES, compile_in_subprocess
 from shared.documents.fonts import list_font_folders, replace_unprintable_characters
-from shared.documents.letterhead import build_letterhead_values
+from shared.documents.letterhead import build_office_template_values
 from shared.documents.templates import (
     CURRENT_TEMPLATE_VERSION,
     DocumentTemplate,
@@ -139,7 +139,7 @@ def _serialize_template_inputs(document: PdfDocument) -> str:
         "drawn": {"year": issued_on.year, "month": issued_on.month, "day": issued_on.day},
         "specimen": document.specimen or document.edition.act.example,
         "signed": (),
-        **replace_unprintable_characters(build_letterhead_values(document.edition, document.office_details)),
+        **replace_unprintable_characters(build_office_template_values(document.edition, document.office_details)),
         **_build_template_values_for_online_lookup(document.code),
     }
     return json.dumps({**common, **replace_unprintable_characters(document.values)}, ensure_ascii=False)

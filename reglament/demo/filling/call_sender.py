@@ -66,7 +66,7 @@ class CompetitionActionSender:
     async def _get_client(self, role: Role) -> Client:
         return await self.logins.get_official_client(self.office.find_official_username(role))
 
-    async def _send(self, action: Action, client: Client, path: str, body: Any = None, **options: Any) -> str:
+    async def _send_command(self, action: Action, client: Client, path: str, body: Any = None, **options: Any) -> str:
         """Send a command and return the id in its response. An idempotency key makes it safe to send again."""
         key = f"filling-{action.step}-{action.at.date()}-{'-'.join(path.split('/')[-2:])}"
         return str((await client.command(path, body, key=key, **options))["id"])
@@ -80,7 +80,9 @@ class CompetitionActionSender:
     async def announce_call_for_applications(self, action: Action) -> None:
         """Announce a call for applications."""
         body = {"code": action.step, **(self.plan.calls[action.step].announced or {})}
-        await self._send(action, self.logins.operator, f"{INTAKE_PATH}/procedures/{self._edition.code}/calls", body)
+        await self._send_command(
+            action, self.logins.operator, f"{INTAKE_PATH}/procedures/{self._edition.code}/calls", body
+        )
 
     async def register_and_admit_application(self, action: Action) -> None:
         """Register the competing application that is planned for this day, and admit it to the competition."""
@@ -100,8 +102,10 @@ class CompetitionActionSender:
             "consent": True,
             "documents": documents,
         }
-        self._ids_by_day[project.day] = id_ = await self._send(action, clerk, f"{INTAKE_PATH}/applications", body)
-        await self._send(
+        self._ids_by_day[project.day] = id_ = await self._send_command(
+            action, clerk, f"{INTAKE_PATH}/applications", body
+        )
+        await self._send_command(
             action, await self._get_client(Role.EXECUTOR), f"{INTAKE_PATH}/applications/{id_}/admission", {}
         )
 
@@ -110,7 +114,7 @@ class CompetitionActionSender:
         day = self.plan.calls[action.step].days["score"]
         starts_at = datetime.combine(day, COMPETITION_ACTION_TIME_OF_DAY, action.at.tzinfo).isoformat()
         body = {"body": self._body, "starts_at": starts_at, "place": self.office.sitting_place}
-        self._sittings_by_day[day] = await self._send(
+        self._sittings_by_day[day] = await self._send_command(
             action,
             await self._get_client(Role.EXECUTOR),
             f"{COMMISSION_PATH}/sittings",
@@ -121,7 +125,7 @@ class CompetitionActionSender:
         """Record who attends the sitting, and enter each member's points as the secretary."""
         secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
         members = [await self.logins.get_account_id(handle) for handle in self.office.member_usernames]
-        await self._send(action, secretary, f"{path}/roll-call", {"present": members})
+        await self._send_command(action, secretary, f"{path}/roll-call", {"present": members})
         scores = self._edition.procedure.scores
         assert scores
         rows = [
@@ -133,13 +137,13 @@ class CompetitionActionSender:
             for p in self.plan.calls[action.step].projects
             for member, total in zip(members, p.points, strict=False)
         ]
-        await self._send(action, secretary, f"{path}/points", {"rows": rows})
+        await self._send_command(action, secretary, f"{path}/points", {"rows": rows})
 
     async def close_ranking_and_sign_protocol(self, action: Action) -> None:
         """Close the ranking, then draw up and sign the sitting's protocol."""
         secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
-        await self._send(action, secretary, f"{path}/ranking", {})
-        await self._send(action, secretary, f"{path}/protocol", {})
+        await self._send_command(action, secretary, f"{path}/ranking", {})
+        await self._send_command(action, secretary, f"{path}/protocol", {})
         await sign_protocol(self.office, self.logins, f"{path}/protocol", {})
 
     async def approve_protocol_and_notify_applicants(self, action: Action) -> None:
@@ -148,10 +152,10 @@ class CompetitionActionSender:
         This action is planned for a day after the deadline for objections.
         """
         chair, path = await self._get_client(Role.CHAIR), f"{self._get_sitting_path(action)}/protocol"
-        await self._send(action, chair, f"{path}/approval", {"digest": (await chair.get(path))["digest"]})
+        await self._send_command(action, chair, f"{path}/approval", {"digest": (await chair.get(path))["digest"]})
         for application in self._list_applications(action):
             path = f"/api/notification/v1/applications/{application}/notices"
-            await self._send(action, await self._get_client(Role.CHANCELLERY), path, {"channel": "paper"})
+            await self._send_command(action, await self._get_client(Role.CHANCELLERY), path, {"channel": "paper"})
 
     async def sign_contracts(self, action: Action) -> None:
         """Sign the winners' contracts."""
@@ -161,5 +165,5 @@ class CompetitionActionSender:
                 path = f"{COMMISSION_PATH}/contracts/{row['application']}"
                 signed = {"digest": (await head.get(path))["digest"]}
                 file = {"scan": ("contract.pdf", make_sample_scan_pdf(signed["digest"]), "application/pdf")}
-                await self._send(action, clerk, f"{path}/paper-signature", data=signed, files=file)
-                await self._send(action, head, f"{path}/signatures", {"party": "provider", **signed})
+                await self._send_command(action, clerk, f"{path}/paper-signature", data=signed, files=file)
+                await self._send_command(action, head, f"{path}/signatures", {"party": "provider", **signed})
