@@ -120,9 +120,10 @@ def load_example_office() -> ExampleOffice:
 
 @dataclass
 class ExampleOfficePlan:
-    """The planned cases, calls for applications and daily actions of the example office.
+    """The demo data to create in the example office: its cases, its calls for applications and each day's actions.
 
-    A case that replaces a cancelled one (see `successors`) has the same `index` as the cancelled case.
+    When a complaint cancels a decision, a new case may be opened to decide again. That new case is in `successors`, not
+    in `cases`. It shares the original case's `index`, which is also its key in `successors`.
     """
 
     cases: list[PlannedCase] = field(default_factory=list)

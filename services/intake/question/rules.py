@@ -43,13 +43,14 @@ def is_question_waiting_for_answer(case: Case, code: QuestionCode) -> bool:
 def must_refuse_for_unpaid_fee(case: Case, question: QuestionToAgency, gateways: Iterable[Agency]) -> bool:
     """Return whether the application must be refused because the payment gateways report its fee as unpaid.
 
-    Every gateway must have answered `no`, because the applicant may have paid through any one of them. Even then, the
-    application is not refused in these situations:
+    All of these conditions must hold:
 
-    - The fee's amount was unknown, so the applicant could not be told what to pay.
-    - An official has already admitted or refused the application.
-    - The case has ever been handed over to another service. The refusal would not refer to that handover, so every
-      service would ignore it as outdated.
+    - Every gateway has answered `no`. One `no` is not enough, because the applicant may have paid through another.
+    - The application was filed through a channel, such as the portal, that the regulation lists in `fee.refuses`.
+    - The fee's amount was known when the gateways were asked. Otherwise the applicant could not be told what to pay.
+    - No official has admitted or refused the application yet.
+    - The intake service is responsible for the case and has never handed it over to another service. This refusal
+      refers to no handover, so after a handover every service would ignore it as outdated.
     """
     fee, status = case.procedure.fee, find_fee_status(case)
     if not (fee and status and status.state == "unpaid" and question.asked.amount):

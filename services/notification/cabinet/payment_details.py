@@ -10,7 +10,10 @@ from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChang
 
 
 class PaymentDestinationResponse(BaseModel):
-    """Where a payment is sent: to a bank account or in cash. If neither is set, the way of payment was not recorded."""
+    """How the recipient is paid: into a bank account or in cash.
+
+    If `account_ending` is null and `cash` is false, the payment method was not recorded or the bank account was erased.
+    """
 
     account_ending: str | None = Field(description="The last characters of the bank account", examples=["0100"])
     cash: bool

@@ -37,7 +37,11 @@ async def load_offices_with_strong_login(work: UnitOfWork) -> OfficeCodesOfRoles
 
 
 def get_offices_where_account_handles_cases(account: Account) -> OfficeCodesOfRoles:
-    """Return the offices at which the account holds a role that is not exempt from the `strong-login` policy."""
+    """Return the codes of the offices at which the account has an official's role.
+
+    Every role counts except those in `ROLES_EXEMPT_FROM_STRONG_LOGIN`, such as applicant. The result contains None if
+    a counted role is not limited to one office, such as operator.
+    """
     return {get_grant_scope(grant) for grant in account.grants if grant.role not in ROLES_EXEMPT_FROM_STRONG_LOGIN}
 
 
