@@ -10,6 +10,7 @@ from collections.abc import AsyncIterator
 from datetime import datetime
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import asyncpg
 import httpx
@@ -23,6 +24,7 @@ from reglament.client.connection import log_in
 from reglament.demo.case_runner import run_example_case
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, make_valid_iin_or_bin
+from reglament.storage.backup import create_backup
 from reglament.storage.home import InstallationHome
 from tests.documents.pdf_text import extract_pdf_text
 from tests.faults.process import SystemProcess
@@ -311,7 +313,10 @@ class TestBackupAndRestore:
         key.rename(key.with_suffix(".away"))
         failed = demo.run("backup", str(tmp_path))
         key.with_suffix(".away").rename(key)
-        assert (failed.returncode, failed.stderr) == (2, f"{key}: No such file or directory\n")
+        assert (failed.returncode, "missing or damaged" in failed.stderr) == (2, True)
+        full_disk_after_the_dumps = patch("reglament.storage.backup._write_vault_files", side_effect=OSError("full"))
+        with full_disk_after_the_dumps, pytest.raises(OSError, match="full"):
+            await create_backup(demo.system.home, tmp_path)
         assert [file.read_bytes() for file in files] == older
         assert sorted(file.name for file in tmp_path.iterdir()) == ["services", "vault"]  # noqa: ASYNC240 - a listing
 
