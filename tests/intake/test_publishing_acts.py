@@ -73,6 +73,16 @@ class TestPublishingAnArchive:
         await upload_act(counter, first)
         assert (await counter.client.get(f"{PREFIX}/procedures/{PROCEDURE_CODE}")).json()["edition"] == digest
 
+    async def test_future_edition_needs_staff_after_an_expired_one_is_published(self, counter, act) -> None:
+        assert (await upload_act(counter, zip_act(act))).status_code == 201
+        posts = (await counter.get("/posts", Role.OPERATOR, provider=None)).json()
+        assert any("tobyl" in post["provider"] for post in posts)
+        replace_in_file(act / "act.yaml", "2020-12-01", "2017-12-01")
+        replace_in_file(act / "act.yaml", "2020-12-10", "2017-12-10")
+        replace_in_file(act / "act.yaml", "{since: 2021-01-01}", "{since: 2018-01-01, until: 2019-01-01}")
+        assert (await upload_act(counter, zip_act(act))).status_code == 201
+        assert (await counter.get("/posts", Role.OPERATOR, provider=None)).json() == posts
+
     async def test_archive_with_an_end_date_ends_the_act(self, counter: IntakeClient, act: Path) -> None:
         await upload_act(counter, zip_act(act))
         replace_in_file(act / "act.yaml", "{since: 2021-01-01}", "{since: 2021-01-01, until: 2030-01-01}")
