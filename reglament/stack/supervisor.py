@@ -9,7 +9,6 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from deploy.kafka.addresses import find_free_ports
-from reglament.stack.child import ProcessPhase, SupervisedProcess
 from reglament.stack.compose import DEPENDS_ON_COMPLETED_CONDITION, DEPENDS_ON_HEALTHY_CONDITION, ComposeService
 from reglament.stack.control import (
     ProcessStatus,
@@ -19,6 +18,7 @@ from reglament.stack.control import (
     write_stack_state,
 )
 from reglament.stack.spawning import ForkedProcess, is_ready_on_port, spawn_service_process
+from reglament.stack.supervised_process import ProcessPhase, SupervisedProcess
 from reglament.storage.home_folder import write_owner_only_file
 from shared.progress import track_progress
 from shared.telemetry.log import log

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from uuid import UUID
 
 from services.commission.body.access import load_deciding_body
-from shared.case.assignment import get_assigned_experts
+from shared.case.assignees import get_assigned_experts
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.officials import load_iins_of_officials

@@ -14,7 +14,7 @@ from pydantic_core import from_json
 from services.commission.body.rules import SittingRules, get_sitting_rules
 from services.commission.sitting.hearing_facts import build_case_details_for_commission
 from shared.calendar.calendar import get_all_calendar_data_versions
-from shared.case.assignment import get_assigned_executor
+from shared.case.assignees import get_assigned_executor
 from shared.case.benefit_texts import build_benefit_dropdown_label, get_benefit_amount_unit
 from shared.case.case import Case
 from shared.case.checklist import collect_checklist_answers

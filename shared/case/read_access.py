@@ -12,7 +12,7 @@ from datetime import datetime
 from enum import Enum, auto
 from uuid import UUID
 
-from shared.case.assignment import get_assigned_experts, get_involved_offices_except_provider
+from shared.case.assignees import get_assigned_experts, get_involved_offices_except_provider
 from shared.case.case import Case
 from shared.case.refusals import BankAccountsWithheld, UnknownApplication
 from shared.case.representation import can_act_for_applicant

@@ -5,7 +5,7 @@ from datetime import datetime, time, timedelta
 from uuid import UUID
 
 from shared.case.annulment import is_annulment_pending_or_done
-from shared.case.assignment import get_involved_offices_except_provider
+from shared.case.assignees import get_involved_offices_except_provider
 from shared.case.case import Case
 from shared.case.refusals import UnknownApplication
 from shared.case.successors import get_original_application_id

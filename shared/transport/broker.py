@@ -10,7 +10,7 @@ from faststream.kafka import KafkaBroker
 from faststream.security import BaseSecurity, SASLScram512
 
 from shared.transport.cluster import KafkaCluster
-from shared.transport.partitions import CachingPartitioner
+from shared.transport.partitioner import CachingPartitioner
 from shared.transport.workarounds.producer_shutdown import ensure_producer_shutdown
 
 MAX_BATCH_BYTES = 512 * 1024

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints, ValidationInfo
 
-from shared.case.assignment import resolve_executor_replaced_by_deputy
+from shared.case.assignees import resolve_executor_replaced_by_deputy
 from shared.case.case import Case
 from shared.case.parties import CallerIdentity
 from shared.case.refusals import StatedTimeInFuture

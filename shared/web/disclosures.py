@@ -13,7 +13,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Query, Request
 from pydantic import AwareDatetime, BaseModel, Field
 
-from shared.case.assignment import get_involved_offices_except_provider
+from shared.case.assignees import get_involved_offices_except_provider
 from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.providers import build_provider_and_office_titles

@@ -52,7 +52,7 @@ except KeyboardInterrupt:
     print("still there:", known.exists() or None)
 """
 SERVICE_SCRIPT = """
-from reglament.stack.child import SupervisedProcess
+from reglament.stack.supervised_process import SupervisedProcess
 from reglament.stack.spawning import ForkedProcess
 
 def spawn():

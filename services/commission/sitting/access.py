@@ -10,7 +10,7 @@ from services.commission.body.access import can_see_deciding_body, load_deciding
 from services.commission.body.domain import DecidingBody
 from services.commission.entitlement.refusals import NoBenefitProposed
 from services.commission.sitting.domain import Sitting
-from shared.case.assignment import is_account_allowed_by_case_assignment
+from shared.case.assignees import is_account_allowed_by_case_assignment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.parties import require_caller_not_party_to_case

@@ -22,7 +22,7 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.projections import query_sittings
 from services.commission.sitting.state import AgendaItem
 from shared.calendar.reason import format_day
-from shared.case.assignment import is_account_allowed_by_case_assignment
+from shared.case.assignees import is_account_allowed_by_case_assignment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.identity.roles import Role

@@ -15,7 +15,7 @@ from shared.calendar.calendar import Calendar
 from shared.calendar.explanation import list_dates_in_inclusive_range
 from shared.case.action_times import list_action_durations
 from shared.case.annulment import is_annulled
-from shared.case.assignment import find_assigned_or_last_executor, get_involved_offices_except_provider
+from shared.case.assignees import find_assigned_or_last_executor, get_involved_offices_except_provider
 from shared.case.benefit_calculation import calculate_benefit
 from shared.case.case import Case
 from shared.case.complaints import list_complaints

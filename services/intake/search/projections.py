@@ -13,7 +13,7 @@ from services.intake.search.normalization import extract_words_for_search_index
 from services.intake.search.refusals import TooManySearchResults
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.annulment import is_annulled
-from shared.case.assignment import find_assigned_or_last_executor, get_involved_offices_except_provider
+from shared.case.assignees import find_assigned_or_last_executor, get_involved_offices_except_provider
 from shared.case.case import Case
 from shared.case.overdue import get_earliest_deadline
 from shared.case.projections import ProjectionContext, is_case_event

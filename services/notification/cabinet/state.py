@@ -26,7 +26,7 @@ from services.notification.deadline.domain import is_step_escalated
 from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.annulment import is_annulled
-from shared.case.assignment import get_involved_offices_except_provider
+from shared.case.assignees import get_involved_offices_except_provider
 from shared.case.award import get_granted_sum_if_applicant_notified
 from shared.case.carry_out import build_payment_deadline_response_fields
 from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons

@@ -27,7 +27,7 @@ from services.notification.deadline.reminders import (
 )
 from services.notification.deadline.rules import load_escalation_rules
 from shared.calendar.short_explanation import shorten_deadline_explanation
-from shared.case.assignment import get_assigned_executor, get_assigned_experts
+from shared.case.assignees import get_assigned_executor, get_assigned_experts
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.limits import TimeLimit, get_time_limit_title, list_time_limits, list_time_limits_without_open_step

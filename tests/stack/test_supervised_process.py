@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from reglament.stack.child import ProcessPhase, SupervisedProcess
+from reglament.stack.supervised_process import ProcessPhase, SupervisedProcess
 
 
 @dataclass

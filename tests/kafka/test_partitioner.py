@@ -2,7 +2,7 @@
 
 import pytest
 
-from shared.transport.partitions import CachingPartitioner
+from shared.transport.partitioner import CachingPartitioner
 
 
 @pytest.mark.parametrize(
