@@ -17,6 +17,7 @@ from playwright.async_api import Browser, expect
 from reglament.client.client import Client
 from reglament.demo.filling import runner, schemas
 from reglament.demo.filling.command_line import fill_office_and_wait
+from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
 from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
@@ -36,7 +37,7 @@ OFFICE_DAY = "2016-04-29"
 
 @dataclass
 class Interruption:
-    """Holds the filling after its first decision was sent, and then makes it fail as if the answer had been lost."""
+    """Holds the filling after the main office's first decision, and then makes it fail as if the answer had been lost."""
 
     is_reached: asyncio.Event = field(default_factory=asyncio.Event)
     may_fail: asyncio.Event = field(default_factory=asyncio.Event)
@@ -46,12 +47,19 @@ class Interruption:
 
         async def determine_and_fail_once(sender: ActionSender, action: Action) -> None:
             await determine(sender, action)
-            if not self.is_reached.is_set():
+            if sender.office == load_demo_office() and not self.is_reached.is_set():
                 self.is_reached.set()
                 await self.may_fail.wait()
                 raise ConnectionError
 
         patch.setattr(ActionSender, "grant_or_refuse_application", determine_and_fail_once)
+
+
+@pytest.fixture
+def interruption(monkeypatch: pytest.MonkeyPatch) -> Iterator[Interruption]:
+    (interruption := Interruption()).install(monkeypatch)
+    yield interruption
+    interruption.may_fail.set()  # After a failed test, the later tests would otherwise wait for the held filling.
 
 
 @pytest.fixture(scope="module", params=[12, exhaustive_case(300)])
@@ -70,10 +78,9 @@ async def installation(cases: int, tmp_path_factory: pytest.TempPathFactory) -> 
 
 
 async def test_one_button_fills_the_office_even_after_an_interruption(
-    installation: Installation, browser: Browser, cases: int, monkeypatch: pytest.MonkeyPatch
+    installation: Installation, browser: Browser, cases: int, interruption: Interruption
 ) -> None:
     """This test must come first: the others then find the office filled."""
-    (interruption := Interruption()).install(monkeypatch)
     visitors = Visitors(browser, installation.url, {"java_script_enabled": False})
     async with visitors.page("", DisplaySettings("en", 360)) as page:
         await page.goto("/")
