@@ -5,6 +5,7 @@ from collections.abc import AsyncIterator, Callable
 from functools import partial
 from itertools import cycle, repeat
 from pathlib import Path
+from random import Random
 
 import pytest
 import pytest_asyncio
@@ -62,6 +63,8 @@ ALL_HANDLES = ("applicant", *(person.handle for person in DEMO_OFFICIALS))
 COMMAND_CHECKED_CASES = [
     (code, name) for code, name in BASIC_CASES if code in ("karaganda-2019/new-business-ideas", "atyrau-2019/grants")
 ]
+FULLY_CHECKED_CASES = [*PAPERS_SAMPLE, ("karaganda-2019/innovation-projects", "granted")]
+"""A case of each kind of procedure. It takes over a minute per case to let everybody try every command after each act."""
 
 
 def choose_driver(
@@ -69,21 +72,16 @@ def choose_driver(
 ) -> Callable[..., ExampleCaseDriver]:
     """Return the driver class for a case.
 
-    In a few cases, one person after each act tries the available commands. In `make test-all`, everybody does so in
-    every case.
+    In `make test`, one person after each act tries the available commands in a few cases. In `make test-all`, one person
+    does so in every case, and everybody in `FULLY_CHECKED_CASES`.
     """
-    if exhaustive:
-        return partial(CommandCheckingDriver, installation=installation, people=repeat(ALL_HANDLES), problems=problems)
-    return (
-        partial(
-            CommandCheckingDriver,
-            installation=installation,
-            people=cycle((handle,) for handle in ALL_HANDLES),
-            problems=problems,
-        )
-        if case in COMMAND_CHECKED_CASES
-        else ExampleCaseDriver
+    if not exhaustive and case not in COMMAND_CHECKED_CASES:
+        return ExampleCaseDriver
+    handles = Random(str(case)).sample(ALL_HANDLES, len(ALL_HANDLES)) if exhaustive else ALL_HANDLES
+    people = (
+        repeat(ALL_HANDLES) if exhaustive and case in FULLY_CHECKED_CASES else cycle((handle,) for handle in handles)
     )
+    return partial(CommandCheckingDriver, installation=installation, people=people, problems=problems)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
