@@ -56,9 +56,21 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if not config.getoption("exhaustive"):
         config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker("exhaustive")])
         items[:] = [item for item in items if not item.get_closest_marker("exhaustive")]
-    items.sort(key=lambda item: (item.nodeid.startswith(LAST_FOLDERS), _group(item) != LONGEST_GROUP))
+    items.sort(
+        key=lambda item: (
+            item.nodeid.startswith(LAST_FOLDERS),
+            _group(item) != LONGEST_GROUP,
+            _crowds_shared_office(item),
+        )
+    )
     if groups_file := getattr(config, "workerinput", {}).get("groups_file"):
         Path(groups_file).write_text(json.dumps({item.nodeid: _group(item) for item in items}))
+
+
+def _crowds_shared_office(item: pytest.Item) -> bool:
+    """Return True for a browser test that may leave many cases behind, so that it must follow the tests of pages' sizes."""
+    is_variation = item.nodeid.startswith("tests/browser/office/") and bool(item.get_closest_marker("exhaustive"))
+    return is_variation and not item.get_closest_marker("own_installation")
 
 
 def _mode(item: pytest.Item) -> str | None:

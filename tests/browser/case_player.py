@@ -74,7 +74,9 @@ class BrowserCasePlayer:
             NAME_BY_HANDLE[member]
             for member in COMMISSION_MEMBER_USERNAMES[: len(COMMISSION_MEMBER_USERNAMES) - act.absent]
         ]
-        self.walker.preferred_choices = tuple(filter(None, (act.ground, act.what, self.application, *present_members)))
+        self.walker.preferred_choices = tuple(
+            filter(None, (act.ground, act.what, act.counter, self.application, *present_members))
+        )
         self.walker.is_backdated = act.stated is not None
         self.walker.answers["datetime-local"] = (act.receipt or act.sitting or act.stated or act.at).replace(" ", "T")
 
@@ -94,9 +96,13 @@ class BrowserCasePlayer:
                 else DEMO_USERNAME_BY_ROLE[SIGNER_ROLE_BY_CONTRACT_PARTY[act.party]],
             )
         else:
-            await self.perform_step(
-                act, *(ACTORS_BY_GROUP_STEP.get(act.do) or (self.driver.find_username_for_step_kind(act.do),))
-            )
+            await self.perform_step(act, *(ACTORS_BY_GROUP_STEP.get(act.do) or (self.find_actor(act),)))
+
+    def find_actor(self, act: ScriptedCaseAction) -> str:
+        """Return who performs the act. It names its step if the procedure has several of that kind."""
+        if act.step:
+            return DEMO_USERNAME_BY_ROLE[self.driver.find_step_for_action(act).role]
+        return self.driver.find_username_for_step_kind(act.do)
 
     async def register(self) -> None:
         """Register the application at the counter, starting from the list of services."""

@@ -116,6 +116,8 @@ class PageWalker:
                 await self._fill_field(form, same_name[0])
             elif same_name[0]["kind"] == "datetime-local" or (same_name[0]["needed"] and not same_name[0]["value"]):
                 await self._fill_field(form, same_name[0])
+            elif name == "counter" and self._is_preferred(*same_name[0]["options"]):  # an optional choice
+                await self._fill_field(form, same_name[0])
 
     async def _tick_choices(self, form: Locator, choices: list[FormField]) -> None:
         is_radio = choices[0]["kind"] == "radio"
