@@ -114,10 +114,13 @@ class PageWalker:
             elif same_name[0]["paper"] in required_documents:
                 required_documents.remove(same_name[0]["paper"])
                 await self._fill_field(form, same_name[0])
-            elif same_name[0]["kind"] == "datetime-local" or (same_name[0]["needed"] and not same_name[0]["value"]):
+            elif self._should_fill(same_name[0]):
                 await self._fill_field(form, same_name[0])
-            elif name == "counter" and self._is_preferred(*same_name[0]["options"]):  # an optional choice
-                await self._fill_field(form, same_name[0])
+
+    def _should_fill(self, form_field: FormField) -> bool:
+        if form_field["name"] == "counter" and self._is_preferred(*form_field["options"]):
+            return True  # The place of filing is optional, but an example case may name it.
+        return form_field["kind"] == "datetime-local" or (form_field["needed"] and not form_field["value"])
 
     async def _tick_choices(self, form: Locator, choices: list[FormField]) -> None:
         is_radio = choices[0]["kind"] == "radio"
