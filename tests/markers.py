@@ -25,6 +25,8 @@ LAST_FOLDERS = ("tests/browser/", "tests/journeys/")
 """Their shared installations keep running until the session ends. They would slow down and disturb any later test."""
 LONGEST_GROUP = "tests/journeys embedded"
 """It starts before the other groups of `LAST_FOLDERS`, so that one worker does not finish it while the other is idle."""
+LAST_GROUP = "tests/browser/office exhaustive"
+"""It leaves many cases in the shared installation, so it must follow the tests that expect short pages and queues."""
 
 _servers_forbidden = False
 
@@ -60,17 +62,11 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         key=lambda item: (
             item.nodeid.startswith(LAST_FOLDERS),
             _group(item) != LONGEST_GROUP,
-            _crowds_shared_office(item),
+            _group(item) == LAST_GROUP,
         )
     )
     if groups_file := getattr(config, "workerinput", {}).get("groups_file"):
         Path(groups_file).write_text(json.dumps({item.nodeid: _group(item) for item in items}))
-
-
-def _crowds_shared_office(item: pytest.Item) -> bool:
-    """Return True for a browser test that may leave many cases behind, so that it must follow the tests of pages' sizes."""
-    is_variation = item.nodeid.startswith("tests/browser/office/") and bool(item.get_closest_marker("exhaustive"))
-    return is_variation and not item.get_closest_marker("own_installation")
 
 
 def _mode(item: pytest.Item) -> str | None:
@@ -88,6 +84,8 @@ def _group(item: pytest.Item) -> str:
     file, mode = item.nodeid.partition("::")[0], _mode(item)
     if item.get_closest_marker("own_installation"):
         return f"{file} {mode}"
+    if file.startswith("tests/browser/office/") and item.get_closest_marker("exhaustive"):
+        return LAST_GROUP
     if file.startswith("tests/browser/") or (file.startswith("tests/journeys/") and mode):
         return f"{Path(file).parent} {mode}"
     return file

@@ -77,6 +77,8 @@ class BrowserCasePlayer:
         self.walker.preferred_choices = tuple(
             filter(None, (act.ground, act.what, act.counter, self.application, *present_members))
         )
+        is_wanted_by_field = {"counter": act.counter is not None, "asked": act.outcome == "asked"}
+        self.walker.optional_fields = tuple(name for name, is_wanted in is_wanted_by_field.items() if is_wanted)
         self.walker.is_backdated = act.stated is not None
         self.walker.answers["datetime-local"] = (act.receipt or act.sitting or act.stated or act.at).replace(" ", "T")
 

@@ -46,6 +46,8 @@ class PageWalker:
     input_method: PointerInput
     answers: dict[str, str] = field(default_factory=dict)
     preferred_choices: tuple[str, ...] = ()
+    optional_fields: tuple[str, ...] = ()
+    """The names of the optional fields that the user fills in too."""
     is_backdated: bool = False
     """Whether the step was done on paper earlier, so that the user enters that earlier time."""
     table: bytes = b""
@@ -118,9 +120,8 @@ class PageWalker:
                 await self._fill_field(form, same_name[0])
 
     def _should_fill(self, form_field: FormField) -> bool:
-        if form_field["name"] == "counter" and self._is_preferred(*form_field["options"]):
-            return True  # The place of filing is optional, but an example case may name it.
-        return form_field["kind"] == "datetime-local" or (form_field["needed"] and not form_field["value"])
+        is_wanted = form_field["needed"] or form_field["name"] in self.optional_fields
+        return form_field["kind"] == "datetime-local" or (is_wanted and not form_field["value"])
 
     async def _tick_choices(self, form: Locator, choices: list[FormField]) -> None:
         is_radio = choices[0]["kind"] == "radio"
