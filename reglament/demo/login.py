@@ -6,6 +6,7 @@ from reglament.client.client import Answered, Client
 from reglament.demo.people import DEMO_PASSWORD
 from reglament.demo.signing import request_signature
 
+MAX_CERTIFICATE_LOGIN_ATTEMPTS = 4
 SESSIONS_PATH = "/api/intake/v1/sessions"
 SECOND_FACTOR_REQUIRED_ERROR_CODES = ("second-factor-needed", "second-factor-not-set-up")
 
@@ -19,10 +20,18 @@ async def request_demo_session(http: httpx.AsyncClient, number: str, headers: di
 
 
 async def request_certificate_session(http: httpx.AsyncClient, number: str, headers: dict[str, str]) -> httpx.Response:
-    """Log in as the person with this identification number, by signing the login challenge with a demo certificate."""
-    text = (await Client(http).session("/challenges"))["text"]
-    signed = {"number": number, "text": text, "signature": await request_signature(http, text, iin=number)}
-    return await http.post(f"{SESSIONS_PATH}/certificate", json=signed, headers=headers)
+    """Log in as the person with this identification number, by signing the login challenge with a demo certificate.
+
+    If the demo clock jumps during a login, as it does while an office fills, the certificate's revocation status looks
+    outdated and the API answers 503. The login is then repeated.
+    """
+    for _ in range(MAX_CERTIFICATE_LOGIN_ATTEMPTS):
+        text = (await Client(http).session("/challenges"))["text"]
+        signed = {"number": number, "text": text, "signature": await request_signature(http, text, iin=number)}
+        response = await http.post(f"{SESSIONS_PATH}/certificate", json=signed, headers=headers)
+        if response.status_code != 503:
+            break
+    return response
 
 
 async def log_in_demo_user(client: Client, number: str) -> Client:

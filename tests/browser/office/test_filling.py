@@ -4,7 +4,7 @@ import asyncio
 from collections import Counter
 from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from decimal import Decimal
 from io import BytesIO
 from typing import Any
@@ -15,6 +15,7 @@ from openpyxl import load_workbook
 from playwright.async_api import Browser, expect
 
 from reglament.client.client import Client
+from reglament.demo.certificates import CertificateWithKey
 from reglament.demo.filling import runner, schemas
 from reglament.demo.filling.command_line import fill_office_and_wait
 from reglament.demo.filling.office import load_demo_office
@@ -193,6 +194,17 @@ async def test_office_is_as_it_was_left_after_a_visit_to_another_year(
     assert left_at <= returned_at
     assert returned_at.date().isoformat() == OFFICE_DAY
     assert (await head.get("/api/notification/v1/work"))["counts"] == work
+
+
+async def test_demo_login_survives_a_jump_of_the_clock(installation: Installation, monkeypatch) -> None:
+    build_response, jumps = CertificateWithKey.build_ocsp_response, [timedelta(days=1)]
+
+    def answer_after_jump(authority, request, at, status):
+        return build_response(authority, request, at + (jumps.pop() if jumps else timedelta()), status)
+
+    monkeypatch.setattr(CertificateWithKey, "build_ocsp_response", answer_after_jump)
+    session = await installation.http.post(f"{DEMONSTRATION}/people/office-head/sessions")
+    assert (session.is_success, jumps) == (True, [])
 
 
 async def test_filling_with_another_number_of_cases_is_refused(installation: Installation, filling: Json) -> None:
