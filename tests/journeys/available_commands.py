@@ -4,6 +4,7 @@ The attempts leave no trace: while they run, no user's command reaches an event 
 """
 
 import json
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
@@ -63,6 +64,8 @@ class FormFiller:
 
     caller: Client
     tomorrow: str
+    values_by_field: Json = field(default_factory=dict)
+    """Values that the user knows, where an invented one would be refused."""
     choice_index: int = 0
     fill_optional: bool = False
 
@@ -72,7 +75,11 @@ class FormFiller:
         if self.fill_optional:
             form = {**form, "required": [name for name in form["properties"] if name not in ("at", "signature")]}
         return await self._send(
-            command, {n: await self._make_value(field_schema) for n, field_schema in self._iter_required_fields(form)}
+            command,
+            {
+                n: self.values_by_field.get(n) or await self._make_value(field_schema)
+                for n, field_schema in self._iter_required_fields(form)
+            },
         )
 
     async def _send(self, command: Json, body: Json) -> Any:
@@ -209,7 +216,8 @@ class CommandCheckingDriver(ExampleCaseDriver):
                 and (handle, command["name"]) not in API_ONLY_COMMANDS
                 and (await self._attempt_command(person, command, discarded)).accepted
             ):
-                self.problems.append(f"{handle} isn't offered {command['name']}, but it is taken")
+                events = [row.type for batch in discarded for row in batch.rows]
+                self.problems.append(f"{handle} isn't offered {command['name']}, but it is taken and writes {events}")
 
     async def _attempt_command(
         self, person: FormFiller, command: Json, discarded: list[EventAppendBatch]
@@ -219,6 +227,11 @@ class CommandCheckingDriver(ExampleCaseDriver):
         The last attempt uses the last choice and no defaults, because the others may already be the current values.
         """
         discarded.clear()
+        person.values_by_field = {"iban": "KZ75125KZT2069100100"}
+        if command["name"] == "strike-person":
+            person.values_by_field["number"] = re.findall(rb"\b\d{12}\b", self.applicant.build_beneficiary_csv())[
+                0
+            ].decode()
         for person.fill_optional, person.choice_index in ((False, 0), (True, 0), (True, -1)):
             try:
                 answer = await person.submit(command)

@@ -121,7 +121,7 @@ class TestEveryExampleCase:
         await check_example_case(
             installation, code, name, choose_driver((code, name), installation, problems, exhaustive)
         )
-        assert problems == []
+        assert not problems, "\n".join(dict.fromkeys(problem[:200] for problem in problems))
 
 
 async def check_case_of_today(installation: Installation, code: str, name: str) -> None:
