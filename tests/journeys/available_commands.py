@@ -4,11 +4,10 @@ The attempts leave no trace: while they run, no user's command reaches an event 
 """
 
 import json
-import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any, NamedTuple
 from uuid import uuid4
 
@@ -20,14 +19,16 @@ from tests.journeys.installation import Installation, Json
 
 SERVICES = ("intake", "expertise", "commission", "notification")
 API_ONLY_COMMANDS = {
+    ("head", "set-budget"),
     ("secretary", "recuse"),
     ("secretary", "record-paper-signatures"),
     ("secretary", "record-paper-approval"),
 }
-"""The (person, command) pairs that the API accepts although no page offers them.
+"""The (person, command) pairs that the API accepts although the case's page does not offer them.
 
 The secretary can record a member's recusal. Signatures on paper that are sent again with another scan add that scan,
-which the pages offer as a command of its own.
+which the pages offer as a command of its own. A budget can be set at any time, but a case offers that only before
+its decision.
 """
 MESSAGE_COMMANDS = ("write-to-office", "write-to-applicant")
 """Both sides send the same request, and each is offered it under one of these names."""
@@ -120,6 +121,8 @@ class FormFiller:
                 return schema.get("minimum", 0)
         if schema.get("format") == "date-time":
             return self.tomorrow
+        if schema.get("format") == "date":
+            return (date.fromisoformat(self.tomorrow[:10]) - timedelta(days=1)).isoformat()
         return (
             make_sample_scan_pdf("signed")
             if schema.get("format") == "file"
@@ -228,10 +231,8 @@ class CommandCheckingDriver(ExampleCaseDriver):
         """
         discarded.clear()
         person.values_by_field = {"iban": "KZ75125KZT2069100100"}
-        if command["name"] == "strike-person":
-            person.values_by_field["number"] = re.findall(rb"\b\d{12}\b", self.applicant.build_beneficiary_csv())[
-                0
-            ].decode()
+        if command["name"] in ("strike-person", "record-share-sent-back"):
+            person.values_by_field["number"] = self.applicant.people[0][0]
         for person.fill_optional, person.choice_index in ((False, 0), (True, 0), (True, -1)):
             try:
                 answer = await person.submit(command)
