@@ -79,7 +79,8 @@ class TestPublishingAnArchive:
         assert any("tobyl" in post["provider"] for post in posts)
         replace_in_file(act / "act.yaml", "2020-12-01", "2017-12-01")
         replace_in_file(act / "act.yaml", "2020-12-10", "2017-12-10")
-        replace_in_file(act / "startups.yaml", "2021-02-01", "2018-02-01")
+        for key in ("opens", "starts_on"):
+            replace_in_file(act / "startups.yaml", f"{key}: 2021", f"{key}: 2018")
         replace_in_file(act / "act.yaml", "{since: 2021-01-01}", "{since: 2018-01-01, until: 2019-01-01}")
         assert (await upload_act(counter, zip_act(act))).status_code == 201
         assert (await counter.get("/posts", Role.OPERATOR, provider=None)).json() == posts
