@@ -377,7 +377,7 @@ def queue_page(*rows, next=None, **counts):
 
 async def test_sitting_tasks_are_merged_by_deadline_and_a_contract_is_listed_once():
     day = {n: f"2019-12-{n}T18:30:00+06:00" for n in (10, 11, 12)}
-    at_sitting = task_row("b", due=day[11]) | TASK_DEFAULTS | {"sitting": CASE_ID}
+    at_sitting = task_row("b", due=day[11]) | TASK_DEFAULTS | {"sitting": CASE_ID, "applications": ["b"]}
     contract = task_row("c", kind="sign-contract", due=day[10]) | TASK_DEFAULTS
     waiting = {"items": [at_sitting, contract]}
     api, _ = stub_api(
