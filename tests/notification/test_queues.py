@@ -1,5 +1,6 @@
 """Tests of the work queues: each role sees its own open tasks at its provider, most urgent first."""
 
+import json
 from collections.abc import AsyncIterator
 from datetime import date, timedelta
 from uuid import UUID, uuid4
@@ -9,6 +10,7 @@ import pytest
 
 from services.notification.main import create_notification_app
 from services.notification.notice.handlers import notify_applicant
+from services.notification.queues.schemas import build_deadline_response
 from services.notification.queues.sweep import escalate_overdue_actions
 from services.notification.queues.tasks import get_role_responsible_for_task
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven, ExecutorAssigned
@@ -359,3 +361,10 @@ class TestAssignedTask:
             harness.clock.at = utc(11, day, 6)
             steps_by_day.append(await self.list_steps(api_client, self.COLLEAGUE))
         assert steps_by_day == [[], ["check"], ["check"], []]
+
+
+def test_next_deadline_may_have_a_fraction_of_a_second() -> None:
+    due = "2019-11-11T11:10:00+06:00"
+    task = {"application": "a", "number": "1", "title": {"en": "Assigning"}, "due": due, "by_outcome": []}
+    row = {"shown": json.dumps(task), "at": utc(11, 11, 5, 10).replace(microsecond=77_740)}
+    assert build_deadline_response(row, "en").due.isoformat() == due

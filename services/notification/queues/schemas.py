@@ -138,5 +138,6 @@ def build_next_page_cursor(row: EventRow) -> str:
 def build_deadline_response(row: EventRow, language: Language) -> Term:
     task: dict[str, Any] = from_json(row["shown"])
     deadlines = (task["due"], *(by_outcome["due"] for by_outcome in task["by_outcome"]))
-    due = next(deadline for deadline in deadlines if deadline and datetime.fromisoformat(deadline) == row["at"])
+    at = row["at"].replace(microsecond=0)  # A task shows its deadlines in whole seconds.
+    due = next(deadline for deadline in deadlines if deadline and datetime.fromisoformat(deadline) == at)
     return Term.model_validate({**task, "title": task["title"][language], "due": due})
