@@ -65,6 +65,12 @@ commands:
       ru: Протокол станет окончательным, исправить его будет нельзя. Будет записано, что утверждение внесли вы.
       en: The protocol becomes final and can no longer be corrected. The record says that you entered the approval.
     fields: *paper-signatures
+  add-dissent:
+    title: {kk: "Ерекше пікір қосу", ru: "Добавить особое мнение", en: "Add a dissenting opinion"}
+    effect:
+      kk: Хатшы қағазда қойған қолыңызды енгізді. Ерекше пікіріңіз хаттамада қолыңыздың жанында тұрады, оны кейін өзгертуге болмайды.
+      ru: Секретарь внёс вашу подпись с бумаги. Особое мнение будет стоять в протоколе рядом с подписью, изменить его будет нельзя.
+      en: The secretary has recorded your signature on paper. Your opinion will stand beside it in the protocol and cannot be changed.
   add-protocol-scan:
     title: {kk: "Сканға файл қосу", ru: "Добавить файл к скану", en: "Add a file to the scan"}
     effect:

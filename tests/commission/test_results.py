@@ -53,7 +53,11 @@ async def test_signatures_on_paper_mix_with_a_dissent_and_an_approval_in_the_sys
     assert await record_signatures(BOLAT, CHINGIZ) is None
     assert await office.post_refused(ASEL, f"{protocol}/approval", digest=digest) == "signatures-missing"
     assert await record_signatures(*MEMBERS[1:]) is None
+    [offered] = await office.get_json(CHINGIZ, f"/sittings/{sitting}/commands")
+    assert (offered["name"], offered["blocked"]) == ("add-dissent", None)
+    assert "dissent" in offered["form"]["required"]
     await office.post_ok(CHINGIZ, f"{protocol}/signatures", digest=digest, dissent="The plan is too risky.")
+    assert await office.get_json(CHINGIZ, f"/sittings/{sitting}/commands") == []
     assert (await office.get_json(HEAD, protocol))["signers"][1]["dissent"] == "The plan is too risky."
     await office.post_ok(ASEL, f"{protocol}/approval", digest=digest)
     [file] = (await office.get_json(HEAD, protocol))["signers"][0]["scans"]

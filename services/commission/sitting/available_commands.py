@@ -34,6 +34,15 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
                 step_kind=step,
                 documents_to_sign=documents,
             )
+        elif answer and answer.scans and not answer.dissent:  # the secretary recorded this signature from paper
+            yield CandidateCommand(
+                "add-dissent",
+                protocol_api.sign_sitting_protocol,
+                path_params,
+                digest,
+                schema={"dissent": TEXT_SCHEMA},
+                documents_to_sign=documents,
+            )
         if account == protocol.approver:
             yield CandidateCommand(
                 "approve-protocol",

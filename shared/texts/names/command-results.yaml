@@ -164,6 +164,7 @@ answer-objections: {kk: "Жауап жазылды", ru: "Ответ запис�
 defer-item: {kk: "Мәселе келесі отырысқа қалдырылды", ru: "Вопрос перенесён на другое заседание", en: "The item is left to another sitting"}
 vote-again: {kk: "Бұрынғы дауыстар өшірілді, қайта дауыс беруге болады", ru: "Прежние голоса сняты, можно голосовать заново", en: "The earlier votes are cleared, and the item is open again"}
 send-back: {kk: "Іс комиссияға қайтарылды", ru: "Дело возвращено в комиссию", en: "The case is sent back to the commission"}
+add-dissent: {kk: "Ерекше пікіріңіз қосылды", ru: "Ваше особое мнение добавлено", en: "Your dissenting opinion is added"}
 add-protocol-scan: {kk: "Скан сақталды", ru: "Скан сохранён", en: "The scan is stored"}
 record-paper-approval: {kk: "Бекіту енгізілді, скан сақталды", ru: "Утверждение внесено, скан сохранён", en: "The approval is recorded, and the scan is stored"}
 appoint-by-name: {kk: "Тағайындау жазылды", ru: "Назначение записано", en: "The appointment is recorded"}
