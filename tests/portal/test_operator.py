@@ -4,6 +4,7 @@ import re
 
 import httpx
 import pytest
+from starlette.responses import JSONResponse
 
 from services.portal.form_signing import FormSigner
 from services.portal.operator.bodies import find_commissions_that_need_appointments, find_understaffed_commissions
@@ -76,12 +77,29 @@ def test_body_is_incomplete_without_a_chair_a_secretary_or_members():
     assert find_understaffed_commissions(bodies) == bodies[1:]
 
 
-def test_body_appointed_in_advance_needs_nobody_until_its_act_is_in_force():
-    seats = [{"seat": seat, "until": None} for seat in ("chair", "secretary")]
+@pytest.mark.parametrize("until", [None, "2028-01-01"])
+def test_body_appointed_in_advance_needs_nobody_until_its_act_is_in_force(until):
+    seats = [{"seat": seat, "since": "2027-01-01", "until": until} for seat in ("chair", "secretary")]
+    ending_too_soon = [seat | {"until": "2027-02-01"} for seat in seats]
+    procedure = {"provider": "town", "interval": {"since": "2027-02-01"}}
     appointed = {"provider": "town", "today": {"chair": None}, "seats": seats}
-    bodies = [appointed, appointed | {"seats": seats[:1]}]
-    assert find_commissions_that_need_appointments(bodies, [{"provider": "town", "in_force": False}]) == bodies[1:]
-    assert find_commissions_that_need_appointments(bodies, [{"provider": "town", "in_force": True}]) == bodies
+    bodies = [appointed, appointed | {"seats": seats[:1]}, appointed | {"seats": ending_too_soon}]
+    assert find_commissions_that_need_appointments(bodies, [procedure | {"in_force": False}]) == bodies[1:]
+    assert find_commissions_that_need_appointments(bodies, [procedure | {"in_force": True}]) == bodies
+
+
+async def test_member_who_leaves_later_is_not_yet_a_former_member():
+    seats = [
+        {"account": name, "name": name, "seat": "member", "since": "2026-01-01", "until": until, "has_account": True}
+        for name, until in (("Asel", "2026-12-02"), ("Bolat", "2026-12-01"), ("Dana", "2026-01-01"))
+    ]
+    body = {"kind": "council", "provider": "town", "title": None, "provider_title": None, "seats": seats}
+    api, _ = stub_api(commands=[], **{ACCOUNT: JSONResponse(body, headers={"Reglament-Now": "2026-12-01T10:00:00Z"})})
+    browser = portal_browser(api, session=fake_token(role="operator"))
+    page = await browser.get(f"/bodies/{ACCOUNT}", headers={"Accept-Language": "en"})
+    current, former = page.text.split("Former members")
+    assert [re.findall("Asel|Bolat|Dana", part) for part in (current, former)] == [["Asel"], ["Bolat"]]
+    assert "leaves on 2 December 2026" in current
 
 
 async def test_person_search_text_never_appears_in_a_url():

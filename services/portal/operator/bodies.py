@@ -3,6 +3,7 @@ formed.
 """
 
 import asyncio
+from datetime import date
 from typing import Any
 
 from starlette.responses import Response
@@ -32,13 +33,23 @@ def find_commissions_that_need_appointments(
     all_bodies: list[dict[str, Any]], procedures: list[dict[str, Any]]
 ) -> list[dict[str, Any]]:
     """Return the understaffed commissions, except those appointed in advance for a provider with no act in force yet."""
-    working = {procedure["provider"] for procedure in procedures if procedure["in_force"]}
     return [
-        body
-        for body in find_understaffed_commissions(all_bodies)
-        if body["provider"] in working
-        or not {"chair", "secretary"} <= {seat["seat"] for seat in body["seats"] if not seat["until"]}
+        body for body in find_understaffed_commissions(all_bodies) if not _is_appointed_in_advance(body, procedures)
     ]
+
+
+def _is_appointed_in_advance(body: dict[str, Any], procedures: list[dict[str, Any]]) -> bool:
+    """Return whether the provider's first act has yet to take effect, and a chair and a secretary will serve under it."""
+    of_provider = [procedure for procedure in procedures if procedure["provider"] == body["provider"]]
+    if any(procedure["in_force"] for procedure in of_provider):
+        return False
+    first_day = min((procedure["interval"]["since"] for procedure in of_provider), default=date.max.isoformat())
+    return {"chair", "secretary"} <= {seat["seat"] for seat in body["seats"] if _is_held_on_or_after(seat, first_day)}
+
+
+def _is_held_on_or_after(seat: dict[str, Any], day: str) -> bool:
+    """Return whether an appointment covers this ISO date or a later one. `until` is the first day without the seat."""
+    return not seat["until"] or seat["until"] > max(day, seat["since"])
 
 
 async def commission_or_council_page(visit: PortalRequestContext) -> Response:
@@ -47,8 +58,9 @@ async def commission_or_council_page(visit: PortalRequestContext) -> Response:
     """
     path = f"{COMMISSIONS_AND_COUNCILS_API_PATH}/{visit.request.path_params['body']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
-    current_seats = [seat for seat in details["seats"] if not seat["until"]]
-    former_seats = [seat for seat in details["seats"] if seat["until"] not in (None, seat["since"])]
+    today = (visit.api.now or "")[:10]
+    current_seats = [seat for seat in details["seats"] if _is_held_on_or_after(seat, today)]
+    former_seats = [seat for seat in details["seats"] if seat["until"] and seat["since"] < seat["until"] <= today]
     return visit.render_page(
         "operator/body.html",
         body=details,

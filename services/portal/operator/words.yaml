@@ -57,6 +57,8 @@ members: {kk: "Дауыс беретін {0} мүше", ru: "{0} член с п�
 seats-free: {kk: "бос орын бар", ru: "есть свободные места", en: "some seats are vacant"}
 no-bodies: {kk: "Қолданыстағы регламенттерге алқалы орган қажет емес.", ru: "Действующим регламентам коллегиальный орган не нужен.", en: "No regulation in force needs a body."}
 since-day: {kk: "{0} күнінен бастап", ru: "с {0}", en: "since {0}"}
+leaves-seat-on: {kk: "{0} күнінен бастап босатылады", ru: "освобождается с {0}", en: "leaves on {0}"}
+successor: {kk: "Орнына келетін адам", ru: "Преемник", en: "Successor"}
 one-more: {kk: "Тағы біреу", ru: "Ещё один", en: "One more"}
 nobody: {kk: "Ешкім жоқ", ru: "Никого нет", en: "Nobody"}
 sat-before: {kk: "Бұрынғы құрамы", ru: "Кто был раньше", en: "Former members"}
