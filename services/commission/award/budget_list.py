@@ -37,15 +37,20 @@ async def load_granting_providers(work: UnitOfWork) -> dict[str, GrantingProvide
 
     Providers of expired acts are included, because the last cases under those acts may still await a decision.
     """
-    editions_by_provider: dict[str, list[RegulationEdition]] = {}
     all_editions = await load_regulation_edition_contents(work.store)
-    for edition in all_editions:
+    unexpired = _group_granting_editions_by_provider(list_unexpired_editions(all_editions, work.now))
+    return {
+        code: _build_granting_provider(editions, unexpired.get(code, []), work.now)
+        for code, editions in _group_granting_editions_by_provider(all_editions).items()
+    }
+
+
+def _group_granting_editions_by_provider(editions: list[RegulationEdition]) -> dict[str, list[RegulationEdition]]:
+    editions_by_provider: dict[str, list[RegulationEdition]] = {}
+    for edition in editions:
         if _requires_budget(edition) or edition.procedure.awards_sum:
             editions_by_provider.setdefault(edition.procedure.provider.code, []).append(edition)
-    unexpired = list_unexpired_editions(all_editions, work.now)
-    return {
-        code: _build_granting_provider(editions, unexpired, work.now) for code, editions in editions_by_provider.items()
-    }
+    return editions_by_provider
 
 
 def _requires_budget(edition: RegulationEdition) -> bool:
@@ -63,7 +68,7 @@ def _build_granting_provider(
         zone,
         (year, year + 1),
         is_required=any(map(_requires_budget, editions)),
-        first_year=min((edition.act.in_force.since.year for edition in editions if edition in unexpired), default=None),
+        first_year=min((edition.act.in_force.since.year for edition in unexpired), default=None),
     )
 
 
