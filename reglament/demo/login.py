@@ -37,6 +37,18 @@ async def request_certificate_session(http: httpx.AsyncClient, number: str, head
 async def log_in_demo_user(client: Client, number: str) -> Client:
     """Return a client for the demo user with this IIN, with the connection and language of `client`."""
     response = await request_demo_session(client.http, number, {"Accept-Language": client.language})
+    return Client(client.http, _read_access_token(response), client.language)
+
+
+async def log_in_with_certificate(http: httpx.AsyncClient, number: str) -> Client:
+    """Return a client for the person with this IIN, who logs in with a demo certificate."""
+    client = Client(http)
+    response = await request_certificate_session(http, number, {"Accept-Language": client.language})
+    client.token = _read_access_token(response)
+    return client
+
+
+def _read_access_token(response: httpx.Response) -> str:
     if response.is_error:
         raise Answered(response)
-    return Client(client.http, response.json()["token"], client.language)
+    return str(response.json()["token"])

@@ -16,6 +16,7 @@ from reglament.demo.example_case import (
     ScriptedCaseAction,
     parse_local_time,
 )
+from reglament.demo.login import log_in_with_certificate
 from reglament.demo.people import (
     COMMISSION_MEMBER_USERNAMES,
     DEMO_PASSWORD,
@@ -121,7 +122,7 @@ class ScriptedCase:
         was filed online.
         """
         if self._cabinet is None and self.is_filed_online:
-            self._cabinet = await signing.log_in_with_certificate(self.stage.http, self.applicant.number)
+            self._cabinet = await log_in_with_certificate(self.stage.http, self.applicant.number)
         if self._cabinet is None:
             clerk = await self.stage.get_client(self.find_username_for_step_kind("register"))
             receipt = await clerk.get(f"/api/intake/v1/applications/{self.application}/receipt")

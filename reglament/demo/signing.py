@@ -36,15 +36,6 @@ async def request_signature(http: httpx.AsyncClient, text: str, **signer: str) -
         return str(json.loads(await socket.recv())["body"]["result"][0])
 
 
-async def log_in_with_certificate(http: httpx.AsyncClient, number: str) -> Client:
-    """Log in by certificate as the person with this IIN."""
-    caller = Client(http)
-    text = (await caller.session("/challenges"))["text"]
-    signature = await request_signature(http, text, iin=number)
-    caller.token = (await caller.session("/certificate", text=text, signature=signature, number=number))["token"]
-    return caller
-
-
 async def add_signature(caller: Client, number: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
     """Return a command's request body with a digital signature of its content added."""
     request = await caller.to_sign(path, body)

@@ -12,9 +12,9 @@ import pytest
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import FictionalApplicant
+from reglament.demo.login import log_in_with_certificate
 from reglament.demo.online_filing import fill_draft_application
 from reglament.demo.people import DEMO_PASSWORD
-from reglament.demo.signing import log_in_with_certificate
 from services.notification.account_notices import mails
 from services.notification.account_notices.projections import ACCOUNT_MAIL_PROJECTION
 from services.notification.mail.contact import load_applicant_contact

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from reglament.demo.signing import log_in_with_certificate
+from reglament.demo.login import log_in_with_certificate
 from services.intake.account import attempt_limiter, login
 from tests.journeys.installation import Installation
 from tests.journeys.login_attempts import PASSWORD, Official, get_outcome, new_address, post_from

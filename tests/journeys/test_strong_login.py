@@ -11,7 +11,7 @@ import pytest
 
 from reglament.client import connection
 from reglament.client.client import Client
-from reglament.demo.signing import log_in_with_certificate
+from reglament.demo.login import log_in_with_certificate
 from services.intake.account.strong_login import tickets
 from services.intake.account.strong_login.handlers import load_second_factor
 from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS

@@ -17,6 +17,7 @@ import pytest_asyncio
 from reglament.client.client import Answered, Client
 from reglament.client.verify import Verification
 from reglament.demo import signing
+from reglament.demo.login import log_in_with_certificate
 from reglament.storage.home import InstallationHome
 from reglament.storage.restore import restore_full_backup
 from shared.contracts.payment_orders import ORDERS_PATH
@@ -51,7 +52,7 @@ class RestoredInstallation:
 
     async def client_for(self, person_name: str) -> Client:
         if person_name not in self.people and person_name.startswith("holder"):
-            self.people[person_name] = await signing.log_in_with_certificate(self.http, self.numbers[person_name])
+            self.people[person_name] = await log_in_with_certificate(self.http, self.numbers[person_name])
         if person_name not in self.people:
             self.people[person_name] = await self.people["operator"].log_in(self.numbers[person_name], PASSWORD)
         return self.people[person_name]

@@ -12,8 +12,8 @@ from reglament.client.client import Client
 from reglament.demo.environment import MAX_CACHED_LOGIN_AGE_SECONDS
 from reglament.demo.filling.example_office import load_example_office
 from reglament.demo.filling.office import DemoOffice, load_demo_office
+from reglament.demo.login import log_in_with_certificate
 from reglament.demo.people import DEMO_USERS
-from reglament.demo.signing import log_in_with_certificate
 from shared.identity.roles import Role
 
 ACCOUNTS_PATH = "/api/intake/v1/accounts"
