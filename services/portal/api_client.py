@@ -126,6 +126,11 @@ class ApiClient:
     def websocket_url(self, path: str) -> str:
         return self.base_url.replace("http", "ws", 1) + path
 
+    @property
+    def today(self) -> str:
+        """The ISO date in UTC by the API's clock, or an empty string before the first response."""
+        return (self.now or "")[:10]
+
     async def get(self, path: str, **params: Any) -> Any:
         query = {name: value for name, value in params.items() if value} or None
         return (await self.send_request("GET", path, {"Accept": JSON_MEDIA_TYPE}, params=query)).json()

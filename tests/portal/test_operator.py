@@ -68,7 +68,17 @@ def test_vacant_role_links_to_the_form_that_grants_it():
         {"role": "head", "role_name": "басшы", "provider": "town", "place": "Әкімдік", "people": 0},
         {"role": "executor", "role_name": "орындаушы", "provider": "town", "place": "Әкімдік", "people": 2},
     ]
-    assert find_roles_with_no_user(posts, []) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
+    assert find_roles_with_no_user(posts, [], "2026-12-01") == [
+        ("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})
+    ]
+
+
+def test_role_held_without_an_account_is_vacant_once_the_appointment_ends():
+    posts = [{"role": "chair", "role_name": "төраға", "provider": "town", "place": "Әкімдік", "people": 0}]
+    seat = {"seat": "chair", "has_account": False, "since": "2026-01-01", "until": "2026-12-02"}
+    bodies = [{"provider": "town", "seats": [seat]}]
+    assert not find_roles_with_no_user(posts, bodies, "2026-12-01")
+    assert find_roles_with_no_user(posts, bodies, "2026-12-02")
 
 
 def test_body_is_incomplete_without_a_chair_a_secretary_or_members():

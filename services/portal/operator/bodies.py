@@ -44,10 +44,12 @@ def _is_appointed_in_advance(body: dict[str, Any], procedures: list[dict[str, An
     if any(procedure["in_force"] for procedure in of_provider):
         return False
     first_day = min((procedure["interval"]["since"] for procedure in of_provider), default=date.max.isoformat())
-    return {"chair", "secretary"} <= {seat["seat"] for seat in body["seats"] if _is_held_on_or_after(seat, first_day)}
+    return {"chair", "secretary"} <= {
+        seat["seat"] for seat in body["seats"] if is_seat_held_on_or_after(seat, first_day)
+    }
 
 
-def _is_held_on_or_after(seat: dict[str, Any], day: str) -> bool:
+def is_seat_held_on_or_after(seat: dict[str, Any], day: str) -> bool:
     """Return whether an appointment covers this ISO date or a later one. `until` is the first day without the seat."""
     return not seat["until"] or seat["until"] > max(day, seat["since"])
 
@@ -58,8 +60,8 @@ async def commission_or_council_page(visit: PortalRequestContext) -> Response:
     """
     path = f"{COMMISSIONS_AND_COUNCILS_API_PATH}/{visit.request.path_params['body']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
-    today = (visit.api.now or "")[:10]
-    current_seats = [seat for seat in details["seats"] if _is_held_on_or_after(seat, today)]
+    today = visit.api.today
+    current_seats = [seat for seat in details["seats"] if is_seat_held_on_or_after(seat, today)]
     former_seats = [seat for seat in details["seats"] if seat["until"] and seat["since"] < seat["until"] <= today]
     return visit.render_page(
         "operator/body.html",

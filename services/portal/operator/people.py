@@ -10,7 +10,7 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.forms import encode_form_value
 from services.portal.logs.security_log import fetch_account_labels
-from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH
+from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH, is_seat_held_on_or_after
 from services.portal.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
@@ -51,7 +51,7 @@ async def _render_user_accounts_page(
     values = {
         "found": accounts,
         "who": search_text,
-        "vacant": find_roles_with_no_user(posts, bodies or []),
+        "vacant": find_roles_with_no_user(posts, bodies or [], visit.api.today),
         "commands": commands,
         "problem": details,
     }
@@ -59,15 +59,15 @@ async def _render_user_accounts_page(
 
 
 def find_roles_with_no_user(
-    posts: list[dict[str, Any]], bodies: list[dict[str, Any]]
+    posts: list[dict[str, Any]], bodies: list[dict[str, Any]], today: str
 ) -> list[tuple[str, dict[str, str]]]:
     """Return the vacant roles, grouped by workplace.
 
     Each role's name maps to the form value with which the operator can grant that role. A commission role is not
     vacant if a member without an account holds its seat in one of the `bodies`.
     """
-    seats = ((body["provider"], seat) for body in bodies for seat in body["seats"])
-    filled = {(provider, seat["seat"]) for provider, seat in seats if not (seat["has_account"] or seat["until"])}
+    seats = ((body["provider"], seat) for body in bodies for seat in body["seats"] if not seat["has_account"])
+    filled = {(provider, seat["seat"]) for provider, seat in seats if is_seat_held_on_or_after(seat, today)}
     empty = [post for post in posts if not post["people"] and (post["provider"], post["role"]) not in filled]
     return [
         (place, {p["role_name"]: _encode_role_grant_for_form(p) for p in place_posts})

@@ -48,7 +48,7 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
     missing_setup = {
         "budgets": [provider for provider in unfunded if provider["is_required"]],
         "figures": [(act, figure) for act in acts for figure in act["figures"] if figure["lacking_from"]],
-        "vacant": find_roles_with_no_user(posts, bodies),
+        "vacant": find_roles_with_no_user(posts, bodies, visit.api.today),
         "to_form": to_form,
         "incomplete": find_commissions_that_need_appointments(bodies, current),
     }
