@@ -68,9 +68,9 @@ commands:
   add-dissent:
     title: {kk: "Ерекше пікір қосу", ru: "Добавить особое мнение", en: "Add a dissenting opinion"}
     effect:
-      kk: Хатшы қағазда қойған қолыңызды енгізді. Ерекше пікіріңіз хаттамада қолыңыздың жанында тұрады, оны кейін өзгертуге болмайды.
-      ru: Секретарь внёс вашу подпись с бумаги. Особое мнение будет стоять в протоколе рядом с подписью, изменить его будет нельзя.
-      en: The secretary has recorded your signature on paper. Your opinion will stand beside it in the protocol and cannot be changed.
+      kk: Қағазға қойған қолыңызды хатшы енгізді. Енді хаттамаға ерекше пікірмен қайта қол қоясыз, пікірді кейін өзгертуге болмайды.
+      ru: Секретарь внёс вашу подпись с бумаги. Теперь вы подпишете протокол заново, с особым мнением. Изменить его будет нельзя.
+      en: The secretary has recorded your paper signature. You now sign the protocol again, with an opinion that cannot be changed later.
   add-protocol-scan:
     title: {kk: "Сканға файл қосу", ru: "Добавить файл к скану", en: "Add a file to the scan"}
     effect:

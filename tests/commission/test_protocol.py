@@ -13,6 +13,7 @@ from services.commission.sitting.refusals import (
     AgendaItemNotDiscussed,
     AgendaItemsStillUndecided,
     AttendanceNotRecordedYet,
+    DissentAfterSignature,
     MemberAbsentFromSitting,
     MemberAlreadySignedProtocol,
     NewDecisionReasonsRequired,
@@ -161,6 +162,15 @@ class TestProtocolSigning:
             BOLAT, sitting.drafted_protocol.digest, SIGNED_AT, member_text(BOLAT, "the market is too small")
         )
         assert sitting.drafted_protocol.answers[BOLAT].dissent == member_text(BOLAT, "the market is too small")
+
+    @pytest.mark.parametrize("first", [None, member_text(BOLAT, "too dear")])
+    def test_new_dissenting_opinion_after_signing_is_refused(self, first) -> None:
+        sitting = build_drafted_sitting()
+        digest = sitting.drafted_protocol.digest
+        for _ in range(2):
+            sitting.sign_protocol(BOLAT, digest, SIGNED_AT, first)
+        with pytest.raises(DissentAfterSignature):
+            sitting.sign_protocol(BOLAT, digest, SIGNED_AT, member_text(BOLAT, "too risky"))
 
     def test_refusal_to_sign_is_recorded_with_its_reason(self) -> None:
         sitting = build_drafted_sitting()

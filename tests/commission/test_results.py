@@ -56,7 +56,9 @@ async def test_signatures_on_paper_mix_with_a_dissent_and_an_approval_in_the_sys
     [offered] = await office.get_json(CHINGIZ, f"/sittings/{sitting}/commands")
     assert (offered["name"], offered["blocked"]) == ("add-dissent", None)
     assert "dissent" in offered["form"]["required"]
-    await office.post_ok(CHINGIZ, f"{protocol}/signatures", digest=digest, dissent="The plan is too risky.")
+    assert offered["form"]["properties"]["dissent"]["send_blank"]
+    for _ in range(2):
+        await office.post_ok(CHINGIZ, f"{protocol}/signatures", digest=digest, dissent="The plan is too risky.")
     assert await office.get_json(CHINGIZ, f"/sittings/{sitting}/commands") == []
     assert (await office.get_json(HEAD, protocol))["signers"][1]["dissent"] == "The plan is too risky."
     await office.post_ok(ASEL, f"{protocol}/approval", digest=digest)

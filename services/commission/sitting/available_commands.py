@@ -40,7 +40,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
                 protocol_api.sign_sitting_protocol,
                 path_params,
                 digest,
-                schema={"dissent": TEXT_SCHEMA},
+                schema={"dissent": {**TEXT_SCHEMA, "send_blank": True}},
                 documents_to_sign=documents,
             )
         if account == protocol.approver:

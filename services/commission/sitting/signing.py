@@ -16,6 +16,7 @@ from services.commission.sitting.protocol_text import LATEST_PROTOCOL_FORMAT_VER
 from services.commission.sitting.refusals import (
     AgendaItemsStillUndecided,
     DecidingBodyHasNoChair,
+    DissentAfterSignature,
     MemberAlreadySignedProtocol,
     NoAgendaItemDecided,
     NotAProtocolSigner,
@@ -133,6 +134,8 @@ class ProtocolSigning(SittingMeeting):
         self._require_current_protocol_digest(digest)
         answer = protocol.answers.get(member)
         if answer and answer.signed:
+            if dissent and dissent != answer.dissent and not (scans or answer.scans):
+                raise DissentAfterSignature
             adds_dissent = answer.scans and dissent and not (scans and answer.dissent)
             if not adds_dissent:
                 return

@@ -59,6 +59,7 @@ GUIDE_SECTIONS_BY_PATH: dict[str, dict[str, str]] = {
     "/sittings/*/points*": {"secretary": "commission#rank", ANY_ROLE: "commission#score"},
     "/sittings/*/*-protocol": {ANY_ROLE: "commission#sign"},
     "/sittings/*/record-paper-signatures": {ANY_ROLE: "commission#sign"},
+    "/sittings/*/add-dissent": {ANY_ROLE: "commission#sign"},
     "/sittings/*": {"secretary": "commission#record", ANY_ROLE: "commission#vote"},
     "/letters*": {ANY_ROLE: "commission#vote"},
     "/payments/*": {"head": "head#payments", ANY_ROLE: "executor#pay"},

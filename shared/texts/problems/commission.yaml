@@ -214,6 +214,12 @@ not-signer:
 signed-already:
   title: {kk: "Бұл мүше қол қойып қойған", ru: "Этот член уже подписал протокол", en: "The member has signed"}
   fix: {kk: "Ештеңе белгілеудің қажеті жоқ.", ru: "Ничего отмечать не нужно.", en: "Nothing needs to be recorded."}
+dissent-after-signature:
+  title: {kk: "Бұл ерекше пікір сақталмады", ru: "Это особое мнение не сохранено", en: "This dissenting opinion was not saved"}
+  fix:
+    kk: Сіз хаттамаға қол қойып қойғансыз. Қол қойғаннан кейін ерекше пікірді қосуға немесе өзгертуге болмайды.
+    ru: Вы уже подписали протокол. После подписи особое мнение нельзя добавить или изменить.
+    en: You have already signed the protocol. A dissenting opinion cannot be added or changed after signing.
 signatures-missing:
   title: {kk: "Хаттамаға бәрі қол қойған жоқ", ru: "Протокол подписали ещё не все", en: "Not everybody has signed the protocol"}
   detail: {kk: "Күтілетін қолдар: {missing}.", ru: "Ждём подписей: {missing}.", en: "Signatures awaited: {missing}."}
