@@ -121,6 +121,34 @@ async def test_sitting_is_recorded_in_two_submissions_and_one_item_is_voted_on_a
     assert await sitting.get_open_steps() == [["convene"]] + [["determine"]] * (size - 1)
 
 
+@pytest.mark.exhaustive
+async def test_member_adds_a_dissenting_opinion_to_a_paper_signature(
+    installation: Installation, without_script: Visitors
+) -> None:
+    sitting = await convene_hardship_sitting(installation, 1)
+    async with without_script.page("secretary", RUSSIAN) as page:
+        await page.goto(f"/sittings/{sitting.id}")
+        await propose_hardship_benefit(page, "10")
+        await find_row(page, 0).get_by_label("Все за").check()
+        await press(page, "Проверить и записать")
+        await press(page, "Записать и оформить протокол")
+        await page.get_by_role("link", name="Внести подписи с бумаги").click()
+        await page.locator(f"[name=members][value='{installation.stage.accounts['chair']}']").uncheck()
+        scan = FilePayload(name="a.pdf", mimeType="application/pdf", buffer=make_sample_scan_pdf("protocol"))
+        await page.set_input_files("[name=scan]", scan)
+        await press(page, "Внести подписи с бумаги")
+
+    async with without_script.page("member-1", RUSSIAN) as page:
+        await page.goto(f"/sittings/{sitting.id}")
+        await page.get_by_role("link", name="Добавить особое мнение").click()
+        await page.fill("[name=dissent]", "  ")
+        await press(page, "Подписать без ЭЦП")
+        await expect(page.locator("[name=dissent]")).to_have_attribute("aria-invalid", "true")
+        await page.fill("[name=dissent]", "Ущерб больше.")
+        await press(page, "Подписать без ЭЦП")
+        await expect(page.locator(".voters li", has_text="с особым мнением")).to_have_count(1)
+
+
 async def assert_page_fits_and_is_accessible(page: Page) -> None:
     for width, height in VIEWPORT_HEIGHT_BY_WIDTH.items():
         await page.set_viewport_size({"width": width, "height": height})
