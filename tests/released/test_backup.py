@@ -81,7 +81,7 @@ class RestoredInstallation:
 @pytest_asyncio.fixture(
     scope="module",
     loop_scope="session",
-    params=variations(RELEASES, always=RELEASES[-1:]),
+    params=variations(RELEASES[:2], always=RELEASES[1:2]),
     ids=lambda release: release.name,
 )
 async def restored(

@@ -20,7 +20,7 @@ def test_line_that_excuses_nothing_is_reported() -> None:
 
 
 def test_line_without_a_release_is_refused_with_the_line_to_write() -> None:
-    with pytest.raises(AssertionError, match="sum is gone # dd443b40: it was wrong"):
+    with pytest.raises(AssertionError, match="sum is gone # 6d8ba1e1: it was wrong"):
         parse_corrections("sum is gone # it was wrong")
 
 
