@@ -24,12 +24,12 @@ from tests.support.warm_stores import WarmStores
 
 MAX_PAUSE_SECONDS = 5
 SHORT_TIMEOUTS = (
-    "services.intake.feed.api.MAX_WAIT_SECONDS",
+    "services.intake.agencies.feed.api.MAX_WAIT_SECONDS",
     "services.scoring.fresh.MAX_WAIT_SECONDS",
     "shared.web.read_your_writes.MAX_WAIT_SECONDS",  # after the two modules that copy it when they are imported
     "reglament.gateway.proxy_http.PROBE_TIMEOUT_SECONDS",
-    "services.intake.delivery.http_client.RESPONSE_BODY_TIMEOUT_SECONDS",
-    "services.intake.delivery.supervisor.FINAL_PROGRESS_SAVE_TIMEOUT_SECONDS",
+    "services.intake.agencies.delivery.http_client.RESPONSE_BODY_TIMEOUT_SECONDS",
+    "services.intake.agencies.delivery.supervisor.FINAL_PROGRESS_SAVE_TIMEOUT_SECONDS",
     "shared.kernel.node.READINESS_TIMEOUT_SECONDS",
     "shared.kernel.tracing.CASE_NUMBER_LOOKUP_TIMEOUT_SECONDS",
 )

@@ -12,7 +12,12 @@ from rich.tree import Tree
 
 from reglament.client.client import Client
 from reglament.client.connection import application
-from services.portal.operator.causes import EventJson, EventsByParentEventId, extract_trace_id, group_events_by_cause
+from services.portal.offices.operator.causes import (
+    EventJson,
+    EventsByParentEventId,
+    extract_trace_id,
+    group_events_by_cause,
+)
 from shared.contracts.services import SERVICES
 
 WIDE = 10_000

@@ -5,14 +5,12 @@ from pathlib import Path
 
 from pydantic import TypeAdapter
 
-from reglament.demo.example_case import WAIT_FOR_ESCALATION_ACTION, ExampleCase, ScriptedCaseAction
-from reglament.demo.people import (
+from reglament.demo.people import DEMO_APPLICANT, DEMO_USERNAME_BY_ROLE, DEMO_USERS, EXPERT_USERNAMES, DemoUser
+from reglament.examples.format import (
     COMMISSION_MEMBER_USERNAMES,
-    DEMO_APPLICANT,
-    DEMO_USERNAME_BY_ROLE,
-    DEMO_USERS,
-    EXPERT_USERNAMES,
-    DemoUser,
+    WAIT_FOR_ESCALATION_ACTION,
+    ExampleCase,
+    ScriptedCaseAction,
 )
 from shared.identity.roles import Role
 from shared.procedure.format import Procedure

@@ -12,7 +12,6 @@ from pydantic import BaseModel, Field
 
 from reglament.demo import legal_clock
 from reglament.demo.demonstration import DemoSession
-from reglament.demo.example_case_loading import UnknownExampleCase, load_example_case
 from reglament.demo.filling.example_office import choose_sample_cases_and_competitions, load_example_office
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schemas import DemoOfficeResponse, FillingResponse, FillOffice
@@ -27,6 +26,7 @@ from reglament.demo.schemas import (
     list_example_cases,
 )
 from reglament.demo.seed_data import create_accounts
+from reglament.examples.loading import UnknownExampleCase, load_example_case
 from shared.contracts.schema_names import published_as
 from shared.refusal import NotFound
 from shared.texts.languages import Language, choose_locale

@@ -9,7 +9,7 @@ from reglament.client.client import Client
 from reglament.client.connection import opened
 from reglament.demo.driver import CaseStateCallback, ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case import (
+from reglament.examples.format import (
     RUNNING_CASE_OUTCOME,
     ExampleCase,
     ExpectedAction,

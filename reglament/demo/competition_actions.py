@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from reglament.demo.example_case import SCORE_ACTION, ScriptedCaseAction
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.examples.format import SCORE_ACTION, ScriptedCaseAction
 from shared.procedure.scores import ScoringCriterion
 
 

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Any
 
-from reglament.demo.example_case import ScriptedCaseAction
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.examples.format import ScriptedCaseAction
 
 COMPLAINT_TEXT = "Шешіммен келіспеймін: менің жағдайым толық ескерілмеген. Қайта қарауды сұраймын."
 REASONS_BY_COMPLAINT_OUTCOME = {

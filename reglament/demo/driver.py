@@ -14,7 +14,6 @@ from typing import Any
 from reglament.client.client import Answered
 from reglament.demo.competition_actions import CompetitionActions
 from reglament.demo.complaint_actions import ComplaintActions
-from reglament.demo.example_case import ScriptedCaseAction
 from reglament.demo.expertise_actions import ExpertiseActions
 from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.intake_actions import IntakeActions
@@ -23,6 +22,7 @@ from reglament.demo.policies import enable_policies_temporarily
 from reglament.demo.result_actions import ResultActions
 from reglament.demo.scripted_case import ScriptedCase
 from reglament.demo.sitting_actions import SittingActions
+from reglament.examples.format import ScriptedCaseAction
 
 RIVAL_APPLICANT_NAMES = ("Бауыржан Қасымов", "Ольга Вебер", "Сәуле Нұрғалиева", "Дамир Ысқақов", "Жанар Төреханова")
 STEP_KINDS_SHARED_WITH_RIVALS = (

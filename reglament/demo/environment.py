@@ -14,10 +14,8 @@ from typing import Any
 import httpx
 
 from reglament.client.client import Client
-from reglament.demo.example_case import ExampleCase, parse_local_time
-from reglament.demo.form_answers import build_demo_application_form_answers, cap_requested_amount
 from reglament.demo.login import log_in_demo_user
-from reglament.demo.people import COMMISSION_MEMBER_USERNAMES, DEMO_OFFICIALS, make_valid_iin_or_bin
+from reglament.demo.people import DEMO_OFFICIALS, make_valid_iin_or_bin
 from reglament.demo.seed_data import (
     create_accounts,
     ensure_call_for_applications_is_empty,
@@ -26,7 +24,9 @@ from reglament.demo.seed_data import (
     ensure_subsistence_minimum_is_set,
     list_provider_codes,
 )
-from shared.case.payment_details import pays_money_to_applicant
+from reglament.examples.form_answers import build_demo_application_form_answers, cap_requested_amount
+from reglament.examples.format import COMMISSION_MEMBER_USERNAMES, ExampleCase, parse_local_time
+from shared.case.money.payment_details import pays_money_to_applicant
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.format import Procedure

@@ -14,8 +14,8 @@ from zoneinfo import ZoneInfo
 
 from reglament.client.client import PATIENCE, Client
 from reglament.client.connection import NotServing, opened
-from reglament.demo.example_case_loading import UnknownExampleCase
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
+from reglament.examples.loading import UnknownExampleCase
 from services.scoring.sheet.edition import ScoringRulesEdition, load_installed_scoring_rules_editions
 from shared.procedure.basics import RegulationModel
 from shared.procedure.editions import find_all_legal_act_folders, read_legal_act_code

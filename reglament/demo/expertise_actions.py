@@ -2,14 +2,14 @@
 
 from dataclasses import dataclass
 
-from reglament.demo.example_case import (
-    ScriptedCaseAction,
-)
 from reglament.demo.people import (
     DEMO_USERNAME_BY_ROLE,
     EXPERT_USERNAMES,
 )
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.examples.format import (
+    ScriptedCaseAction,
+)
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 
 

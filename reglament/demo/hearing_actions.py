@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from typing import Any
 
-from reglament.demo.example_case import ScriptedCaseAction
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.examples.format import ScriptedCaseAction
 
 INTENDED_REFUSAL_REASONS_TEXT = "Ұсынылған құжаттар бойынша қағидалардың талабы орындалмайды."
 OBJECTION_TEXT = "Келіспеймін: талапты орындаймын, оны растайтын құжатты көрсете аламын."

@@ -3,15 +3,15 @@
 from dataclasses import dataclass, replace
 from typing import Any
 
-from reglament.demo.example_case import (
-    ScriptedCaseAction,
-)
 from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.online_filing import DRAFTS_PATH, fill_draft_application
 from reglament.demo.people import (
     DEMO_USERNAME_BY_ROLE,
 )
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.examples.format import (
+    ScriptedCaseAction,
+)
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.checklist import list_checklist_questions
 

@@ -18,7 +18,6 @@ DEMO_USERNAME_BY_ROLE = {
     Role.INSTITUTE_HEAD: "institute-head",
 }
 """The demo username for each role that only one demo user holds."""
-COMMISSION_MEMBER_USERNAMES = ("chair", "deputy", "member-1", "member-2", "member-3")
 VOTING_ORDER = ("member-1", "member-2", "member-3", "deputy", "chair")
 """The order in which the demo commission members vote, with the chair last.
 

@@ -10,9 +10,9 @@ from reglament.client.client import Answered, Client
 from reglament.demo.action_labels import get_action_title
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case import ExampleCase
 from reglament.demo.people import DEMO_APPLICANT
 from reglament.demo.policies import disable_provider_policies, enable_provider_policies
+from reglament.examples.format import ExampleCase
 from shared.procedure.editions import PublishedEdition
 from shared.refusal import NotFound, Refused
 from shared.telemetry.log import log_failure

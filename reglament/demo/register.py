@@ -3,12 +3,12 @@
 from contextlib import suppress
 from datetime import UTC, datetime
 
-from services.intake.agency.commands import MAX_PROCEDURES_PER_AGENCY
-from services.intake.agency.domain import Agency, AgencySettings
-from services.intake.agency.queries import find_agency, list_agencies
-from services.intake.question.commands import AnswerQuestion
-from services.intake.question.handlers import record_agency_answer
-from services.intake.question.rules import select_agencies_that_answer_question
+from services.intake.agencies.agency.commands import MAX_PROCEDURES_PER_AGENCY
+from services.intake.agencies.agency.domain import Agency, AgencySettings
+from services.intake.agencies.agency.queries import find_agency, list_agencies
+from services.intake.agencies.question.commands import AnswerQuestion
+from services.intake.agencies.question.handlers import record_agency_answer
+from services.intake.agencies.question.rules import select_agencies_that_answer_question
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.questions import accepts_agency_answers
 from shared.contracts.questions import AnswerCode, QuestionAsked

@@ -2,14 +2,14 @@
 
 from dataclasses import dataclass
 
-from reglament.demo.example_case import (
-    ScriptedCaseAction,
-)
 from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.people import (
     DEMO_USERNAME_BY_ROLE,
 )
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.examples.format import (
+    ScriptedCaseAction,
+)
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 

@@ -7,10 +7,10 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from reglament.demo.action_labels import describe_action, list_demo_users_for_action
-from reglament.demo.example_case import ScriptedCaseAction, parse_local_time
-from reglament.demo.example_case_loading import find_example_case_files
 from reglament.demo.people import DEMO_APPLICANT, DEMO_USERS, DemoUser
 from reglament.demo.playback import ExampleCasePlayback, ExampleCasePlaybackState
+from reglament.examples.format import ScriptedCaseAction, parse_local_time
+from reglament.examples.loading import find_example_case_files
 from shared.contracts.schema_names import published_as
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import load_all_editions

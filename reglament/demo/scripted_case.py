@@ -10,18 +10,14 @@ from uuid import uuid4
 from reglament.client.client import PATIENCE, Client
 from reglament.demo import signing
 from reglament.demo.environment import DemoEnvironment, FictionalApplicant
-from reglament.demo.example_case import (
+from reglament.demo.login import log_in_with_certificate
+from reglament.demo.people import DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE, DEMO_USERS
+from reglament.examples.format import (
+    COMMISSION_MEMBER_USERNAMES,
     ExampleCase,
     Rival,
     ScriptedCaseAction,
     parse_local_time,
-)
-from reglament.demo.login import log_in_with_certificate
-from reglament.demo.people import (
-    COMMISSION_MEMBER_USERNAMES,
-    DEMO_PASSWORD,
-    DEMO_USERNAME_BY_ROLE,
-    DEMO_USERS,
 )
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.procedure.format import Procedure, ProcedureStep

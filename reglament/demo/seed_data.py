@@ -8,7 +8,8 @@ from typing import Any
 
 from reglament.client.client import Answered, Client
 from reglament.demo.login import log_in_demo_user
-from reglament.demo.people import COMMISSION_MEMBER_USERNAMES, DEMO_OFFICIALS, DEMO_PASSWORD, DEMO_USERS, DemoUser
+from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, DEMO_USERS, DemoUser
+from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from shared.procedure.act import RegulationEdition
 from shared.procedure.figures import find_reference_amount
 from shared.procedure.format import Procedure

@@ -4,14 +4,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from reglament.demo.competition_actions import CompetitionActions
-from reglament.demo.example_case import (
-    ScriptedCaseAction,
-)
 from reglament.demo.hearing_actions import HearingActions
 from reglament.demo.people import (
     VOTING_ORDER,
 )
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.examples.format import (
+    ScriptedCaseAction,
+)
 from shared.procedure.general_law import find_complaint_time_limits
 
 

@@ -30,7 +30,7 @@ from reglament.service_apps import build_portal_app, build_service_apps, build_s
 from reglament.settings import Settings
 from reglament.storage import stores
 from reglament.storage.passwords import POSTGRES_SERVICE_ROLES
-from services.intake.delivery.kafka import KafkaTransport
+from services.intake.agencies.delivery.kafka import KafkaTransport
 from services.intake.main import begin
 from services.notification.settings import check_mail_settings
 from services.portal.http_client import create_http_client

@@ -25,12 +25,12 @@ from reglament.client.first_operator import told_if_needed
 from reglament.demo import evaluation
 from reglament.demo.case_runner import compare_case_with_expected_result, run_example_case
 from reglament.demo.driver import ScriptedRefusalMissing
-from reglament.demo.example_case import ExampleCase
-from reglament.demo.example_case_loading import UnknownExampleCase, load_example_case
 from reglament.demo.filling.command_line import describe_filling_failure, fill_office_and_wait
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
 from reglament.demo.printing import ExampleCasePrinter
 from reglament.embedded.serving import RunMode, serve_installation
+from reglament.examples.format import ExampleCase
+from reglament.examples.loading import UnknownExampleCase, load_example_case
 from reglament.foreground import PortUnavailable, notify_service_manager, read_port
 from reglament.operator_files import validate_operator_files_and_warn
 from reglament.storage.home import InstallationHome, WrongInstallationKind

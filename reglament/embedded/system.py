@@ -21,7 +21,7 @@ from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_dem
 from reglament.service_apps import build_portal_app, build_service_apps, build_service_node
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
-from services.intake.delivery.kafka import KafkaTransport
+from services.intake.agencies.delivery.kafka import KafkaTransport
 from services.intake.main import begin
 from services.portal.http_client import create_http_client
 from shared.calendar.clock import Clock, SystemClock

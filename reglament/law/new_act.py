@@ -8,8 +8,8 @@ from pydantic import ValidationError
 
 from reglament.law.input import InvalidArgument, load_input_or_exit
 from reglament.law.procedures.find import find_procedure_edition
-from services.intake.act.commands import CopyLegalActForRegion
-from services.intake.act.regional_copy import write_regional_copy_of_act
+from services.intake.regulations.act.commands import CopyLegalActForRegion
+from services.intake.regulations.act.regional_copy import write_regional_copy_of_act
 from shared.documents.templates import find_legal_act_folder
 from shared.procedure.validation_messages import describe_regulation_error
 from shared.texts.strict_yaml import YamlKeyPath

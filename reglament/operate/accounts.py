@@ -175,7 +175,7 @@ def _list_grantable_roles() -> list[str]:
 
 def _get_role_scope_suffixes() -> dict[str, str]:
     """Return the suffix, such as `@PROVIDER`, of each scoped role. Installation-wide roles are not included."""
-    from services.intake.account.grants import COMMISSION_OR_COUNCIL_ROLES, ROLES_REQUIRING_PROVIDER
+    from services.intake.identity.account.grants import COMMISSION_OR_COUNCIL_ROLES, ROLES_REQUIRING_PROVIDER
 
     return {
         **dict.fromkeys(ROLES_REQUIRING_PROVIDER | COMMISSION_OR_COUNCIL_ROLES, "@PROVIDER"),

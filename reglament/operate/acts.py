@@ -152,7 +152,7 @@ def publish_legal_act(
 
     If the act has errors, nothing is published and each error is printed with its file and line.
     """
-    from services.intake.act.archive import pack_act_archive
+    from services.intake.regulations.act.archive import pack_act_archive
 
     archive = act.read_bytes() if act.is_file() else pack_act_archive(act)
     files = {"file": (f"{act.stem}.zip", archive, "application/zip")}

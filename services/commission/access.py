@@ -4,7 +4,7 @@ from typing import Annotated
 
 from fastapi import Depends
 
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart
+from shared.case.people.read_access import READER_ROLES_BY_CASE_PART, CasePart
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles

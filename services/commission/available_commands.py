@@ -6,6 +6,7 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
+from services.commission.benefits.entitlement.domain import Entitlement
 from services.commission.body.access import load_deciding_body
 from services.commission.contract.access import is_contract_visible
 from services.commission.contract.available_commands import (
@@ -13,13 +14,12 @@ from services.commission.contract.available_commands import (
     offer_to_enter_missing_contract_details,
 )
 from services.commission.contract.domain import GrantContract, contract_stream_id
-from services.commission.determination.available_commands import offer_grant_or_refuse_commands
-from services.commission.entitlement.domain import Entitlement
-from services.commission.payment.confirmation_commands import add_confirmation_commands
-from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
-from services.commission.payment.list_available_commands import offer_recipient_list_commands
+from services.commission.decisions.determination.available_commands import offer_grant_or_refuse_commands
+from services.commission.decisions.result.available_commands import offer_result_document_commands
+from services.commission.payments.payment.confirmation_commands import add_confirmation_commands
+from services.commission.payments.payment.entitlement_available_commands import offer_entitlement_commands
+from services.commission.payments.payment.list_available_commands import offer_recipient_list_commands
 from services.commission.projections import CommissionCaseEntry, get_scheduled_sitting_id, query_commission_case_entries
-from services.commission.result.available_commands import offer_result_document_commands
 from services.commission.sitting.agenda_available_commands import (
     format_case_label_for_agenda_choice,
     offer_agenda_commands,
@@ -32,14 +32,14 @@ from services.commission.sitting.available_commands import (
     offer_to_add_protocol_scan,
 )
 from services.commission.sitting.competition.available_commands import offer_ranking_commands, offer_scoring_commands
-from services.commission.sitting.domain import Sitting
 from services.commission.sitting.grounds import add_refusal_ground_fields
-from services.commission.sitting.hearing_available_commands import offer_refusal_hearing_commands
-from services.commission.sitting.state import AgendaItem
+from services.commission.sitting.hearings.available_commands import offer_refusal_hearing_commands
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem
 from services.commission.sitting.sum_available_commands import offer_commands_to_propose_grant_sum
 from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
 from shared.case.case import Case
-from shared.case.representation import can_act_for_applicant
+from shared.case.people.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.amounts import format_money

@@ -8,14 +8,14 @@ from fastapi import APIRouter, Depends, Query, Request
 
 from services.commission.access import COMMISSION_API_PREFIX, OperatorOrAuditorCaller
 from services.commission.available_commands import offer_application_commands, offer_sitting_commands
+from services.commission.benefits.stop.other_names import build_iin_name_mismatch_warnings
 from services.commission.body.access import load_all_deciding_bodies, load_deciding_body
 from services.commission.body.titles import collect_required_deciding_bodies
 from services.commission.body_available_commands import offer_create_deciding_body_commands, offer_membership_commands
-from services.commission.circumstance.other_names import build_iin_name_mismatch_warnings
-from services.commission.determination.available_commands import build_announce_refusal_commands
+from services.commission.decisions.determination.available_commands import build_announce_refusal_commands
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.agenda_available_commands import list_applications_in_agenda_form_choices
-from services.commission.sitting.domain import Sitting
+from services.commission.sitting.model.domain import Sitting
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.identity.roles import ACCOUNT_ROLES
 from shared.identity.tokens import Caller

@@ -12,18 +12,18 @@ from services.commission.body.access import load_deciding_body
 from services.commission.contract.access import is_contract_visible
 from services.commission.contract.api import build_printable_contract
 from services.commission.contract.domain import GrantContract, contract_stream_id
-from services.commission.determination.api import build_printable_decision, is_decision_visible_to_applicant
-from services.commission.determination.corrections import list_official_decisions
-from services.commission.result.access import load_result_documents, require_result_document_access
-from services.commission.result.api import build_printable_result_document
+from services.commission.decisions.determination.api import build_printable_decision, is_decision_visible_to_applicant
+from services.commission.decisions.determination.corrections import list_official_decisions
+from services.commission.decisions.result.access import load_result_documents, require_result_document_access
+from services.commission.decisions.result.api import build_printable_result_document
 from services.commission.sitting.access import load_sitting_for_reader
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.own_part_api import list_protocol_document_links_for_case
-from services.commission.sitting.protocol_api import build_printable_protocol_or_annex
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.protocol.api import build_printable_protocol_or_annex
+from services.commission.sitting.protocol.own_part_api import list_protocol_document_links_for_case
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.read_access import CaseAccessScope, CasePart, require_may_read_case_part
-from shared.case.representation import can_act_for_applicant
+from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
+from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined, ProtocolDrawn
 from shared.contracts.people import ListPaid
 from shared.documents.issuing import require_latest_document_version

@@ -10,10 +10,10 @@ from collections.abc import Collection, Mapping
 from uuid import UUID
 
 from services.commission.body.access import load_deciding_body
-from shared.case.assignees import get_assigned_experts
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.officials import load_iins_of_officials
+from shared.case.people.assignees import get_assigned_experts
+from shared.case.people.officials import load_iins_of_officials
 from shared.case.policies import Policy, load_policies
 from shared.case.refusals import CheckerMayNotDecide, DeciderMayNotPay
 from shared.contracts.commission import ApplicationDecided, ApplicationScheduled, ProtocolApproved, ProtocolSigned

@@ -11,9 +11,9 @@ from services.commission.body.members_without_account import (
 )
 from services.commission.body.refusals import UnknownPerson
 from services.commission.duties import is_separate_duties_policy_on
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.paper_protocol import require_paper_signatures_allowed
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_iins_of_officials, load_official_name
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.protocol.paper import require_paper_signatures_allowed
+from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_iins_of_officials, load_official_name
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer

@@ -12,13 +12,13 @@ from uuid import UUID
 from pydantic_core import from_json
 
 from services.commission.body.rules import SittingRules, get_sitting_rules
-from services.commission.sitting.hearing_facts import build_case_details_for_commission
+from services.commission.sitting.case_summary import build_case_details_for_commission
 from shared.calendar.calendar import get_all_calendar_data_versions
-from shared.case.assignees import get_assigned_executor
-from shared.case.benefit_texts import build_benefit_dropdown_label, get_benefit_amount_unit
 from shared.case.case import Case
 from shared.case.checklist import collect_checklist_answers
 from shared.case.loading import build_case
+from shared.case.money.benefit_texts import build_benefit_dropdown_label, get_benefit_amount_unit
+from shared.case.people.assignees import get_assigned_executor
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.contracts.canonical import canonical

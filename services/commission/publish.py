@@ -6,21 +6,23 @@ Membership changes of a commission or council are not published. They go to the 
 from collections.abc import Iterable
 from typing import Any
 
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.publish import entitlement_event_to_integration_events
+from services.commission.benefits.recipient_list.domain import GrantedRecipientBatch, RecipientListPayment
+from services.commission.benefits.recipient_list.publish import (
+    recipient_list_event_to_integration_events as publish_people_event,
+)
 from services.commission.body.domain import DecidingBody
 from services.commission.body.security_entries import record_membership_change_in_security_log
 from services.commission.contract.domain import GrantContract
 from services.commission.contract.publish import contract_event_to_integration_events
-from services.commission.determination.domain import OfficialDecision
-from services.commission.determination.publish import (
+from services.commission.decisions.determination.domain import OfficialDecision
+from services.commission.decisions.determination.publish import (
     decision_event_to_integration_events as publish_determination_event,
 )
-from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.publish import entitlement_event_to_integration_events
-from services.commission.people.domain import GrantedRecipientBatch, RecipientListPayment
-from services.commission.people.publish import recipient_list_event_to_integration_events as publish_people_event
-from services.commission.result.domain import ResultDocuments
-from services.commission.result.publish import result_event_to_integration_events as publish_result_event
-from services.commission.sitting.domain import Sitting
+from services.commission.decisions.result.domain import ResultDocuments
+from services.commission.decisions.result.publish import result_event_to_integration_events as publish_result_event
+from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.publish import sitting_event_to_integration_events
 from shared.contracts.common import PublicFact
 from shared.kernel.commands.aggregate import DomainEvent

@@ -1,15 +1,15 @@
 """The commission service's handlers (reactions) for incoming integration events."""
 
-from services.commission.award.budget import release_money_if_no_longer_granted
-from services.commission.circumstance.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
-from services.commission.contract.handlers import close_contract_if_decision_was_cancelled
-from services.commission.entitlement.corrections import when_payment_details_are_corrected_then_change_them
-from services.commission.entitlement.handlers import revoke_benefit
-from services.commission.people.granting import (
+from services.commission.benefits.entitlement.corrections import when_payment_details_are_corrected_then_change_them
+from services.commission.benefits.entitlement.handlers import revoke_benefit
+from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
+from services.commission.benefits.recipient_list.granting import (
     when_recipient_batch_is_granted_then_grant_next,
     when_recipient_list_is_approved_then_grant_first_batch,
 )
-from services.commission.people.unbanked import when_list_is_paid_then_hold_next_batch
+from services.commission.benefits.recipient_list.unbanked import when_list_is_paid_then_hold_next_batch
+from services.commission.benefits.stop.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
+from services.commission.contract.handlers import close_contract_if_decision_was_cancelled
 from services.commission.sitting.withdrawal import take_case_off_agenda
 from shared.case.annulment import is_annulment_pending_or_done
 from shared.case.case import Case

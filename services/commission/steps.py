@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.sitting.refusals import LaterStepReliesOnSitting
+from services.commission.sitting.model.refusals import LaterStepReliesOnSitting
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS

@@ -6,7 +6,7 @@ from fastapi import Depends
 
 from services.expertise.refusals import NotAnAssignedExpert
 from shared.case.case import Case
-from shared.case.read_access import (
+from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
     CasePart,

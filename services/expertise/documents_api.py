@@ -18,10 +18,10 @@ from services.expertise.report.inquiry_letters import (
 from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.officials import load_official_name
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart, require_read_access
+from shared.case.people.officials import load_official_name
+from shared.case.people.read_access import READER_ROLES_BY_CASE_PART, CasePart, require_read_access
+from shared.case.people.representation import can_act_for_applicant
 from shared.case.reports import ReportHistory, collect_reports
-from shared.case.representation import can_act_for_applicant
 from shared.documents.issuing import build_document_location, require_latest_document_version
 from shared.documents.rendering import PdfDocument
 from shared.identity.roles import Role

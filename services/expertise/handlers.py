@@ -24,7 +24,7 @@ from services.expertise.refusals import (
 )
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.parties import select_officials_who_are_parties
+from shared.case.people.parties import select_officials_who_are_parties
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role

@@ -5,17 +5,17 @@ from zoneinfo import ZoneInfo
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
-from services.intake.act.available_commands import build_copy_example_procedure_command
-from services.intake.act.available_commands import list_available_commands as list_act_commands
-from services.intake.application.available_commands import build_register_application_command
-from services.intake.application.fee import add_fee_to_filing_forms
-from services.intake.application.sum_ceiling import add_maximum_sum_hint_to_forms
-from services.intake.draft.available_commands import list_start_application_commands
-from services.intake.edition.editions import load_edition_in_force, load_regulation_editions
-from services.intake.edition.refusals import LegalActNotInForce
-from services.intake.incomplete.available_commands import list_commands_to_record_missing_documents
-from shared.case.figures import load_entered_reference_amounts
+from services.intake.cases.application.available_commands import build_register_application_command
+from services.intake.cases.application.fee import add_fee_to_filing_forms
+from services.intake.cases.application.sum_ceiling import add_maximum_sum_hint_to_forms
+from services.intake.cases.draft.available_commands import list_start_application_commands
+from services.intake.cases.incomplete.available_commands import list_commands_to_record_missing_documents
+from services.intake.regulations.act.available_commands import build_copy_example_procedure_command
+from services.intake.regulations.act.available_commands import list_available_commands as list_act_commands
+from services.intake.regulations.edition.editions import load_edition_in_force, load_regulation_editions
+from services.intake.regulations.edition.refusals import LegalActNotInForce
 from shared.case.loading import load_regulation_edition_contents
+from shared.case.money.figures import load_entered_reference_amounts
 from shared.identity.roles import Role
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.offer import CandidateCommand

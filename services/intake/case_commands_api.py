@@ -5,15 +5,18 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
-from services.intake.account.counter_api import list_commands_to_decide_clerk_requests
-from services.intake.application.available_commands import list_available_commands
-from services.intake.application.sum_ceiling import add_maximum_sum_hint_to_forms
-from services.intake.complaint.available_commands import list_complaint_commands
-from services.intake.conversation.available_commands import list_conversation_commands
-from services.intake.hearing.available_commands import build_announce_refusal_commands, list_hearing_reply_commands
-from services.intake.mistake.available_commands import list_commands_that_undo_mistakes
-from services.intake.question.available_commands import list_commands_to_ask_agencies
-from services.intake.successor.available_commands import list_commands_to_cancel_refusal
+from services.intake.agencies.question.available_commands import list_commands_to_ask_agencies
+from services.intake.cases.application.available_commands import list_available_commands
+from services.intake.cases.application.sum_ceiling import add_maximum_sum_hint_to_forms
+from services.intake.cases.conversation.available_commands import list_conversation_commands
+from services.intake.cases.mistake.available_commands import list_commands_that_undo_mistakes
+from services.intake.disputes.complaint.available_commands import list_complaint_commands
+from services.intake.disputes.hearing.available_commands import (
+    build_announce_refusal_commands,
+    list_hearing_reply_commands,
+)
+from services.intake.disputes.successor.available_commands import list_commands_to_cancel_refusal
+from services.intake.identity.account.counter_api import list_commands_to_decide_clerk_requests
 from shared.case.loading import load_case
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.hearing import adapt_commands_to_hearing, has_prefilled_refusal_reasons

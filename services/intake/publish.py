@@ -8,21 +8,21 @@ duplicate sets of documents are not published.
 from collections.abc import Iterable
 from typing import Any
 
-from services.intake.absence.domain import ExecutorAbsences
-from services.intake.account.domain import Account
-from services.intake.account.security_entries import record_account_security_entry
-from services.intake.account.strong_login.domain import SecondFactor
-from services.intake.account.strong_login.publish import record_second_factor_security_entry
-from services.intake.agency.domain import Agency
-from services.intake.agency.security_entries import record_agency_security_entry
-from services.intake.application.domain import Application
-from services.intake.application.publish import application_event_to_integration_events
-from services.intake.complaint.domain import Complaint
-from services.intake.complaint.publish import complaint_event_to_integration_events
-from services.intake.conversation.domain import Conversation
-from services.intake.conversation.publish import conversation_event_to_integration_events
-from services.intake.people.domain import BenefitRecipientList, RecipientListBatch
-from services.intake.people.publish import recipient_event_to_integration_events
+from services.intake.agencies.agency.domain import Agency
+from services.intake.agencies.agency.security_entries import record_agency_security_entry
+from services.intake.cases.application.domain import Application
+from services.intake.cases.application.publish import application_event_to_integration_events
+from services.intake.cases.conversation.domain import Conversation
+from services.intake.cases.conversation.publish import conversation_event_to_integration_events
+from services.intake.cases.recipient_list.domain import BenefitRecipientList, RecipientListBatch
+from services.intake.cases.recipient_list.publish import recipient_event_to_integration_events
+from services.intake.disputes.complaint.domain import Complaint
+from services.intake.disputes.complaint.publish import complaint_event_to_integration_events
+from services.intake.identity.absence.domain import ExecutorAbsences
+from services.intake.identity.account.domain import Account
+from services.intake.identity.account.security_entries import record_account_security_entry
+from services.intake.identity.account.strong_login.domain import SecondFactor
+from services.intake.identity.account.strong_login.publish import record_second_factor_security_entry
 from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven

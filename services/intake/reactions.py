@@ -1,14 +1,16 @@
 """The intake service's event handlers (reactions)."""
 
-from services.intake.account.strong_login.reactions import when_strong_login_is_switched_on_then_end_password_sessions
-from services.intake.disclosure.reactions import (
+from services.intake.agencies.disclosure.reactions import (
     when_a_person_is_erased_then_tell_agencies,
     when_an_order_is_read_then_log_the_reading,
     when_names_are_disclosed_then_tell_of_earlier_erasures,
 )
-from services.intake.mistake.annulment import remove_case_from_account_if_annulled
-from services.intake.mistake.removal import when_scan_is_removed_then_delete_unused_file
-from services.intake.successor.handlers import cancel_decision_if_complaint_succeeded
+from services.intake.cases.mistake.annulment import remove_case_from_account_if_annulled
+from services.intake.cases.mistake.removal import when_scan_is_removed_then_delete_unused_file
+from services.intake.disputes.successor.handlers import cancel_decision_if_complaint_succeeded
+from services.intake.identity.account.strong_login.reactions import (
+    when_strong_login_is_switched_on_then_end_password_sessions,
+)
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_events_that_trigger_withdrawal_check
 from shared.contracts.complaints import ComplaintDecided

@@ -71,7 +71,7 @@ async def issue_password_reset_code(visit: PortalRequestContext) -> Response:
     values = await _read_one_time_code_form(visit)
     body = {"number": values.get("number", "")}
     code = await visit.api.send_command("POST", f"{ACCOUNTS_PATH}/codes", values.get("key", ""), json=body)
-    return visit.render_page("operator/code.html", code=code, says=[], back="/system")
+    return visit.render_page("offices/operator/code.html", code=code, says=[], back="/system")
 
 
 async def _read_one_time_code_form(visit: PortalRequestContext) -> dict[str, str]:

@@ -12,10 +12,11 @@ from starlette.datastructures import QueryParams
 from starlette.responses import JSONResponse, Response
 
 from services.portal import eds, session
+from services.portal.agencies.questions import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
 from services.portal.attachments import copy_files_from_other_case, upload_chosen_files
-from services.portal.award.pages import BUDGETS_API_PATH
-from services.portal.case import fetch_case_commands, fetch_case_state, fetch_expert_opinions
+from services.portal.cases.case import fetch_case_commands, fetch_case_state, fetch_expert_opinions
+from services.portal.cases.incomplete.prefill import prefill_missing_documents_form
 from services.portal.forms import (
     FormField,
     attach_errors_to_fields,
@@ -25,9 +26,8 @@ from services.portal.forms import (
     has_identification_number_field,
     restore_submitted_values,
 )
-from services.portal.incomplete.prefill import prefill_missing_documents_form
-from services.portal.money.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
-from services.portal.questions.sections import COMMANDS_SHOWING_AGENCY_ANSWERS, fetch_questions_to_agencies
+from services.portal.payments.budgets import BUDGETS_API_PATH
+from services.portal.payments.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
 from shared.texts.texts import load_display_names
@@ -271,9 +271,9 @@ def _respond_to_successful_command(
     URLs.
     """
     if "code" in result:  # Show a one-time code in the response body, never in a URL.
-        return visit.render_page("operator/code.html", code=result, says=offer["says"], back=back)
+        return visit.render_page("offices/operator/code.html", code=result, says=offer["says"], back=back)
     if offer["name"] == "import-staff":
-        return visit.render_page("region/staff_codes.html", result=result)
+        return visit.render_page("regulations/region/staff_codes.html", result=result)
     next_path, _, query = (
         REDIRECT_PATH_BY_COMMAND.get(offer["name"], back).format_map(visit.request.path_params | result).partition("?")
     )

@@ -7,22 +7,22 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.account import fetch_login_limits_and_account_notices
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
-from services.portal.catalogue.pages import catalogue_page
+from services.portal.cases.incomplete.pages import INCOMPLETE_APPLICATIONS_API_PATH
 from services.portal.codes import is_new_installation
-from services.portal.deadlines.sittings import add_hearing_deadlines_to_tasks
 from services.portal.demonstration.pages import demonstration_page
+from services.portal.disputes.hearing_deadlines import add_hearing_deadlines_to_tasks
 from services.portal.evaluation.evaluations import evaluations_page
 from services.portal.formatting import PageFormatter
-from services.portal.incomplete.pages import INCOMPLETE_APPLICATIONS_API_PATH
-from services.portal.money.pages import PAYMENTS_PATH
-from services.portal.operator.audit import audit_page
-from services.portal.operator.policies import fetch_recently_switched_off_policies
-from services.portal.operator.system import system_status_page
+from services.portal.identity.account import fetch_login_limits_and_account_notices
+from services.portal.offices.operator.audit import audit_page
+from services.portal.offices.operator.policies import fetch_recently_switched_off_policies
+from services.portal.offices.operator.system import system_status_page
+from services.portal.offices.overview.pages import overview_page
+from services.portal.offices.register.pages import CASE_REGISTER_API_PATH
 from services.portal.outages import none_if_service_down
-from services.portal.overview.pages import overview_page
-from services.portal.register.pages import CASE_REGISTER_API_PATH
+from services.portal.payments.pages import PAYMENTS_PATH
+from services.portal.regulations.catalogue import catalogue_page
 from services.portal.visit import PortalRequestContext
 
 ROWS_PER_PAGE = 30

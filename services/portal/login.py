@@ -11,13 +11,16 @@ from services.portal import eds, session
 from services.portal.agencies.pages import SIGNED_AGENCY_NAME_INPUT_NAME, restore_agency_form
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.command import render_command_form
-from services.portal.competition.points_form import SIGNED_FORM_ID_INPUT as POINTS_FORM_INPUT
-from services.portal.competition.routes import restore_points_after_login
 from services.portal.form_signing import ForgedForm
-from services.portal.person.offices import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
-from services.portal.region.pages import SIGNED_FORM_STATE_INPUT_NAME, restore_regional_values_form_after_login
-from services.portal.second_factor.pages import render_second_factor_step
-from services.portal.sitting.results import restore_results_form_after_login
+from services.portal.identity.second_factor import render_second_factor_step
+from services.portal.offices.contacts import OFFICE_CODE_INPUT_NAME, show_office_form_after_login
+from services.portal.regulations.region.pages import (
+    SIGNED_FORM_STATE_INPUT_NAME,
+    restore_regional_values_form_after_login,
+)
+from services.portal.sittings.competition.points_form import SIGNED_FORM_ID_INPUT as POINTS_FORM_INPUT
+from services.portal.sittings.competition.routes import restore_points_after_login
+from services.portal.sittings.results import restore_results_form_after_login
 from services.portal.visit import SECONDS_PER_YEAR, PortalRequestContext
 from shared.texts.pasted import remove_separators_from_pasted_number
 
@@ -46,7 +49,7 @@ async def log_in(visit: PortalRequestContext) -> Response:
             return await _render_refused_login(visit, problem, form, saved_input)
         await _start_session_on_this_device(visit, tokens)
         if codes := tokens.get("recovery_codes"):
-            page = "second_factor/recovery_codes.html"
+            page = "identity/second_factor/recovery_codes.html"
             return visit.render_page(page, recovery_codes=codes, to=form["to"], kept=saved_input)
     return await _restore_interrupted_form(visit, saved_input, form["to"]) or visit.redirect(
         form["to"] if LOCAL_PATH_PATTERN.fullmatch(form["to"]) else "/"

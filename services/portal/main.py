@@ -11,12 +11,11 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
-from services.portal import codes, draft, live
-from services.portal.account import account_page
+from services.portal import codes, live
 from services.portal.agencies import pages as agencies
 from services.portal.api_client import ApiError
-from services.portal.award import pages as award
-from services.portal.case import (
+from services.portal.cases import case_file, draft
+from services.portal.cases.case import (
     beneficiaries_page,
     case_page,
     download_attachment,
@@ -25,37 +24,38 @@ from services.portal.case import (
     download_receipt,
     receipt_page,
 )
-from services.portal.case_file import archive as case_file
-from services.portal.catalogue.pages import catalogue_page, expired_services_page, public_service_page
+from services.portal.cases.incomplete import pages as incomplete
+from services.portal.cases.papers import document_by_verification_code_page, verify_document_page
 from services.portal.command import command_form_page, download_document_to_sign, download_table_template
-from services.portal.competition import routes as competition
 from services.portal.cookies import HostCookiesMiddleware
 from services.portal.demonstration import pages as demonstration
-from services.portal.diagrams import pages as diagrams
 from services.portal.evaluation import pages as evaluation
 from services.portal.form_limits import FormSizeLimit, get_form_size_limit, refuse_oversized_form
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.help import pages as guides
 from services.portal.home import home_page, work_queue_page
-from services.portal.incomplete import pages as incomplete
-from services.portal.letters import pages as letters
+from services.portal.identity import second_factor
+from services.portal.identity.account import account_page
+from services.portal.identity.logs.disclosures import disclosures_page
 from services.portal.login import log_in, log_out
-from services.portal.logs.disclosures import disclosures_page
-from services.portal.money import pages as money
-from services.portal.operator import pages as operator
-from services.portal.overview import pages as overview
-from services.portal.papers import document_by_verification_code_page, verify_document_page
-from services.portal.person import offices
-from services.portal.region import pages as region
-from services.portal.register import pages as register
-from services.portal.second_factor import pages as second_factor
-from services.portal.selection import pages as selection
+from services.portal.offices import contacts as offices
+from services.portal.offices.operator import pages as operator
+from services.portal.offices.overview import pages as overview
+from services.portal.offices.register import pages as register
+from services.portal.offices.selection import pages as selection
+from services.portal.payments import budgets as award
+from services.portal.payments import pages as money
+from services.portal.regulations.catalogue import catalogue_page, expired_services_page, public_service_page
+from services.portal.regulations.diagrams import pages as diagrams
+from services.portal.regulations.region import pages as region
 from services.portal.session import clear_session, renew_session, serve_page_with_current_token
-from services.portal.sitting import routes as sitting
+from services.portal.sittings import letters
+from services.portal.sittings import routes as sitting
+from services.portal.sittings.competition import routes as competition
 from services.portal.static_files import STATIC_ROUTES
 from services.portal.text_cipher import TextCipher
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
-from services.portal.waiting.cookie import stop_waiting_indicator
+from services.portal.waiting import stop_waiting_indicator
 from shared.identity.source_address import SourceAddressMiddleware
 
 PAGE_PATHS_WITH_COMMAND_FORMS = (

@@ -3,7 +3,7 @@
 The agencies' feed follows from these events and from some older ones:
 
 - `payment.ordered`: `PayListDrawn`, or the `ContractSigned` or `ListPaid` of a case for which
-  `shared.case.payment_orders.find_payment_order_of_case` returns an order.
+  `shared.case.money.payment_orders.find_payment_order_of_case` returns an order.
 - `payment.confirmed`: `PaymentConfirmed`, or `ShareConfirmed` for a person on a list of recipients.
 - `payment.returned`: `ContractPaymentReturned`, `PaymentSentBack` (one for each month), or a `ShareChanged` whose
   `reports_return` is true. `PaymentSentBack` and `ShareChanged` do not say whether

@@ -7,8 +7,8 @@ from io import BytesIO
 
 from pypdf import PdfReader
 
-from shared.case.benefit_texts import TextByLanguage
-from shared.case.remedies import add_appeal_authority_to_remedy_texts
+from shared.case.disputes.remedies import add_appeal_authority_to_remedy_texts
+from shared.case.money.benefit_texts import TextByLanguage
 from shared.documents.compiler_processes import DocumentExceededLimits
 from shared.documents.published import LegalActDocumentSettings, load_act_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf

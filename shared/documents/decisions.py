@@ -3,10 +3,14 @@
 from datetime import datetime
 from typing import Any
 
-from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
-from shared.case.refusal_grounds import find_refusal_ground
-from shared.case.remedies import Refusal, describe_how_to_complain_in_document, describe_remedies_against_refusal
+from shared.case.disputes.refusal_grounds import find_refusal_ground
+from shared.case.disputes.remedies import (
+    Refusal,
+    describe_how_to_complain_in_document,
+    describe_remedies_against_refusal,
+)
+from shared.case.money.benefit_texts import describe_benefit
 from shared.contracts.commission import Giving
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (

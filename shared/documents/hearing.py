@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from shared.case.case import Case
-from shared.case.hearing import find_latest_hearing, list_refusal_announcements
-from shared.case.officials import load_official_name
-from shared.case.refusal_grounds import find_refusal_ground
-from shared.case.remedies import Refusal, describe_remedies_against_refusal
+from shared.case.disputes.hearing import find_latest_hearing, list_refusal_announcements
+from shared.case.disputes.refusal_grounds import find_refusal_ground
+from shared.case.disputes.remedies import Refusal, describe_remedies_against_refusal
+from shared.case.people.officials import load_official_name
 from shared.contracts.hearing import ApplicantObjected, ObjectionAnswer, RefusalIntended
 from shared.documents.decisions import build_decision_template_values
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.offices import build_subject_id_for_office, load_office_details
+from shared.case.people.offices import build_subject_id_for_office, load_office_details
 from shared.contracts.canonical import canonical
 from shared.contracts.canonical import digest_of as digest_of_text
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id

@@ -6,7 +6,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from shared.case.benefit_texts import describe_benefit
+from shared.case.money.benefit_texts import describe_benefit
 from shared.contracts.commission import Giving
 from shared.documents.rendering import PdfDocument, render_sample_pdf
 from shared.documents.requisites import (

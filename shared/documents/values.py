@@ -5,9 +5,9 @@ from datetime import date, datetime
 from typing import Any, Literal
 from uuid import UUID
 
-from shared.case.address import get_applicant_address
 from shared.case.case import Case
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
+from shared.case.people.address import get_applicant_address
+from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.documents.spelling import (
     format_date_following_document_number,
     format_date_with_month_name,

@@ -7,9 +7,9 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints, ValidationInfo
 
-from shared.case.assignees import resolve_executor_replaced_by_deputy
 from shared.case.case import Case
-from shared.case.parties import CallerIdentity
+from shared.case.people.assignees import resolve_executor_replaced_by_deputy
+from shared.case.people.parties import CallerIdentity
 from shared.case.refusals import StatedTimeInFuture
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -22,6 +22,7 @@ from shared.web.etag import ETagVersions, require_expected_version
 
 STORABLE_TEXT_PATTERN = r"^[^\x00]*$"
 """Matches any text that PostgreSQL can store, which means any text without NUL."""
+FilterText = Annotated[str, Field(max_length=200, pattern=STORABLE_TEXT_PATTERN)]
 NORMALIZE_PASTED_TEXT = BeforeValidator(lambda value: normalize_pasted_text(value) if isinstance(value, str) else value)
 """A validator that drops invisible characters and replaces unusual digits, spaces and dashes with plain ones."""
 JOIN_INTO_LINE = BeforeValidator(lambda value: join_text_into_one_line(value) if isinstance(value, str) else value)

@@ -13,10 +13,10 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Query, Request
 from pydantic import AwareDatetime, BaseModel, Field
 
-from shared.case.assignees import get_involved_offices_except_provider
 from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
-from shared.case.providers import build_provider_and_office_titles
+from shared.case.people.assignees import get_involved_offices_except_provider
+from shared.case.people.providers import build_provider_and_office_titles
 from shared.identity.digests import compute_keyed_digest
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller

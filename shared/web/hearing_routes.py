@@ -13,28 +13,28 @@ from pydantic import Field
 
 from shared.case.annulment import require_no_annulment_request
 from shared.case.case import Case
-from shared.case.events import CaseEvent
-from shared.case.hearing import MAX_OBJECTIONS_TO_REFUSAL, list_refusal_announcements
-from shared.case.hearing_guard import (
+from shared.case.disputes.hearing import MAX_OBJECTIONS_TO_REFUSAL, list_refusal_announcements
+from shared.case.disputes.hearing_guard import (
     build_intended_refusal_event,
     build_refusal_announcement_delivered_event,
     load_policies_and_check_if_hearing_required,
     require_open_hearing,
 )
-from shared.case.hearing_refusals import HearingNotRequired
-from shared.case.held_grant import forbid_refusal_if_granted_before_complaint
+from shared.case.disputes.hearing_refusals import HearingNotRequired
+from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
+from shared.case.events import CaseEvent
 from shared.case.loading import load_case
-from shared.case.officials import load_official_name
-from shared.case.read_access import (
+from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
+from shared.case.people.officials import load_official_name
+from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
     CasePart,
     can_read_case_part,
     require_may_read_case_part,
 )
-from shared.case.refusal_grounds import require_applicable_refusal_ground
+from shared.case.people.representation import can_act_for_applicant, iter_offices_that_may_read_case
 from shared.case.refusals import CaseHandledByAnotherService, StatedTimeInFuture
-from shared.case.representation import can_act_for_applicant, iter_offices_that_may_read_case
 from shared.contracts.hearing import RefusalIntended
 from shared.documents.hearing import (
     PRELIMINARY_DECISION_KIND,

@@ -13,8 +13,8 @@ from uuid import UUID
 from asyncpg import ReadOnlySQLTransactionError
 
 from shared.case.case import Case
-from shared.case.parties import CallerIdentity, require_caller_not_party_to_case
-from shared.case.representation import can_act_for_applicant
+from shared.case.people.parties import CallerIdentity, require_caller_not_party_to_case
+from shared.case.people.representation import can_act_for_applicant
 from shared.identity.roles import AGENCY_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Forbidden, Refused

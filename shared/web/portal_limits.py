@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from uuid import UUID
 
 from shared.case.loading import load_case
-from shared.case.representation import can_act_for_applicant
+from shared.case.people.representation import can_act_for_applicant
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Forbidden

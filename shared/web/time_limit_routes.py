@@ -12,7 +12,7 @@ from fastapi import APIRouter
 from pydantic import Field
 
 from shared.calendar.term import Term
-from shared.case import deadline_changes
+from shared.case.deadlines import deadline_changes
 from shared.case.loading import load_case
 from shared.contracts.common import CaseFact
 from shared.contracts.schema_names import published_as

@@ -10,10 +10,10 @@ import httpx
 
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import ExampleCase, ScriptedCaseAction, parse_local_time
-from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.online_filing import fill_draft_application
 from reglament.demo.policies import enable_policies_temporarily
+from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
+from reglament.examples.loading import load_example_case
 from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from shared.identity.agencies import AgencyRight
 from shared.identity.roles import AccountRoleGrant, Role
@@ -29,8 +29,8 @@ from tests.access.callers import (
     STRANGER,
     UNRELATED_ROLES,
 )
+from tests.journeys.evaluation.test_evaluation import open_evaluation
 from tests.journeys.installation import Installation
-from tests.journeys.test_evaluation import open_evaluation
 from tests.support.agencies import add_agency
 
 INTAKE, COMMISSION, NOTIFICATION = (f"/api/{name}/v1" for name in ("intake", "commission", "notification"))

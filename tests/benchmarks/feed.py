@@ -12,7 +12,7 @@ import httpx
 
 from reglament.client.client import Client
 from reglament.storage.home import InstallationHome
-from services.intake.feed.cursors import encode_feed_cursor
+from services.intake.agencies.feed.cursors import encode_feed_cursor
 from tests.benchmarks.case_copies import connect_to_service
 from tests.benchmarks.feed_hooks import measure_hook_cost
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions

@@ -19,9 +19,9 @@ from openpyxl import Workbook
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case import parse_local_time
-from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import make_valid_iin_or_bin
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case
 from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from tests.benchmarks.framework import (

@@ -4,7 +4,7 @@ from collections.abc import Awaitable, Callable
 from datetime import datetime, timedelta
 from itertools import count
 
-from services.intake.application.commands import RegisterApplication
+from services.intake.cases.application.commands import RegisterApplication
 from shared.identity.number import compute_check_digit
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from tests.benchmarks.town import PROCEDURE

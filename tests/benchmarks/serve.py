@@ -26,7 +26,7 @@ from reglament.process_app import build_health_and_demo_app
 from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
-from services.intake.feed.subscription import get_agency_feed
+from services.intake.agencies.feed.subscription import get_agency_feed
 from services.notification.queues.projections import WORK_QUEUE_PROJECTION
 from shared.calendar.clock import SystemClock
 from shared.kernel.node import ServiceNode

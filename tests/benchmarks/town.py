@@ -15,9 +15,9 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case import ExampleCase
-from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import DEMO_OFFICIALS
+from reglament.examples.format import ExampleCase
+from reglament.examples.loading import load_example_case
 from reglament.gateway.router import PrefixRouter
 from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
 from reglament.storage import stores

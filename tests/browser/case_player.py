@@ -6,20 +6,14 @@ from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case import (
+from reglament.demo.legal_clock import are_overdue_steps_escalated
+from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, DEMO_USERNAME_BY_ROLE, EXPERT_USERNAMES, VOTING_ORDER
+from reglament.examples.format import (
     CASE_OUTCOME_BY_ENDING_ACTION,
+    COMMISSION_MEMBER_USERNAMES,
     WAIT_FOR_ESCALATION_ACTION,
     ExampleCase,
     ScriptedCaseAction,
-)
-from reglament.demo.legal_clock import are_overdue_steps_escalated
-from reglament.demo.people import (
-    COMMISSION_MEMBER_USERNAMES,
-    DEMO_OFFICIALS,
-    DEMO_PASSWORD,
-    DEMO_USERNAME_BY_ROLE,
-    EXPERT_USERNAMES,
-    VOTING_ORDER,
 )
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 from tests.browser.walker import PageWalker, WalkerStuck

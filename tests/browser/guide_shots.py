@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from playwright.async_api import Page
 
-from services.portal.help.guides import GUIDE_LANGUAGES, GUIDES_DIR
+from services.portal.help.loading import GUIDE_LANGUAGES, GUIDES_DIR
 from tests.browser.chromium import launch_chromium
 
 FILLING_TIMEOUT_MILLISECONDS = 3_600_000

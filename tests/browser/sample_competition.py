@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
+from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from tests.journeys.installation import Installation
 from tests.support.law_today import build_competition, local_time, prepare_case, prepare_stage
 

@@ -7,10 +7,10 @@ from playwright.async_api import Page
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import FictionalApplicant, make_fictional_iban
-from reglament.demo.example_case import parse_local_time
-from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.online_filing import fill_draft_application
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case
 from tests.browser.sample_competition import create_sample_competition
 from tests.browser.sample_evaluations import CLINIC_BIN, EVALUATION_USERS, create_sample_evaluations
 from tests.documents.pdf_text import extract_pdf_text as words_on

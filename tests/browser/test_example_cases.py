@@ -9,8 +9,8 @@ import pytest_asyncio
 from playwright.async_api import Browser
 
 from reglament.demo.case_runner import build_example_case_json_output, compare_case_with_expected_result
-from reglament.demo.example_case import parse_local_time
-from reglament.demo.example_case_loading import find_example_case_files, load_example_case
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import find_example_case_files, load_example_case
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES

@@ -7,7 +7,7 @@ from playwright.async_api import FilePayload, Page, Route
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import FictionalApplicant
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.loading import load_example_case
 from shared.documents.embedded_signatures import verify_embedded_signatures
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.input_methods import PointerInput

@@ -2,7 +2,7 @@
 
 import pytest
 
-from reglament.demo.example_case import ScriptedCaseAction
+from reglament.examples.format import ScriptedCaseAction
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation

@@ -1,7 +1,7 @@
 """Browser tests that an open page updates when its case or sitting changes."""
 
-from reglament.demo.example_case_loading import load_example_case
-from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
+from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
+from reglament.examples.loading import load_example_case
 from tests.browser.sample_pages import REFUSAL_REASONS, create_waiting_case
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.conftest import PROCEDURE

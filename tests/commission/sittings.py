@@ -9,9 +9,9 @@ from uuid import UUID
 
 from services.commission.body.domain import DecidingBodyMembership
 from services.commission.body.rules import SittingRules
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.state import AgendaEntry
-from services.commission.sitting.voting import MemberVoteChoice
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaEntry
+from services.commission.sitting.model.voting import MemberVoteChoice
 from shared.contracts.personal import Personal
 
 ASEL, BOLAT, CHINGIZ, DANA, ERLAN, FARIDA = EVERYBODY = tuple(UUID(int=n) for n in range(1, 7))

@@ -2,12 +2,15 @@
 
 from uuid import UUID, uuid4
 
-from services.intake.application.publish import build_application_registered_event, registration_to_integration_event
-from services.intake.successor.registration import build_successor_registration
+from services.intake.cases.application.publish import (
+    build_application_registered_event,
+    registration_to_integration_event,
+)
+from services.intake.disputes.successor.registration import build_successor_registration
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
-from shared.case.payment_details import get_payment_details
+from shared.case.money.payment_details import get_payment_details
 from shared.contracts.intake import ApplicationAdmitted
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from tests.commission.district import District

@@ -5,8 +5,8 @@ from decimal import Decimal
 import pytest
 from pydantic import TypeAdapter, ValidationError
 
-from services.commission.entitlement.commands import BenefitQuantity
-from services.intake.complaint.commands import SatisfyComplaint
+from services.commission.benefits.entitlement.commands import BenefitQuantity
+from services.intake.disputes.complaint.commands import SatisfyComplaint
 from shared.web.printed_text import PrintedText
 
 

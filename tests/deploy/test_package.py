@@ -35,7 +35,7 @@ def list_git_files(*folders: str) -> set[str]:
 def test_wheel_contains_exactly_the_files_of_its_packages(dist_dir: Path) -> None:
     with zipfile.ZipFile(next(dist_dir.glob("*.whl"))) as wheel:
         packaged = {name for name in wheel.namelist() if ".dist-info/" not in name}
-    assert packaged == list_git_files(*PRODUCT_FOLDERS, "docs/guides") - list_git_files("deploy/own")
+    assert packaged == list_git_files(*PRODUCT_FOLDERS) - list_git_files("deploy/own")
 
 
 def test_the_source_archive_holds_the_whole_checkout(dist_dir: Path) -> None:
@@ -83,7 +83,7 @@ def test_installed_cli_prints_its_version(installed: InstalledWheel) -> None:
 
 
 def test_installed_portal_finds_its_guides(installed: InstalledWheel) -> None:
-    code = "from services.portal.help.guides import *; load_guide('kk', 'clerk'); print(GUIDES_DIR)"
+    code = "from services.portal.help.loading import *; load_guide('kk', 'clerk'); print(GUIDES_DIR)"
     command = [installed.environment / "bin" / "python", "-c", code]
     result = subprocess.run(command, cwd=installed.working_dir, capture_output=True, text=True, check=True)
     assert Path(result.stdout.strip()).is_relative_to(installed.environment)

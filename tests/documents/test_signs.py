@@ -5,12 +5,12 @@ from dataclasses import replace
 import pytest
 from pydantic import ValidationError
 
-from services.commission.determination.commands import GrantApplication, RefuseApplication
+from services.commission.decisions.determination.commands import GrantApplication, RefuseApplication
 from services.commission.sitting import commands as sitting
 from services.expertise.report.commands import SubmitOfficialReport
-from services.intake.application.commands import RefuseApplicationAtIntake
-from services.intake.draft.commands import SetDraftFormAnswers
-from services.intake.lint.signs import find_unprintable_characters_in_act
+from services.intake.cases.application.commands import RefuseApplicationAtIntake
+from services.intake.cases.draft.commands import SetDraftFormAnswers
+from services.intake.regulations.lint.signs import find_unprintable_characters_in_act
 from shared.documents.fonts import find_unprintable_characters
 from shared.documents.rendering import render_sample_pdf
 from shared.documents.samples import build_sample_document

@@ -10,7 +10,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from services.expertise.main import build
 from services.expertise.report.commands import SubmitOfficialReport
 from services.expertise.report.handlers import file_report
-from shared.case.read_access import require_read_access
+from shared.case.people.read_access import require_read_access
 from shared.case.refusals import NoSuchStep, StepAlreadyCompleted, StepNotOpenYet
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice

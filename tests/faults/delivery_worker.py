@@ -7,8 +7,8 @@ from functools import partial
 import asyncpg
 import uvloop
 
-from services.intake.delivery.supervisor import run_event_deliveries_to_agencies
-from services.intake.delivery.webhook import WebhookTransport
+from services.intake.agencies.delivery.supervisor import run_event_deliveries_to_agencies
+from services.intake.agencies.delivery.webhook import WebhookTransport
 from services.intake.main import build
 from shared.calendar.clock import SystemClock
 from shared.kernel.postgres.connections import open_pool

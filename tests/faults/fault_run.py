@@ -10,7 +10,7 @@ from pathlib import Path
 import httpx
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.loading import load_example_case
 from tests.faults import damage
 from tests.faults.in_process import PROCEDURE, InProcessSystem, run_in_process_system
 from tests.faults.journal import Journal, RetryingTransport

@@ -15,9 +15,9 @@ import pytest
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import parse_local_time
-from reglament.demo.example_case_loading import load_example_case
 from reglament.embedded.system import EmbeddedSystem
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case
 from reglament.storage.home import InstallationHome
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow

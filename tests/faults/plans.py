@@ -7,8 +7,8 @@ pensioner who lives alone: 60 MCI are 259,500, and 100 MCI are 432,500, which is
 from dataclasses import dataclass
 from typing import Any
 
-from reglament.demo.example_case import ExampleCase, ScriptedCaseAction
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.format import ExampleCase, ScriptedCaseAction
+from reglament.examples.loading import load_example_case
 from tests.faults.in_process import PROCEDURE
 from tests.faults.outcomes import EXPECTED_VOTES
 

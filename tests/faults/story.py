@@ -12,7 +12,7 @@ import httpx
 from reglament.client.client import Answered, Client
 from reglament.demo.driver import ActionMethod, ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case import ScriptedCaseAction
+from reglament.examples.format import ScriptedCaseAction
 from tests.faults.journal import ClockChangeUnanswered
 
 SITTING_LEAD_TIME = timedelta(minutes=10)

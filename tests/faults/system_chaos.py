@@ -17,8 +17,8 @@ import httpx
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import PostgresCluster
 from reglament.client.client import Client
-from reglament.demo.example_case import parse_local_time
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case
 from reglament.service_apps import NODE_BUILDER_BY_SERVICE
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome

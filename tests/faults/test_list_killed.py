@@ -15,9 +15,9 @@ from openpyxl import load_workbook
 from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case import ExampleCase, parse_local_time
-from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import make_valid_iin_or_bin
+from reglament.examples.format import ExampleCase, parse_local_time
+from reglament.examples.loading import load_example_case
 from reglament.storage.home import InstallationHome
 from tests.faults.process import SystemProcess
 from tests.support.waiting import TEST_TIMEOUT_SECONDS

@@ -22,8 +22,8 @@ from deploy.postgres.provision import get_database_name
 from reglament.client.client import Answered, Client
 from reglament.client.stuck import stuck
 from reglament.client.verify import Verification
-from reglament.demo.example_case import ScriptedCaseAction, parse_local_time
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.format import ScriptedCaseAction, parse_local_time
+from reglament.examples.loading import load_example_case
 from reglament.storage.home import InstallationHome
 from tests.faults.in_process import PROCEDURE
 from tests.faults.process import REGLAMENT_EXECUTABLE, SystemProcess

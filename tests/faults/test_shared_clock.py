@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import httpx
 
 from reglament.client.client import Client
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.loading import load_example_case
 from tests.faults.in_process import PROCEDURE
 from tests.faults.journal import Journal, RetryingTransport
 from tests.faults.story import SharedStage

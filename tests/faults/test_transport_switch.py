@@ -14,9 +14,9 @@ from deploy.kafka.broker import LocalKafkaBroker
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.client.verify import Verification
-from reglament.demo.example_case import parse_local_time
-from reglament.demo.example_case_loading import load_example_case
 from reglament.embedded.system import EmbeddedSystem
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case
 from reglament.storage.home import InstallationHome
 from services.notification.reactions import REACTIONS_BY_EVENT_NAME
 from shared.transport.cluster import KafkaCluster

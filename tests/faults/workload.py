@@ -32,12 +32,11 @@ import yaml
 from reglament.client.client import Answered, Client
 from reglament.demo.driver import ActionMethod
 from reglament.demo.environment import MAX_CACHED_LOGIN_AGE_SECONDS, make_fictional_iban
-from reglament.demo.example_case import ScriptedCaseAction
 from reglament.demo.login import log_in_demo_user
-from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
 from reglament.demo.policies import enable_provider_policies
 from reglament.demo.seed_data import LEGAL_ACTS_API_PATH
-from services.intake.act.archive import pack_act_archive
+from reglament.examples.format import COMMISSION_MEMBER_USERNAMES, ScriptedCaseAction
+from services.intake.regulations.act.archive import pack_act_archive
 from shared.contracts.payment_orders import build_pay_list_order_path
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.procedure.editions import (

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from reglament.demo.people import DEMO_PASSWORD
-from services.intake.account.password_length import MIN_PASSWORD_LENGTH
+from services.intake.identity.account.password_length import MIN_PASSWORD_LENGTH
 from shared.identity import common_passwords
 from shared.identity.common_passwords import is_password_common
 from shared.identity.guessable import is_password_guessable

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
+from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from services.intake.main import publish_editions
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import PublishedEdition, parse_edition

@@ -14,7 +14,7 @@ import pytest_asyncio
 
 from reglament.client.client import Client
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.loading import load_example_case
 from reglament.http_server import bind_socket, serve_app
 from reglament.storage.home import InstallationHome
 from shared.transport.cluster import KafkaCluster

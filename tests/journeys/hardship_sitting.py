@@ -6,7 +6,7 @@ from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
+from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from tests.journeys.filing import COMMISSION
 from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import HARDSHIP, prepare_example_case

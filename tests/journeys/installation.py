@@ -12,7 +12,7 @@ from reglament.client.client import Answered, Client
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.people import make_valid_iin_or_bin
 from reglament.storage.home import InstallationHome
-from services.intake.feed.projections import FEED_NAME
+from services.intake.agencies.feed.projections import FEED_NAME
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.topics import READERS

@@ -8,7 +8,7 @@ from typing import Any
 import httpx
 
 from reglament.client.client import Client
-from services.intake.account.strong_login.codes import TOTP_STEP_SECONDS, build_totp_generator
+from services.intake.identity.account.strong_login.codes import TOTP_STEP_SECONDS, build_totp_generator
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
 

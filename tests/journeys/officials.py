@@ -6,10 +6,10 @@ from dataclasses import dataclass
 
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import parse_local_time
-from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import DEMO_PASSWORD
 from reglament.demo.seed_data import list_provider_codes
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case
 from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation

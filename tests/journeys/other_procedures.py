@@ -6,7 +6,7 @@ The demo driver plays both from hand-written acts. A test stops at the act that 
 from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import ExampleCase, ExpectedCaseResult, ScriptedCaseAction, parse_local_time
+from reglament.examples.format import ExampleCase, ExpectedCaseResult, ScriptedCaseAction, parse_local_time
 from shared.procedure.editions import load_all_editions
 from shared.procedure.format import TrilingualName
 from tests.journeys.installation import Installation, Json

@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import ExampleCase, ScriptedCaseAction, parse_local_time
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
+from reglament.examples.loading import load_example_case
 from tests.journeys.installation import Installation
 
 HARDSHIP = "sozak-2015/hardship"

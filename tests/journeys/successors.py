@@ -5,7 +5,7 @@ from decimal import Decimal
 from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import ScriptedCaseAction
+from reglament.examples.format import ScriptedCaseAction
 from tests.journeys.installation import Installation, Json
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, prepare_case
 

@@ -12,7 +12,7 @@ from services.notification.queues.projections import FIRST_PAGE_KEY, fetch_open_
 from services.notification.queues.remind import send_due_reminders
 from services.notification.queues.schemas import build_task_responses
 from services.notification.queues.sweep import escalate_overdue_actions
-from shared.case.carry_out import find_payment_deadline
+from shared.case.money.carry_out import find_payment_deadline
 from shared.contracts.canonical import canonical
 from shared.contracts.commission import GrantStopped, PaymentMade, PaymentSentBack
 from shared.contracts.complaints import ComplaintDecided, ComplaintExtended, ComplaintPassedOn

@@ -12,8 +12,8 @@ import pytest
 from services.notification.deadline.domain import find_escalations_to_withdraw, find_new_escalations
 from services.notification.deadline.rules import load_escalation_rules
 from shared.case.case import Case
+from shared.case.deadlines.outcome_deadlines import build_outcome_deadlines
 from shared.case.events import CaseEvent
-from shared.case.outcome_deadlines import build_outcome_deadlines
 from shared.contracts.common import CaseFact, StepDone
 from shared.contracts.intake import ApplicationRegistered
 from shared.contracts.notification import ActionEscalated

@@ -1,7 +1,7 @@
 """What another office reads of an application's state."""
 
 from services.notification.cabinet.progress_only import hide_state_fields_user_may_not_read
-from shared.case.read_access import CasePart
+from shared.case.people.read_access import CasePart
 
 
 def test_other_offices_do_not_read_the_reasons_of_a_decision_on_a_complaint() -> None:

@@ -6,7 +6,7 @@ from services.notification.deadline.refusal_schedule import (
     build_refusal_hearing_schedule,
     build_refusal_schedule_response,
 )
-from shared.case.hearing_guard import build_intended_refusal_event
+from shared.case.disputes.hearing_guard import build_intended_refusal_event
 from shared.case.policies import PolicySettings
 from shared.contracts.hearing import ApplicantObjected, HearingWaived
 from shared.contracts.intake import PolicySet

@@ -7,7 +7,7 @@ from datetime import datetime
 
 import pytest
 
-from shared.case.completed_steps import (
+from shared.case.deadlines.completed_steps import (
     CompletedAction,
     TimelineEntry,
     TimelineEventStatus,

@@ -10,8 +10,8 @@ from urllib.parse import urljoin
 import httpx
 import pytest
 
-from services.portal.help.guides import GUIDE_LANGUAGES, GUIDE_NAMES, GUIDES_DIR, load_guide
 from services.portal.help.links import GUIDE_SECTIONS_BY_PATH, find_help_section
+from services.portal.help.loading import GUIDE_LANGUAGES, GUIDE_NAMES, GUIDES_DIR, load_guide
 from services.portal.visit import TRANSLATIONS
 from shared.texts.bundled_yaml import load_bundled_yaml
 from tests.architecture.sources import ROOT

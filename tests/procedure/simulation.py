@@ -5,14 +5,14 @@ from datetime import datetime
 from typing import cast
 from uuid import UUID
 
-from reglament.demo.example_case import (
+from reglament.examples.format import (
     CASE_OUTCOME_BY_ENDING_ACTION,
     WAIT_FOR_ESCALATION_ACTION,
     ExampleCase,
     ScriptedCaseAction,
     parse_local_time,
 )
-from services.intake.application.list_benefit import get_commemorative_day_start
+from services.intake.cases.application.list_benefit import get_commemorative_day_start
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.contracts.common import CaseFact, Decision, StepDone

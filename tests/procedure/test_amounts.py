@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 from pydantic import ValidationError
 
-from services.commission.entitlement.commands import SetBudget
+from services.commission.benefits.entitlement.commands import SetBudget
 from services.expertise.report.commands import ComputeHouseholdIncome
-from services.intake.act.commands import SetStatutoryReferenceAmount
-from services.intake.draft.commands import SetDraftFormAnswers
+from services.intake.cases.draft.commands import SetDraftFormAnswers
+from services.intake.regulations.act.commands import SetStatutoryReferenceAmount
 from shared.procedure.benefits import BenefitDefinition
 from shared.procedure.editions import InvalidRegulation, read_regulation_file
 from shared.procedure.figures import ReferenceAmount

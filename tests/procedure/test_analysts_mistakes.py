@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from services.intake.lint.report import load_procedures_for_lint
+from services.intake.regulations.lint.report import load_procedures_for_lint
 from shared.procedure.editions import InvalidRegulation, load_editions_from_act_folder
 
 INVENTED_ACTS_DIR = Path(__file__).parents[1] / "reglament"

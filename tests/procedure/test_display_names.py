@@ -7,7 +7,7 @@ from uuid import UUID
 
 import pytest
 
-from services.intake.application.available_commands import build_register_application_command
+from services.intake.cases.application.available_commands import build_register_application_command
 from shared.identity.tokens import Caller
 from shared.procedure.basics import TrilingualName
 from shared.procedure.display_names import get_display_names

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 from jsonschema import Draft202012Validator
 
-from reglament.demo.example_case_loading import read_example_case
-from services.intake.lint.coverage import list_subparagraph_coverage
-from services.intake.lint.report import lint_procedure, load_procedures_for_lint
-from shared.case.completed_steps import list_completed_actions
+from reglament.examples.loading import read_example_case
+from services.intake.regulations.lint.coverage import list_subparagraph_coverage
+from services.intake.regulations.lint.report import lint_procedure, load_procedures_for_lint
+from shared.case.deadlines.completed_steps import list_completed_actions
 from shared.identity.roles import Role
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_editions_from_act_folder
 from shared.procedure.kinds import STEP_KINDS

@@ -6,7 +6,7 @@ import pytest
 from pydantic import ValidationError
 
 from shared.calendar.term import Term
-from shared.case.refusal_grounds import find_refusal_ground, list_refusal_grounds
+from shared.case.disputes.refusal_grounds import find_refusal_ground, list_refusal_grounds
 from shared.procedure.editions import load_all_editions
 from shared.procedure.general_law import (
     GENERAL_LAW_FILE,

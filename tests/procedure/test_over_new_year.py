@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from reglament.demo.example_case import parse_local_time
-from reglament.demo.example_case_loading import load_example_case
-from services.intake.application import list_benefit
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case
+from services.intake.cases.application import list_benefit
 from tests.procedure.simulation import SimulatedCase
 
 

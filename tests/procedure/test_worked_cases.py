@@ -2,9 +2,9 @@
 
 import pytest
 
-from reglament.demo.example_case import ExampleCase
-from reglament.demo.example_case_loading import find_example_case_files, read_example_case
-from shared.case.completed_steps import list_completed_actions
+from reglament.examples.format import ExampleCase
+from reglament.examples.loading import find_example_case_files, read_example_case
+from shared.case.deadlines.completed_steps import list_completed_actions
 from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, PublishedEdition, load_all_editions
 from tests.procedure.simulation import SimulatedCase
 

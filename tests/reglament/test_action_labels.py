@@ -3,9 +3,9 @@
 import pytest
 
 from reglament.demo.action_labels import get_action_title, list_demo_users_for_action
-from reglament.demo.example_case import WAIT_FOR_ESCALATION_ACTION
-from reglament.demo.example_case_loading import find_example_case_files, read_example_case
 from reglament.demo.people import DEMO_USERS
+from reglament.examples.format import WAIT_FOR_ESCALATION_ACTION
+from reglament.examples.loading import find_example_case_files, read_example_case
 from reglament.storage.demonstration_start import choose_initial_clock_time
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES

@@ -3,7 +3,6 @@
 from unittest.mock import MagicMock, patch
 
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import SCRIPTED_ACTION_KINDS
 from reglament.demo.filling.call_sender import CompetitionActionSender
 from reglament.demo.filling.cases import plan_sample_cases
 from reglament.demo.filling.dispute_sender import ExampleOfficeActionSender
@@ -13,6 +12,7 @@ from reglament.demo.filling.schedule import build_schedule
 from reglament.demo.filling.schemas import MAX_SAMPLE_CASE_COUNT
 from reglament.demo.filling.sender import ActionSender
 from reglament.demo.scripted_case import ScriptedCase
+from reglament.examples.format import SCRIPTED_ACTION_KINDS
 
 
 def test_every_kind_of_scripted_action_has_its_own_method() -> None:

@@ -3,9 +3,9 @@
 import pytest
 from jsonschema import Draft202012Validator
 
-from reglament.demo.case_checks import find_example_case_errors
-from reglament.demo.example_case_loading import load_example_case
-from reglament.demo.form_answers import build_demo_application_form_answers, find_valid_sample_value_for_field
+from reglament.examples.checks import find_example_case_errors
+from reglament.examples.form_answers import build_demo_application_form_answers, find_valid_sample_value_for_field
+from reglament.examples.loading import load_example_case
 from shared.procedure.editions import load_all_editions
 
 TENGE_SCHEMA = {"type": "string", "pattern": r"^[1-9][0-9]{0,11}(\.[0-9]{2})?$"}

@@ -22,8 +22,8 @@ from deploy.postgres.provision import get_database_name
 from reglament.client.client import Answered, Client
 from reglament.client.connection import log_in
 from reglament.demo.case_runner import run_example_case
-from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, make_valid_iin_or_bin
+from reglament.examples.loading import load_example_case
 from reglament.storage.backup import create_backup
 from reglament.storage.home import InstallationHome
 from tests.documents.pdf_text import extract_pdf_text

@@ -17,7 +17,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case import ExampleCase, ExpectedCaseResult, ScriptedCaseAction
+from reglament.examples.format import ExampleCase, ExpectedCaseResult, ScriptedCaseAction
 from services.intake.main import publish_editions
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import (

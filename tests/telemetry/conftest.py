@@ -13,7 +13,7 @@ import pytest_asyncio
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.loading import load_example_case
 from reglament.storage.home import InstallationHome
 from shared.telemetry.exporting import FlushSpansFunction, export_spans
 from shared.telemetry.log import JsonLinesFormatter

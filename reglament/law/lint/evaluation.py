@@ -6,8 +6,8 @@ They find contradictions in the legal text and match them with the contradiction
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from services.intake.lint.finding import LintFinding
-from services.intake.lint.report import LintReport
+from services.intake.regulations.lint.finding import LintFinding
+from services.intake.regulations.lint.report import LintReport
 from services.scoring.sheet.edition import ScoringRulesEdition, get_scoring_scale_path, load_scoring_rules_from_folder
 
 

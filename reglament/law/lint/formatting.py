@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from services.intake.lint.coverage import find_invalid_citations, list_subparagraph_coverage
-from services.intake.lint.finding import ProcedureLintInput
-from services.intake.lint.report import LintReport
+from services.intake.regulations.lint.coverage import find_invalid_citations, list_subparagraph_coverage
+from services.intake.regulations.lint.finding import ProcedureLintInput
+from services.intake.regulations.lint.report import LintReport
 from shared.procedure.editions import RegulationFileFault
 from shared.procedure.format import LegalTextContradiction
 

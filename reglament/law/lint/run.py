@@ -10,19 +10,19 @@ from typing import Any
 
 import typer
 
-from reglament.demo import example_case_loading
+from reglament.examples import loading as example_case_loading
 from reglament.law.input import load_input_or_exit, validation_error_to_json
 from reglament.law.lint import formatting
 from reglament.law.lint.evaluation import lint_evaluation_regulations
 from reglament.operator_files import validate_operator_files_and_warn
 from reglament.output import print_json, print_lines
-from services.intake.lint import coverage
-from services.intake.lint.calls import find_application_periods_closing_late
-from services.intake.lint.finding import ProcedureLintInput
-from services.intake.lint.hearing import find_time_limits_too_short_for_hearing
-from services.intake.lint.notes import find_yaml_lines_marked_as_copied
-from services.intake.lint.report import LintReport, lint_procedure, load_procedures_for_lint
-from services.intake.lint.signs import find_unprintable_characters_in_act
+from services.intake.regulations.lint import coverage
+from services.intake.regulations.lint.calls import find_application_periods_closing_late
+from services.intake.regulations.lint.finding import ProcedureLintInput
+from services.intake.regulations.lint.hearing import find_time_limits_too_short_for_hearing
+from services.intake.regulations.lint.notes import find_yaml_lines_marked_as_copied
+from services.intake.regulations.lint.report import LintReport, lint_procedure, load_procedures_for_lint
+from services.intake.regulations.lint.signs import find_unprintable_characters_in_act
 from shared.procedure.checks import RegulationFault
 from shared.procedure.editions import (
     InvalidRegulation,

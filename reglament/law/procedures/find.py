@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from reglament.law.input import InvalidArgument
-from services.intake.lint.finding import ProcedureLintInput
+from services.intake.regulations.lint.finding import ProcedureLintInput
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import (
     find_all_legal_act_folders,

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from services.intake.lint.phrases import describe_time_limit, describe_time_limit_start
+from services.intake.regulations.lint.phrases import describe_time_limit, describe_time_limit_start
 from shared.procedure.act import RegulationEdition
 from shared.procedure.format import DecisionMakingBody, PrescribedAction
 from shared.texts.languages import Language

@@ -7,7 +7,7 @@ from reglament.law.lint import formatting
 from reglament.law.procedures import compare, find
 from reglament.law.procedures import formatting as shown
 from reglament.output import print_json, print_lines
-from services.intake.lint.report import lint_procedure
+from services.intake.regulations.lint.report import lint_procedure
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import load_all_editions
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from services.intake.lint.phrases import describe_time_limit, describe_time_limit_start
+from services.intake.regulations.lint.phrases import describe_time_limit, describe_time_limit_start
 from shared.calendar.term import Term
 from shared.procedure import act, benefits, body, calls, format, portal, scores, text_details
 from shared.procedure.basics import StepPrecondition, TimeLimitStartPoint, TrilingualName

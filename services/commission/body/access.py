@@ -5,7 +5,7 @@ from datetime import date
 from uuid import UUID
 
 from services.commission.body.domain import DecidingBody
-from shared.case.read_access import CaseAccessScope, CasePart, can_read_case_part
+from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork

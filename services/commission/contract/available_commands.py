@@ -9,7 +9,7 @@ from services.commission.contract.domain import GrantContract
 from services.commission.contract.requisites import ContractPartyDetails, build_missing_party_details_error
 from services.commission.duties import is_account_barred_from_paying_case
 from shared.case.case import Case
-from shared.case.representation import can_act_for_applicant
+from shared.case.people.representation import can_act_for_applicant
 from shared.documents.published import load_act_document_settings
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.roles import Role

@@ -7,7 +7,7 @@ from typing import Any
 from services.commission.contract.domain import GrantContract
 from shared.case.case import Case
 from shared.case.competition import find_competition_lot
-from shared.case.representation import get_representative_name, list_representatives
+from shared.case.people.representation import get_representative_name, list_representatives
 from shared.documents.published import LegalActDocumentSettings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.award.budget import release_money_if_no_longer_granted
+from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.contract.access import SIGN_CONTRACT_STEP, is_contract_visible, should_case_get_contract
 from services.commission.contract.commands import (
     CloseCase,
@@ -24,10 +24,10 @@ from services.commission.contract.requisites import (
     require_may_enter_applicant_bank_account,
 )
 from shared.case.case import Case
-from shared.case.complaints import list_complaints
-from shared.case.hearing_guard import require_no_open_hearing_on_decision
+from shared.case.disputes.complaints import list_complaints
+from shared.case.disputes.hearing_guard import require_no_open_hearing_on_decision
 from shared.case.loading import load_case
-from shared.case.representation import (
+from shared.case.people.representation import (
     can_act_for_applicant,
     get_representative,
     require_can_act_for_applicant,

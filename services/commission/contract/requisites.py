@@ -12,9 +12,9 @@ from uuid import UUID
 from services.commission.contract.commands import PartyRequisitesInput
 from services.commission.contract.refusals import ContractHasBlanks, NotAContractParty
 from services.commission.duties import require_not_barred_from_paying_case
-from shared.case.address import get_applicant_address
 from shared.case.case import Case
-from shared.case.payment_details import get_payment_details
+from shared.case.money.payment_details import get_payment_details
+from shared.case.people.address import get_applicant_address
 from shared.case.policies import Policy, load_policies
 from shared.case.refusals import InvalidBankAccountNumber
 from shared.documents.published import LegalActDocumentSettings

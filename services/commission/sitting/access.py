@@ -6,14 +6,14 @@ from collections.abc import Collection, Iterable
 from datetime import datetime
 from uuid import UUID
 
+from services.commission.benefits.entitlement.refusals import NoBenefitProposed
 from services.commission.body.access import can_see_deciding_body, load_deciding_body, require_deciding_body_access
 from services.commission.body.domain import DecidingBody
-from services.commission.entitlement.refusals import NoBenefitProposed
-from services.commission.sitting.domain import Sitting
-from shared.case.assignees import is_account_allowed_by_case_assignment
+from services.commission.sitting.model.domain import Sitting
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.parties import require_caller_not_party_to_case
+from shared.case.people.assignees import is_account_allowed_by_case_assignment
+from shared.case.people.parties import require_caller_not_party_to_case
 from shared.case.refusals import CaseAssignedToAnotherExecutor
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil

@@ -18,13 +18,13 @@ from services.commission.projections import (
 from services.commission.sitting import api
 from services.commission.sitting.access import load_sittings
 from services.commission.sitting.commands import MAX_AGENDA_ITEMS
-from services.commission.sitting.domain import Sitting
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem
 from services.commission.sitting.projections import query_sittings
-from services.commission.sitting.state import AgendaItem
 from shared.calendar.reason import format_day
-from shared.case.assignees import is_account_allowed_by_case_assignment
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.people.assignees import is_account_allowed_by_case_assignment
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork

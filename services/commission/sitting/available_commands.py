@@ -5,10 +5,11 @@ from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.contract.available_commands import PAPER_SIGNATURE_SCHEMA
-from services.commission.sitting import api, protocol_api
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.state import AgendaItem
-from services.commission.sitting.voting import MemberVoteChoice
+from services.commission.sitting import api
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem
+from services.commission.sitting.model.voting import MemberVoteChoice
+from services.commission.sitting.protocol import api as protocol_api
 from shared.web.available_commands.offer import CandidateCommand
 
 STRING_LIST_SCHEMA = {"type": "array", "items": {"type": "string"}}

@@ -5,8 +5,8 @@ from uuid import UUID
 
 from pydantic import Field, model_validator
 
-from services.commission.entitlement.commands import BenefitQuantity, GrantSum
-from services.commission.sitting.voting import MemberVoteChoice
+from services.commission.benefits.entitlement.commands import BenefitQuantity, GrantSum
+from services.commission.sitting.model.voting import MemberVoteChoice
 from shared.contracts.schema_names import published_as
 from shared.web.commands import (
     BackdatableCommand,

@@ -13,12 +13,12 @@ from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBodyMembership
 from services.commission.body.size import require_minimum_member_count
 from services.commission.duties import find_accounts_barred_from_deciding
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.refusals import NobodyMayPreside, SecretaryIsParty
-from services.commission.sitting.state import ProtocolExclusions
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.refusals import NobodyMayPreside, SecretaryIsParty
+from services.commission.sitting.model.state import ProtocolExclusions
 from shared.case.case import Case
-from shared.case.parties import get_iins_of_parties_without_linked_account, select_officials_who_are_parties
-from shared.case.representation import list_representatives
+from shared.case.people.parties import get_iins_of_parties_without_linked_account, select_officials_who_are_parties
+from shared.case.people.representation import list_representatives
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language, choose_official_language
 from shared.texts.texts import load_display_names

@@ -15,7 +15,6 @@ from services.commission.sitting.access import (
     require_caller_handles_case_on_agenda,
     require_may_schedule_cases,
 )
-from services.commission.sitting.agenda import get_common_sitting_rules, validate_sitting_date
 from services.commission.sitting.commands import (
     AddAgendaItem,
     CancelSitting,
@@ -29,9 +28,10 @@ from services.commission.sitting.conflicts import (
     check_commission_may_decide_cases,
     recuse_members_with_conflict_of_interest,
 )
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.refusals import CannotMoveToSameSitting
-from services.commission.sitting.state import AgendaEntry
+from services.commission.sitting.model.agenda import get_common_sitting_rules, validate_sitting_date
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.refusals import CannotMoveToSameSitting
+from services.commission.sitting.model.state import AgendaEntry
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork

@@ -6,14 +6,14 @@ from collections.abc import Collection, Sequence
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.award.budget import record_grants_in_budgets
+from services.commission.benefits.grant_budget.budget import record_grants_in_budgets
 from services.commission.sitting.access import load_cases
-from services.commission.sitting.domain import Sitting
 from services.commission.sitting.grounds import is_refusal_ground_missing
-from services.commission.sitting.hearing import issue_preliminary_refusal_decisions
-from services.commission.sitting.refusals import RefusalGroundRequired
+from services.commission.sitting.hearings.rules import issue_preliminary_refusal_decisions
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.refusals import RefusalGroundRequired
 from shared.case.case import Case
-from shared.case.refusal_grounds import require_applicable_refusal_ground
+from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
 from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
 

@@ -5,12 +5,12 @@ from dataclasses import replace
 from datetime import date, datetime
 from uuid import UUID
 
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.state import AgendaItem
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem
 from shared.case.case import Case
+from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.case.loading import load_case
 from shared.case.policies import Policy, load_policies
-from shared.case.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.general_law import find_complaint_time_limits
 from shared.texts.languages import Language

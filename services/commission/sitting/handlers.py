@@ -5,13 +5,12 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.access import SITTING_PARTICIPANT_ROLES
-from services.commission.award.budget import record_grants_in_budgets
+from services.commission.benefits.grant_budget.budget import record_grants_in_budgets
 from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBody
 from services.commission.body.members_without_account import wrap_member_texts_as_personal_data
 from services.commission.contract.handlers import draft_contracts_if_granted
 from services.commission.duties import require_not_barred_from_deciding_case
-from services.commission.sitting import documents
 from services.commission.sitting.access import (
     load_cases,
     load_sitting_as_participant,
@@ -40,12 +39,16 @@ from services.commission.sitting.conflicts import (
     recuse_members_with_conflict_of_interest,
 )
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.hearing import is_protocol_final_once_drafted, require_refusal_hearings_completed
+from services.commission.sitting.hearings.rules import (
+    is_protocol_final_once_drafted,
+    require_refusal_hearings_completed,
+)
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.protocol_text import build_protocol_json_to_sign
 from services.commission.sitting.proposal import set_proposed_benefit_or_sum_on_item
-from services.commission.sitting.protocol_text import build_protocol_json_to_sign
+from services.commission.sitting.protocol import documents
 from shared.case.loading import load_case
-from shared.case.parties import require_caller_not_party_to_case
+from shared.case.people.parties import require_caller_not_party_to_case
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS, answer_withdrawal_requests
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.issuing import DocumentIssuer

@@ -7,7 +7,7 @@ from fastapi import WebSocket
 
 from services.commission.access import SITTING_VIEWER_ROLES
 from services.commission.sitting.access import load_sitting_for_reader
-from services.commission.sitting.domain import Sitting
+from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.schemas import SittingResponse, load_sitting_response
 from shared.identity.tokens import Caller
 from shared.kernel.node import ServiceNode

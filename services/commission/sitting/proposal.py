@@ -2,14 +2,14 @@
 
 from decimal import Decimal
 
-from services.commission.award.refusals import SumAboveRequest, SumNotDecidedHere
-from services.commission.entitlement.calculation import validate_benefit_proposal
-from services.commission.entitlement.handlers import require_benefit_not_below_earlier_grant
-from services.commission.sitting.domain import Sitting
+from services.commission.benefits.entitlement.calculation import validate_benefit_proposal
+from services.commission.benefits.entitlement.handlers import require_benefit_not_below_earlier_grant
+from services.commission.benefits.grant_budget.refusals import SumAboveRequest, SumNotDecidedHere
+from services.commission.sitting.model.domain import Sitting
 from shared.case.case import Case
-from shared.case.held_grant import require_sum_not_below_cancelled_grant
+from shared.case.money.held_grant import require_sum_not_below_cancelled_grant
+from shared.case.money.sum_ceiling import require_sum_within_ceiling
 from shared.case.refusals import NoSuchStep
-from shared.case.sum_ceiling import require_sum_within_ceiling
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 

@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 
-from services.commission.sitting.agenda import SittingAgenda
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.hearing import list_objections_with_answers
-from services.commission.sitting.meeting import SittingMeeting
-from services.commission.sitting.signing import ProtocolSigning
-from services.commission.sitting.state import AgendaItem
+from services.commission.sitting.hearings.rules import list_objections_with_answers
+from services.commission.sitting.model.agenda import SittingAgenda
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.meeting import SittingMeeting
+from services.commission.sitting.model.signing import ProtocolSigning
+from services.commission.sitting.model.state import AgendaItem
 from services.commission.steps import build_new_or_repeated_step_completion, build_step_undo_data
 from shared.case.case import Case
 from shared.case.loading import get_loaded_case

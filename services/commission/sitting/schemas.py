@@ -10,14 +10,14 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.commission.body.domain import DecidingBody, DecidingBodyMembership
 from services.commission.projections import CommissionCaseEntry, query_commission_case_entries
 from services.commission.sitting.conclusions import list_expert_conclusion_versions
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_json_to_sign
-from services.commission.sitting.state import AgendaItem
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.protocol_text import build_protocol_content, build_protocol_json_to_sign
+from services.commission.sitting.model.state import AgendaItem
+from services.commission.sitting.model.voting import MemberVoteChoice, VoteCountResult
 from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
-from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult
-from shared.case.benefit_texts import describe_benefit_proposal, describe_proposed_sum
 from shared.case.case import Case
 from shared.case.checklist import ChecklistResponse, build_checklist_response
+from shared.case.money.benefit_texts import describe_benefit_proposal, describe_proposed_sum
 from shared.contracts.canonical import digest_of
 from shared.contracts.expertise import ExpertiseCorrected
 from shared.contracts.personal import Personal

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable
 
-from services.commission.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.sitting import api
 from services.commission.sitting.access import load_cases
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.state import AgendaItem
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.available_commands.offer import CandidateCommand
 

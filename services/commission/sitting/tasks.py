@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.sitting.domain import Sitting
+from services.commission.sitting.model.domain import Sitting
 from shared.identity.roles import Role
 
 

@@ -15,11 +15,11 @@ from services.commission.projections import (
     query_unsigned_contracts,
 )
 from services.commission.sitting.access import load_sittings
-from services.commission.sitting.domain import Sitting
+from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.tasks import SittingTask, iter_pending_tasks
 from services.commission.waiting.schemas import PendingCommissionTask, build_task_response
 from shared.case.loading import load_case
-from shared.case.representation import is_case_within_login_scope
+from shared.case.people.representation import is_case_within_login_scope
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork

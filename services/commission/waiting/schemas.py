@@ -7,7 +7,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.projections import CommissionCaseEntry
-from services.commission.sitting.domain import Sitting
+from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.tasks import SittingTask
 from shared.contracts.schema_names import published_as
 from shared.texts.commands import get_command_text

@@ -18,7 +18,7 @@ from services.expertise.report.refusals import (
 )
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.officials import load_official_name
+from shared.case.people.officials import load_official_name
 from shared.case.refusals import NoSuchStep
 from shared.case.reports import ReportHistory, collect_reports, list_report_attachments
 from shared.contracts.expertise import Income

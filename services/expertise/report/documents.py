@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from shared.case.case import Case
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
+from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.case.reports import get_attachment_title, pair_attachments_with_title_codes
 from shared.contracts.expertise import Income, ReportAttachment
 from shared.contracts.personal import Personal

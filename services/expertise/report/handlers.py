@@ -14,9 +14,9 @@ from services.expertise.report.domain import OfficialReport, ReportStepOutcome, 
 from services.expertise.report.income import assess_income, build_income_details
 from services.expertise.report.refusals import HouseholdMemberIncomesMissing
 from shared.case.case import Case
-from shared.case.figures import load_entered_reference_amounts
 from shared.case.loading import load_case
-from shared.case.officials import load_official_name
+from shared.case.money.figures import load_entered_reference_amounts
+from shared.case.people.officials import load_official_name
 from shared.case.refusals import NoSuchStep
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal

@@ -9,7 +9,7 @@ from services.expertise.report.handlers import REQUEST_MISSING_DOCUMENT_STEP_KIN
 from services.expertise.report.refusals import InquiryClosed, TooManyInquiryLetters
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.officials import load_official_name
+from shared.case.people.officials import load_official_name
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument

@@ -6,7 +6,7 @@ from fastapi import Depends
 from pydantic_core import from_json
 
 from services.notification.cabinet.projections import ApplicationStateRow
-from shared.case.read_access import (
+from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
     CasePart,

@@ -6,7 +6,7 @@ from typing import Any
 from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.case import Case
-from shared.case.complaints import (
+from shared.case.disputes.complaints import (
     COMPLAINT_EVENT_TYPES,
     CaseComplaint,
     describe_complaint_decision,

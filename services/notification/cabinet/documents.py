@@ -7,11 +7,11 @@ from uuid import UUID
 
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.renderer import LocalisedValueRenderer
-from shared.case.benefit_texts import TextByLanguage
 from shared.case.case import Case
-from shared.case.complaint_period import find_contestable_decision
+from shared.case.disputes.complaint_period import find_contestable_decision
+from shared.case.disputes.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
 from shared.case.events import CaseEvent
-from shared.case.remedies import describe_how_to_complain, describe_remedies_against_refusal, find_refusal
+from shared.case.money.benefit_texts import TextByLanguage
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.result import ResultIssued

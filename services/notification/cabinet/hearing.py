@@ -10,7 +10,7 @@ from services.notification.cabinet.placeholders import build_display_name_placeh
 from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.case import Case
 from shared.case.corrections import list_digests_of_removed_files
-from shared.case.hearing import HearingState, Objection, find_latest_hearing
+from shared.case.disputes.hearing import HearingState, Objection, find_latest_hearing
 from shared.contracts.common import CaseFact
 from shared.contracts.hearing import AnnouncementDelivered, ApplicantObjected, HearingWaived, RefusalIntended
 

@@ -21,7 +21,7 @@ from services.notification.cabinet.mailbox import WebSocketOutgoingQueue, decode
 from services.notification.cabinet.progress_only import hide_state_fields_user_may_not_read
 from services.notification.cabinet.projections import SERVICE_NAME, ApplicationStateRow
 from services.notification.cabinet.schemas import ApplicationStateResponse, render_application_state
-from shared.case.read_access import READER_ROLES_BY_CASE_PART, CasePart
+from shared.case.people.read_access import READER_ROLES_BY_CASE_PART, CasePart
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.node import ServiceNode

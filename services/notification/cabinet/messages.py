@@ -24,12 +24,12 @@ from services.notification.cabinet.payment_messages import (
 from services.notification.cabinet.succession import select_message_about_cancelled_decision
 from services.notification.cabinet.titles import get_action_title, get_benefit_stop_reason_title, join_document_titles
 from shared.case.annulment import is_annulment_pending_or_done, is_event_about_annulment
-from shared.case.applicant_turns import StartedApplicantStep, iter_started_applicant_document_steps
 from shared.case.case import Case
-from shared.case.complaints import is_overpayment_debt_disputed
+from shared.case.deadlines.applicant_turns import StartedApplicantStep, iter_started_applicant_document_steps
+from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent, get_event_time_sort_key
-from shared.case.fee import is_unpaid_fee_reported_after_admission
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
+from shared.case.money.fee import is_unpaid_fee_reported_after_admission
+from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.contracts.case import ApplicationWithdrawn, CaseResumed, CaseSuspended, TermExtended, WithdrawalDeclined
 from shared.contracts.commission import (
     ApplicationDetermined,

@@ -3,10 +3,10 @@
 from typing import Any
 
 from services.notification.cabinet.titles import get_refusal_ground_title
-from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
-from shared.case.hearing import find_latest_hearing
-from shared.case.remedies import describe_how_to_complain_in_document
+from shared.case.disputes.hearing import find_latest_hearing
+from shared.case.disputes.remedies import describe_how_to_complain_in_document
+from shared.case.money.benefit_texts import describe_benefit
 from shared.contracts.commission import (
     ApplicationDecided,
     ApplicationDetermined,

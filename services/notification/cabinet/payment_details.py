@@ -5,7 +5,7 @@ from typing import Any
 from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.case import Case
-from shared.case.payment_details import get_payment_details
+from shared.case.money.payment_details import get_payment_details
 from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged
 
 

@@ -5,8 +5,8 @@ from typing import Any
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent
-from shared.case.payment_details import get_payment_details_filed_with_application
-from shared.case.payment_status import get_granted_benefit, is_granted_in_kind
+from shared.case.money.payment_details import get_payment_details_filed_with_application
+from shared.case.money.payment_status import get_granted_benefit, is_granted_in_kind
 from shared.contracts.commission import PaymentMade, PaymentSentBack
 from shared.contracts.common import CaseFact
 from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld

@@ -21,9 +21,9 @@ from services.notification.cabinet.titles import (
     join_document_titles,
 )
 from shared.calendar.reason import DeadlineReason
-from shared.case.benefit_texts import describe_benefit
+from shared.case.deadlines.timeline import TITLE_GETTER_BY_KIND_OF_CODE
+from shared.case.money.benefit_texts import describe_benefit
 from shared.case.reports import get_attachment_title
-from shared.case.timeline import TITLE_GETTER_BY_KIND_OF_CODE
 from shared.contracts.commission import Giving
 from shared.contracts.common import Because
 from shared.procedure.act import RegulationEdition

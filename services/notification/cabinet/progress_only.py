@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from shared.case.read_access import CasePart
+from shared.case.people.read_access import CasePart
 
 MESSAGE_TEMPLATES_WITH_BANK_ACCOUNT = ("payment-made", "account-changed")
 MESSAGES_WITH_COMPLAINT_REASONS = ("complaint-extended", "complaint-decided", "complaint-decision-retracted")

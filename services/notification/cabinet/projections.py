@@ -15,10 +15,10 @@ from services.notification.cabinet.state import build_application_state
 from services.notification.deadline.refusal_schedule import build_refusal_hearing_schedule
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.annulment import is_annulment_pending_or_done
-from shared.case.assignees import find_assigned_or_last_executor
 from shared.case.loading import load_regulation_editions
+from shared.case.people.assignees import find_assigned_or_last_executor
+from shared.case.people.representation import get_power_of_attorney_expiry, get_representative
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
-from shared.case.representation import get_power_of_attorney_expiry, get_representative
 from shared.contracts.counter_scope import CounterScope
 from shared.identity.tokens import Caller
 from shared.kernel.projections.projection import Projection, ReadModelRows

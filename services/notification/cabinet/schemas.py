@@ -19,14 +19,14 @@ from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.cabinet.standing import StandingResponse
 from services.notification.cabinet.succession import SuccessionResponse
 from services.notification.deadline.refusal_schedule import RefusalScheduleResponse
-from shared.case.carry_out import PaymentDueResponse
-from shared.case.completed_steps import TimelineEventStatus
-from shared.case.officials import Official
-from shared.case.outcome_deadlines import StepOutcomeDeadline
-from shared.case.payment_details import PaymentHoldReason
+from shared.case.deadlines.completed_steps import TimelineEventStatus
+from shared.case.deadlines.outcome_deadlines import StepOutcomeDeadline
+from shared.case.deadlines.step_states import CasePath
+from shared.case.deadlines.timeline import CaseDeadline, FiledApplicationDocument, Stop
+from shared.case.money.carry_out import PaymentDueResponse
+from shared.case.money.payment_details import PaymentHoldReason
+from shared.case.people.officials import Official
 from shared.case.reports import ReportAttachmentResponse
-from shared.case.step_states import CasePath
-from shared.case.timeline import CaseDeadline, FiledApplicationDocument, Stop
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 from shared.web.codes import CaseFinalStatusCode, CaseStatusCode, RoleCode, StepKindCode, StepOutcomeCode

@@ -26,34 +26,34 @@ from services.notification.deadline.domain import is_step_escalated
 from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.annulment import is_annulled
-from shared.case.assignees import get_involved_offices_except_provider
 from shared.case.award import get_granted_sum_if_applicant_notified
-from shared.case.carry_out import build_payment_deadline_response_fields
 from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons
-from shared.case.complaints import is_overpayment_debt_disputed
-from shared.case.completed_steps import (
+from shared.case.corrections import find_unanswered_correction_request
+from shared.case.deadlines.completed_steps import (
     CompletedAction,
     TimelineEntry,
     build_timeline,
     list_completed_actions,
 )
-from shared.case.corrections import find_unanswered_correction_request
+from shared.case.deadlines.limits import find_decision_deadline, list_time_limits
+from shared.case.deadlines.outcome_deadlines import serialize_outcome_deadlines
+from shared.case.deadlines.overdue import was_reopened_step_completed_on_time
+from shared.case.deadlines.step_states import describe_case_step_states_and_ending
+from shared.case.deadlines.timeline import build_action_timeline, list_case_deadlines, list_filed_application_documents
+from shared.case.deadlines.total_deadline import get_overall_case_deadline
+from shared.case.disputes.complaints import is_overpayment_debt_disputed
 from shared.case.events import CaseEvent
-from shared.case.limits import find_decision_deadline, list_time_limits
-from shared.case.outcome_deadlines import serialize_outcome_deadlines
-from shared.case.overdue import was_reopened_step_completed_on_time
-from shared.case.payment_details import find_payment_hold_reason
-from shared.case.payment_status import (
+from shared.case.money.carry_out import build_payment_deadline_response_fields
+from shared.case.money.payment_details import find_payment_hold_reason
+from shared.case.money.payment_status import (
     calculate_overpayment_debt,
     calculate_paid_sums_by_month,
     calculate_payment_status,
 )
+from shared.case.people.assignees import get_involved_offices_except_provider
+from shared.case.people.representation import get_representative, get_representative_name
 from shared.case.progress import OpenStep
 from shared.case.reports import ReportHistory, collect_reports, list_report_attachments
-from shared.case.representation import get_representative, get_representative_name
-from shared.case.step_states import describe_case_step_states_and_ending
-from shared.case.timeline import build_action_timeline, list_case_deadlines, list_filed_application_documents
-from shared.case.total_deadline import get_overall_case_deadline
 from shared.case.withdrawal import list_unanswered_withdrawal_requests
 from shared.contracts.commission import (
     ApplicationDecided,

@@ -8,7 +8,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.award import get_granted_sum_if_applicant_notified
 from shared.case.case import Case
-from shared.case.held_grant import find_grant_already_awarded_to_applicant
+from shared.case.money.held_grant import find_grant_already_awarded_to_applicant
 from shared.case.successors import (
     calculate_increase_over_earlier_grants,
     find_decision_cancelled_event,

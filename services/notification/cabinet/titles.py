@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from shared.case.limits import get_time_limit_title
-from shared.case.refusal_grounds import find_refusal_ground
+from shared.case.deadlines.limits import get_time_limit_title
+from shared.case.disputes.refusal_grounds import find_refusal_ground
 from shared.procedure.format import Procedure
 from shared.texts.languages import LANGUAGES
 

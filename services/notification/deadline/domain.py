@@ -16,8 +16,8 @@ from services.notification.deadline.non_step_deadlines import (
 )
 from services.notification.deadline.rules import EscalationRules
 from shared.case.case import Case
-from shared.case.limits import TimeLimit, list_time_limits, list_time_limits_without_open_step
-from shared.case.overdue import was_reopened_step_completed_on_time
+from shared.case.deadlines.limits import TimeLimit, list_time_limits, list_time_limits_without_open_step
+from shared.case.deadlines.overdue import was_reopened_step_completed_on_time
 from shared.case.progress import OpenStep
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
 from shared.procedure.kinds import CODES_OF_DEADLINES_WITHOUT_STEP

@@ -12,10 +12,10 @@ from functools import partial
 from uuid import UUID
 
 from shared.calendar.deadline import CalculatedDeadline, compute_deadline
-from shared.case.carry_out import find_payment_deadline
 from shared.case.case import Case
-from shared.case.complaints import CaseComplaint, is_benefit_resumption_awaited, list_complaints
+from shared.case.disputes.complaints import CaseComplaint, is_benefit_resumption_awaited, list_complaints
 from shared.case.events import CaseEvent
+from shared.case.money.carry_out import find_payment_deadline
 from shared.contracts.complaints import ComplaintDecisionRetracted, ComplaintExtended, ComplaintRegistered
 from shared.identity.roles import Role
 from shared.procedure.general_law import find_time_limit_to_carry_out_decision

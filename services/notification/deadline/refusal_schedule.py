@@ -10,10 +10,10 @@ from typing import Any
 from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.case import Case
+from shared.case.deadlines.limits import OVERALL_TIME_LIMIT_CODE, find_deadline_for_step_outcome, list_time_limits
+from shared.case.disputes.hearing import find_latest_hearing
+from shared.case.disputes.hearing_periods import calculate_last_day_to_announce_refusal
 from shared.case.events import CaseEvent
-from shared.case.hearing import find_latest_hearing
-from shared.case.hearing_periods import calculate_last_day_to_announce_refusal
-from shared.case.limits import OVERALL_TIME_LIMIT_CODE, find_deadline_for_step_outcome, list_time_limits
 from shared.case.policies import Policy, PolicySettings
 from shared.case.progress import is_step_unreachable
 from shared.case.refusing_steps import list_steps_that_finalise_refusal

@@ -10,7 +10,7 @@ from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.result_rules import get_result_mail_state
 from services.notification.mail.schemas import NoticeChannelsResponse
 from shared.case.case import Case
-from shared.case.notice_channels import can_notify_applicant_online
+from shared.case.people.notice_channels import can_notify_applicant_online
 from shared.web.command_execution import get_service_node
 
 router = APIRouter(prefix="/api/cabinet/v1", tags=["cabinet"])

@@ -5,8 +5,8 @@ from typing import NamedTuple, cast
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.contacts import list_trusted_contact_details
-from shared.case.representation import is_case_within_login_scope
+from shared.case.people.contacts import list_trusted_contact_details
+from shared.case.people.representation import is_case_within_login_scope
 from shared.contracts.intake import ContactGiven, RegistrationCorrected
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language

@@ -19,10 +19,10 @@ from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.case.case import Case
+from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.events import get_event_time_sort_key
-from shared.case.hearing import find_latest_hearing
 from shared.case.loading import load_case
-from shared.case.offices import load_office_details
+from shared.case.people.offices import load_office_details
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.intake import ApplicationRefused, PasswordCodeGiven
 from shared.contracts.offices import OfficeDetailsSet

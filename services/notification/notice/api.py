@@ -9,7 +9,7 @@ from services.notification.notice import handlers
 from services.notification.notice.commands import RecordApplicantNotification
 from services.notification.result_mail.available_commands import build_choose_result_by_email_command
 from shared.case.loading import load_case
-from shared.case.notice_channels import build_notice_channel_choices
+from shared.case.people.notice_channels import build_notice_channel_choices
 from shared.identity.roles import ACCOUNT_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles

@@ -10,12 +10,12 @@ from services.notification.notice.commands import RecordApplicantNotification
 from services.notification.notice.domain import ApplicantNotice, NoticeChannel, derive_notice_id
 from shared.case import refusals
 from shared.case.case import Case
-from shared.case.complaint_period import find_decision_event
+from shared.case.disputes.complaint_period import find_decision_event
+from shared.case.disputes.hearing_guard import require_no_open_hearing_on_decision
+from shared.case.disputes.remedies import describe_how_to_complain_in_document
 from shared.case.events import CaseEvent
-from shared.case.hearing_guard import require_no_open_hearing_on_decision
 from shared.case.loading import load_case
 from shared.case.progress import OpenStep
-from shared.case.remedies import describe_how_to_complain_in_document
 from shared.contracts.notification import ApplicantNotified
 from shared.documents.complaint_notes import does_document_say_how_to_complain
 from shared.documents.issuing import DocumentIssuer, build_document_location

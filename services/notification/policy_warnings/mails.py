@@ -16,8 +16,8 @@ from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.case.loading import load_regulation_edition_contents
+from shared.case.people.providers import build_provider_and_office_titles
 from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
-from shared.case.providers import build_provider_and_office_titles
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode

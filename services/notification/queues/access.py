@@ -10,8 +10,8 @@ from uuid import UUID
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.projections import OfficeRoleTaskSelector, WorkQueueFilter
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID
-from shared.case.officials import load_iins_of_officials
-from shared.case.parties import find_cases_listing_person_as_recipient
+from shared.case.people.officials import load_iins_of_officials
+from shared.case.people.parties import find_cases_listing_person_as_recipient
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 

@@ -13,8 +13,8 @@ from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.cabinet.schemas import PublicServiceTitleResponse
 from services.notification.deadline.refusal_schedule import RefusalScheduleResponse, build_refusal_schedule_response
 from services.notification.queues.tasks import UNASSIGNED_ACCOUNT_ID
-from shared.case.officials import Official, load_names_of_officials
-from shared.case.outcome_deadlines import StepOutcomeDeadline
+from shared.case.deadlines.outcome_deadlines import StepOutcomeDeadline
+from shared.case.people.officials import Official, load_names_of_officials
 from shared.case.policies import PolicySettings, load_policies
 from shared.contracts.schema_names import published_as
 from shared.kernel.commands.unit_of_work import UnitOfWork

@@ -27,13 +27,21 @@ from services.notification.deadline.reminders import (
 )
 from services.notification.deadline.rules import load_escalation_rules
 from shared.calendar.short_explanation import shorten_deadline_explanation
-from shared.case.assignees import get_assigned_executor, get_assigned_experts
 from shared.case.case import Case
+from shared.case.deadlines.limits import (
+    TimeLimit,
+    get_time_limit_title,
+    list_time_limits,
+    list_time_limits_without_open_step,
+)
+from shared.case.deadlines.outcome_deadlines import serialize_deadline_reasons, serialize_outcome_deadlines
+from shared.case.deadlines.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
 from shared.case.events import CaseEvent
-from shared.case.limits import TimeLimit, get_time_limit_title, list_time_limits, list_time_limits_without_open_step
-from shared.case.outcome_deadlines import serialize_deadline_reasons, serialize_outcome_deadlines
-from shared.case.overdue import get_earliest_deadline, get_time_when_step_becomes_overdue
-from shared.case.parties import get_applicant_and_representative_accounts, get_iins_of_parties_without_linked_account
+from shared.case.people.assignees import get_assigned_executor, get_assigned_experts
+from shared.case.people.parties import (
+    get_applicant_and_representative_accounts,
+    get_iins_of_parties_without_linked_account,
+)
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext
 from shared.contracts.common import CaseFact

@@ -13,9 +13,9 @@ from services.notification.received.schemas import (
     build_benefit_response_for_listed_recipient,
 )
 from shared.case.loading import load_case
-from shared.case.payment_status import get_granted_benefit
+from shared.case.money.payment_status import get_granted_benefit
+from shared.case.people.representation import is_case_within_login_scope
 from shared.case.refusals import UnknownApplication
-from shared.case.representation import is_case_within_login_scope
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage

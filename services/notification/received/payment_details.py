@@ -8,7 +8,7 @@ from uuid import UUID
 from services.notification.cabinet.payment_details import describe_payment_destination, describe_payment_details
 from services.notification.cabinet.payments import find_confirmed_date_of_last_payment
 from shared.case.case import Case
-from shared.case.payment_details import PaymentHoldReason, find_payment_hold_reason
+from shared.case.money.payment_details import PaymentHoldReason, find_payment_hold_reason
 from shared.contracts.commission import PaymentMade
 from shared.contracts.money import ShareChanged
 from shared.contracts.payment_details import PaymentDetails

@@ -5,7 +5,7 @@ applicant.
 from uuid import UUID
 
 from shared.case.annulment import is_annulment_pending_or_done
-from shared.case.payment_status import get_latest_payment_change_per_recipient
+from shared.case.money.payment_status import get_latest_payment_change_per_recipient
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.money import ShareChanged

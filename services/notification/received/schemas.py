@@ -9,11 +9,11 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.notification.cabinet.payment_details import PaymentDestinationResponse, PaymentDetailsResponse
 from services.notification.received.payment_details import build_payment_fields_for_applicant
-from shared.case.benefit_texts import calculate_max_benefit_payment, describe_benefit, get_benefit_definition
 from shared.case.case import Case
-from shared.case.complaints import is_overpayment_debt_disputed
-from shared.case.payment_details import PaymentHoldReason
-from shared.case.payment_status import (
+from shared.case.disputes.complaints import is_overpayment_debt_disputed
+from shared.case.money.benefit_texts import calculate_max_benefit_payment, describe_benefit, get_benefit_definition
+from shared.case.money.payment_details import PaymentHoldReason
+from shared.case.money.payment_status import (
     ZERO_TENGE,
     calculate_overpayment_debt,
     calculate_paid_sums_by_month,

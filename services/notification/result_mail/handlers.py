@@ -14,7 +14,7 @@ from services.notification.result_mail import refusals
 from services.notification.result_mail.commands import ChooseResultByEmail
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.representation import (
+from shared.case.people.representation import (
     can_act_for_applicant,
     iter_offices_that_may_read_case,
     require_can_act_for_applicant,

@@ -5,7 +5,7 @@ from starlette.responses import FileResponse, Response
 from starlette.routing import Route
 
 from services.portal.api_client import ApiError
-from services.portal.help.guides import GUIDE_LANGUAGES, GUIDE_NAMES, GUIDES_DIR, load_guide
+from services.portal.help.loading import GUIDE_LANGUAGES, GUIDE_NAMES, GUIDES_DIR, load_guide
 from services.portal.visit import PageRoute, PortalRequestContext
 
 PICTURE_HEADERS = {"Cache-Control": "public, max-age=86400", "X-Content-Type-Options": "nosniff"}

@@ -9,7 +9,7 @@ from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import ApprovedSheetVersion
 from services.scoring.evaluation.objections import AnswerToObjection, Objection
 from services.scoring.evaluation.stages import build_stage_progress
-from shared.case.timeline import Stop
+from shared.case.deadlines.timeline import Stop
 from shared.contracts.schema_names import published_as
 from shared.procedure.basics import TrilingualName
 from shared.texts.languages import Language

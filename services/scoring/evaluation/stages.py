@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from services.scoring.evaluation.domain import Evaluation, Stage
-from shared.case.timeline import Stop, TimelineActionState
+from shared.case.deadlines.timeline import Stop, TimelineActionState
 from shared.identity.roles import Role
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code

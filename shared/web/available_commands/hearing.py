@@ -8,8 +8,8 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from shared.case.case import Case
-from shared.case.hearing import Hearing, Objection, find_latest_hearing
-from shared.case.hearing_guard import find_hearing_of_refusal, load_policies_and_check_if_hearing_required
+from shared.case.disputes.hearing import Hearing, Objection, find_latest_hearing
+from shared.case.disputes.hearing_guard import find_hearing_of_refusal, load_policies_and_check_if_hearing_required
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language

@@ -6,7 +6,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
-from shared.case.outcome_deadlines import StepOutcomeDeadline, build_outcome_deadlines
+from shared.case.deadlines.outcome_deadlines import StepOutcomeDeadline, build_outcome_deadlines
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 

@@ -6,7 +6,7 @@ from uuid import UUID
 from fastapi import APIRouter, Query, Request
 from pydantic import Field, computed_field
 
-from shared.case.officials import load_names_of_officials
+from shared.case.people.officials import load_names_of_officials
 from shared.contracts.schema_names import published_as
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.kernel.store import access_log

@@ -8,7 +8,7 @@ from uuid import UUID
 from fastapi import APIRouter, Request
 from pydantic import BaseModel, Field
 
-from shared.case.read_access import CasePart, can_read_every_case
+from shared.case.people.read_access import CasePart, can_read_every_case
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.lookups import find_application_numbers, find_event_types
 from shared.kernel.subscriptions import held_events

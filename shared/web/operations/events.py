@@ -12,8 +12,8 @@ from pydantic import BaseModel, Field, Json
 from pydantic_core import from_json, to_json
 
 from shared.case.erasure import build_redacted_events_of_erased_persons
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
-from shared.case.read_access import CasePart, can_read_every_case
+from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_names_of_officials
+from shared.case.people.read_access import CasePart, can_read_every_case
 from shared.contracts.intake import ActPapersPublished, CalendarPublished, EditionPublished, FigureSet, PolicySet
 from shared.contracts.offices import OfficeDetailsSet
 from shared.contracts.schema_names import published_as

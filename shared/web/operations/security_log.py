@@ -9,7 +9,7 @@ from fastapi import APIRouter, Query, Request
 from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.loading import load_regulation_edition_contents
-from shared.case.providers import build_provider_and_office_titles
+from shared.case.people.providers import build_provider_and_office_titles
 from shared.kernel.store.security_log import SecurityEntry, SecurityLogFilter, list_security_entries
 from shared.kernel.store.security_log import SecurityEntryKind as Kind
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor

@@ -4,7 +4,7 @@ import pytest
 from playwright.async_api import Page, expect
 
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import ScriptedCaseAction
+from reglament.examples.format import ScriptedCaseAction
 from tests.browser.sample_competition import PROJECTS, SITTINGS_PATH, SampleCompetition, create_sample_competition
 from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS
 from tests.browser.visitors import DisplaySettings, Visitors

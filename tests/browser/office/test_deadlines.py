@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 import pytest
 from playwright.async_api import Browser, Locator, Page
 
-from reglament.demo.example_case import ScriptedCaseAction
+from reglament.examples.format import ScriptedCaseAction
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
 from tests.journeys.officials import hire_official

@@ -11,8 +11,8 @@ from openpyxl import load_workbook
 from playwright.async_api import Browser, Page
 
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.example_case import ScriptedCaseAction, parse_local_time
-from reglament.demo.example_case_loading import load_example_case
+from reglament.examples.format import ScriptedCaseAction, parse_local_time
+from reglament.examples.loading import load_example_case
 from tests.browser.sample_pages import SamplePage
 from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors

@@ -6,7 +6,7 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import FilePayload, expect
 
-from reglament.demo.example_case import parse_local_time
+from reglament.examples.format import parse_local_time
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.documents.test_scans import JPEG, PNG

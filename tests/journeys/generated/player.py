@@ -8,8 +8,8 @@ from typing import Any
 
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.example_case import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.demo.people import DEMO_USERNAME_BY_ROLE
+from reglament.examples.format import ExampleCase, ScriptedCaseAction, parse_local_time
 from shared.case.case import Case
 from shared.case.progress import OpenStep
 from shared.procedure.editions import PublishedEdition

@@ -12,7 +12,7 @@ from typing import Any
 import yaml
 
 from reglament.demo.people import VILLAGE_OFFICE_ROLES
-from services.intake.lint.report import load_procedures_for_lint
+from services.intake.regulations.lint.report import load_procedures_for_lint
 from shared.identity.roles import Role
 from shared.procedure.act_checks import STEP_KINDS_DONE_BY_OFFICES
 from shared.procedure.editions import InvalidRegulation, PublishedEdition, to_published_edition

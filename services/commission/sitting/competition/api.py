@@ -12,8 +12,8 @@ from services.commission.access import (
     SittingParticipantCaller,
     SittingViewerCaller,
 )
-from services.commission.award.call_budget import CallBudget
-from services.commission.award.calls import (
+from services.commission.benefits.grant_budget.call_budget import CallBudget
+from services.commission.benefits.grant_budget.calls import (
     CallForApplicationsKey,
     load_call_budget,
     load_latest_call_definition,
@@ -27,7 +27,7 @@ from services.commission.sitting.competition.schemas import (
     OwnPointsResponse,
     RankingResponse,
 )
-from shared.case.read_access import (
+from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
     CaseAccessScope,
     CasePart,

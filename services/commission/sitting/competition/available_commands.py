@@ -5,8 +5,8 @@ from typing import Any
 from uuid import UUID
 
 from services.commission.sitting.competition import api
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.state import AgendaItem
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language

@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from decimal import Decimal
 from uuid import UUID
 
-from services.commission.award.call_budget import CallBudget
-from services.commission.award.calls import (
+from services.commission.benefits.grant_budget.call_budget import CallBudget
+from services.commission.benefits.grant_budget.calls import (
     CallForApplicationsKey,
     LatestCallDefinition,
     calculate_remaining_call_budget,
@@ -26,8 +26,8 @@ from services.commission.sitting.competition.ranking import (
     CompetitorStatus,
     rank_competitors,
 )
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.state import AgendaItem, KeptScore, Score
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem, KeptScore, Score
 from shared.case.award import is_decision_to_grant_in_force
 from shared.case.case import Case
 from shared.case.competition import find_competition_lot

@@ -4,11 +4,11 @@ from collections.abc import Callable, Sequence
 from typing import Any
 from uuid import UUID
 
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.state import AgendaItem, Score
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem, Score
 from shared.case.case import Case
 from shared.case.competition import find_competition_lot
-from shared.case.refusal_grounds import find_refusal_ground
+from shared.case.disputes.refusal_grounds import find_refusal_ground
 from shared.documents.values import to_bilingual_text
 from shared.texts.amounts import format_money
 

@@ -11,7 +11,6 @@ from services.commission.sitting.access import (
     load_sitting_as_secretary,
     require_still_voting_member,
 )
-from services.commission.sitting.competition import refusals
 from services.commission.sitting.competition.commands import (
     AddPrescribedPoints,
     CloseRanking,
@@ -28,14 +27,15 @@ from services.commission.sitting.competition.ranking import CompetitorResult
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.conflicts import find_conflicts_of_interest, recuse_members_with_conflict_of_interest
 from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.refusals import (
+from services.commission.sitting.model import competition_refusals as refusals
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.refusals import (
     AbstentionNotAllowed,
     NoAgendaItemDecided,
     ProtocolAlreadyApproved,
     SittingDidNotTakePlace,
 )
-from services.commission.sitting.state import AgendaItem
+from services.commission.sitting.model.state import AgendaItem
 from services.commission.steps import require_no_later_step_done
 from shared.case.loading import load_case
 from shared.documents.issuing import DocumentIssuer

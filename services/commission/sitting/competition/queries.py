@@ -5,11 +5,11 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
-from services.commission.award.call_budget import CallBudget
-from services.commission.award.calls import LatestCallDefinition, calculate_remaining_call_budget
+from services.commission.benefits.entitlement.budget import ZERO_GRANT_SHARE
+from services.commission.benefits.grant_budget.call_budget import CallBudget
+from services.commission.benefits.grant_budget.calls import LatestCallDefinition, calculate_remaining_call_budget
 from services.commission.body.domain import DecidingBody
 from services.commission.body.rules import get_competition_rules
-from services.commission.entitlement.budget import ZERO_GRANT_SHARE
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.competition import schemas
 from services.commission.sitting.competition.contest import (
@@ -20,13 +20,13 @@ from services.commission.sitting.competition.contest import (
 )
 from services.commission.sitting.competition.handlers import find_obstacles_to_closing_ranking
 from services.commission.sitting.competition.ranking import CompetitorResult
-from services.commission.sitting.domain import Sitting
-from services.commission.sitting.state import AgendaItem, Standing
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem, Standing
 from shared.case.award import is_money_grant_in_force
 from shared.case.case import Case
 from shared.case.competition import CompetitionLossReason, find_competition_lot
+from shared.case.disputes.refusal_grounds import find_refusal_ground
 from shared.case.loading import load_case
-from shared.case.refusal_grounds import find_refusal_ground
 from shared.case.successors import calculate_increase_over_earlier_grants
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names

@@ -9,7 +9,7 @@ from typing import Literal
 from uuid import UUID
 
 from services.commission.body.rules import CompetitionRules
-from services.commission.sitting.state import Score, Standing
+from services.commission.sitting.model.state import Score, Standing
 from shared.case.competition import CompetitionLossReason
 
 CompetitorStatus = Literal["open", "held", "won", "given-up"]

@@ -1,0 +1,195 @@
+"""Aggregates for the policy `four-eyes`: a command about money that waits for a second official."""
+
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
+
+from datetime import datetime
+from typing import Literal
+from uuid import UUID
+
+from eventsourcing.domain import event
+from pydantic import BaseModel, ConfigDict
+
+from services.commission.benefits.confirmation.refusals import ConfirmationAlreadyClosed, SecondOfficialNeeded
+from shared.contracts.personal import Personal
+from shared.contracts.sensitive import DataOwner
+from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
+
+ConfirmationKind = Literal[
+    "account",
+    "cash",
+    "sent-back",
+    "payment",
+    "repayment",
+    "repayment-undone",
+    "resumption",
+    "lifting",
+    "pay-list",
+    "list-payment",
+]
+ConfirmationState = Literal["waiting", "confirmed", "rejected", "replaced"]
+COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD = ("repayment", "lifting")
+"""The kinds of queued command that count as duplicates only if their request bodies are equal too.
+
+One recipient may have several of these waiting. They share one `target`, because the target is stored unencrypted and
+so must not contain the sum or the reason that tells them apart.
+"""
+MAX_REJECTED_REQUESTS_KEPT_IN_QUEUE = 10
+
+
+class Proposal(BaseModel):
+    """The unencrypted description of a command that waits for a second official's confirmation. It holds no personal
+    data.
+
+    - `target`: what the command changes. A newer command that repeats this one has the same target.
+    - `pinned_versions`: the versions of the entitlements that the official saw, if the command's effect depends on them.
+    - `is_correction`: the account comes from a correction of the registration, so no entitlement may exist yet.
+    """
+
+    model_config = ConfigDict(frozen=True)
+
+    provider: str
+    kind: ConfirmationKind
+    target: str
+    application: UUID | None = None
+    entitlement: UUID | None = None
+    pinned_versions: dict[UUID, int] = {}
+    is_correction: bool = False
+
+
+class ConfirmationRequest(Aggregate):
+    """A command that takes effect only when another official confirms it.
+
+    `command` is the command's request body as JSON, and `recipient` is the name of the person whom the command
+    concerns. Both are None for a command that creates a pay list, whose payments are listed in
+    `proposal.pinned_versions`.
+    """
+
+    class ConfirmationRequested(Aggregate.Created):
+        request: UUID
+        proposal: Proposal
+        command: Personal | None
+        recipient: Personal | None
+        by: UUID
+        at: datetime
+
+    class RequestClosed(Aggregate.Event):
+        """A queued command was confirmed, rejected or replaced by a newer one.
+
+        `note` is the reason for a rejection, or the reference of the bank document that the confirming official saw.
+        """
+
+        state: ConfirmationState
+        note: Personal | None
+        by: UUID
+        at: datetime
+
+    @staticmethod
+    def create_id(request: UUID) -> str:
+        return f"confirmation:{request}"
+
+    @event(ConfirmationRequested)
+    def __init__(
+        self,
+        request: UUID,
+        proposal: Proposal,
+        command: Personal | None,
+        recipient: Personal | None,
+        by: UUID,
+        at: datetime,
+    ) -> None:
+        self.request, self.proposal, self.command, self.recipient = request, proposal, command, recipient
+        self.requested_by, self.requested_at = by, at
+        self.state: ConfirmationState = "waiting"
+        self.note: Personal | None = None
+        self.closed_by: UUID | None = None
+
+    def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner | None:
+        """Return the person whom the queued command concerns.
+
+        An event that has a data owner is padded, so that its stored length does not reveal a reason or a sum.
+        """
+        return DataOwner(self.command.person) if self.command else None
+
+    def list_applications(self) -> list[UUID]:
+        return [self.proposal.application] if self.proposal.application else []
+
+    def is_duplicate_of(self, older: "ConfirmationRequest") -> bool:
+        """Return whether this queued command duplicates `older`, and so replaces it. Both must have the same target."""
+        return self.proposal.kind not in COMMAND_KINDS_DEDUPLICATED_BY_PAYLOAD or self.command == older.command
+
+    def require_awaiting_confirmation(self) -> None:
+        """Raise ConfirmationAlreadyClosed if the command was already confirmed, rejected or replaced."""
+        if self.state != "waiting":
+            raise ConfirmationAlreadyClosed
+
+    def require_may_confirm(self, official: UUID) -> None:
+        """Check that this official may confirm the queued command.
+
+        Raises ConfirmationAlreadyClosed, or SecondOfficialNeeded for its author.
+        """
+        self.require_awaiting_confirmation()
+        if official == self.requested_by:
+            raise SecondOfficialNeeded
+
+    @event(RequestClosed)
+    def close(self, state: ConfirmationState, note: Personal | None, by: UUID, at: datetime) -> None:
+        self.state, self.note, self.closed_by = state, note, by
+
+
+class QueuedRequest(BaseModel):
+    """An entry in the confirmation queue: the id of a waiting command, and the fields by which it can be looked up."""
+
+    model_config = ConfigDict(frozen=True)
+
+    request: UUID
+    kind: ConfirmationKind
+    target: str
+    application: UUID | None
+    entitlement: UUID | None
+
+
+class ConfirmationQueue(Aggregate):
+    """A provider's commands that wait for a second official, oldest first, and the most recently rejected ones.
+
+    Every command is queued through this one stream, so two duplicates can never wait at the same time.
+    """
+
+    is_cached = True
+
+    class QueueOpened(Aggregate.Created):
+        provider: str
+
+    class RequestQueued(Aggregate.Event):
+        entry: QueuedRequest
+
+    class RequestDequeued(Aggregate.Event):
+        request: UUID
+        state: ConfirmationState
+
+    @staticmethod
+    def create_id(provider: str) -> str:
+        return f"confirmation-queue:{provider}"
+
+    @event(QueueOpened)
+    def __init__(self, provider: str) -> None:
+        self.waiting: dict[UUID, QueuedRequest] = {}
+        self.rejected: list[UUID] = []
+
+    @event(RequestQueued)
+    def add_request(self, entry: QueuedRequest) -> None:
+        self.waiting[entry.request] = entry
+
+    @event(RequestDequeued)
+    def remove_request(self, request: UUID, state: ConfirmationState) -> None:
+        del self.waiting[request]
+        if state == "rejected":
+            self.rejected = [request, *self.rejected][:MAX_REJECTED_REQUESTS_KEPT_IN_QUEUE]
+
+
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "confirmation.requested": ConfirmationRequest.ConfirmationRequested,
+    "confirmation.closed": ConfirmationRequest.RequestClosed,
+    "confirmation-queue.opened": ConfirmationQueue.QueueOpened,
+    "confirmation-queue.added": ConfirmationQueue.RequestQueued,
+    "confirmation-queue.removed": ConfirmationQueue.RequestDequeued,
+}

@@ -1,0 +1,98 @@
+"""Manages the queue of payment-related commands that wait for a second official's confirmation."""
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass, field
+from uuid import UUID
+
+from services.commission.benefits.confirmation.domain import (
+    ConfirmationQueue,
+    ConfirmationRequest,
+    ConfirmationState,
+    QueuedRequest,
+)
+from services.commission.benefits.confirmation.refusals import ConfirmationAlreadyClosed
+from shared.case.policies import Policy, load_policies
+from shared.contracts.personal import Personal
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+
+@dataclass(frozen=True, slots=True)
+class ConfirmingOfficialContext(ActorContext):
+    """The context in which a command runs when a second official, the `caller`, confirms it.
+
+    `account` is the official who first sent the command, so the events name that official as their author. The author's
+    role was checked when the command was queued. The caller's role is checked before this context is built.
+    """
+
+    author: UUID = field(kw_only=True)
+
+    @property
+    def account(self) -> UUID:
+        return self.author
+
+
+def get_confirming_official(acting: ActorContext) -> UUID | None:
+    return acting.caller.account if isinstance(acting, ConfirmingOfficialContext) else None
+
+
+async def is_confirmation_required(work: UnitOfWork, provider: str) -> bool:
+    return (await load_policies(work)).is_on(Policy.FOUR_EYES, provider)
+
+
+async def run_command_without_commit(
+    work: UnitOfWork, handler: Callable[[UnitOfWork], Awaitable[str]]
+) -> tuple[str, bool]:
+    """Run a command handler without committing, and return its result and whether it would write any event.
+
+    This raises a command's errors before the command is queued, so that its author sees them instead of the second
+    official.
+    """
+    rehearsal = UnitOfWork(work.store, work.service, work.vault, work.now, work.actor)
+    result = await handler(rehearsal)
+    work.actor = rehearsal.actor
+    return result, bool(rehearsal.pending_rows)
+
+
+async def load_confirmation_queue(work: UnitOfWork, provider: str) -> ConfirmationQueue:
+    stored = await work.find_aggregate(ConfirmationQueue, ConfirmationQueue.create_id(provider))
+    return stored or ConfirmationQueue(provider)
+
+
+async def load_confirmation_request(work: UnitOfWork, request: UUID) -> ConfirmationRequest:
+    return await work.load_aggregate(ConfirmationRequest, ConfirmationRequest.create_id(request))
+
+
+async def queue_for_confirmation(work: UnitOfWork, request: ConfirmationRequest) -> None:
+    """Queue a command for a second official's confirmation, and close any waiting duplicates of it."""
+    await close_duplicate_confirmation_requests(work, request)
+    queue = await load_confirmation_queue(work, request.proposal.provider)
+    keys = request.proposal.model_dump(include=set(QueuedRequest.model_fields))
+    queue.add_request(QueuedRequest(request=request.request, **keys))
+    work.save_aggregate(queue)
+    work.save_aggregate(request)
+
+
+async def close_duplicate_confirmation_requests(work: UnitOfWork, newer: ConfirmationRequest) -> None:
+    """Close the queued commands that the command `newer` replaces, so that they can no longer be confirmed.
+
+    Call this even for a command that is not queued: older commands stay queued after the policy `four-eyes` is switched
+    off.
+    """
+    queue = await load_confirmation_queue(work, newer.proposal.provider)
+    for entry in [entry for entry in queue.waiting.values() if entry.target == newer.proposal.target]:
+        if newer.is_duplicate_of(older := await load_confirmation_request(work, entry.request)):
+            await close_confirmation_request(work, older, "replaced", None, newer.requested_by)
+
+
+async def close_confirmation_request(
+    work: UnitOfWork, request: ConfirmationRequest, state: ConfirmationState, note: Personal | None, by: UUID
+) -> None:
+    """Give a queued command its final `state` and remove it from the queue. Raises ConfirmationAlreadyClosed."""
+    queue = await load_confirmation_queue(work, request.proposal.provider)
+    if request.request not in queue.waiting:
+        raise ConfirmationAlreadyClosed
+    request.close(state, note, by, work.now)
+    queue.remove_request(request.request, state)
+    work.save_aggregate(queue)
+    work.save_aggregate(request)

@@ -1,0 +1,108 @@
+"""HTTP routes for a provider's yearly budgets and for payments on granted benefits (entitlements)."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Path, Request
+
+from services.commission.access import COMMISSION_API_PREFIX, OfficeHeadCommandRequest
+from services.commission.benefits.entitlement import handlers, payment_handlers
+from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.commands import (
+    CancelLastRepayment,
+    ChooseCashPayment,
+    RecordOverpaymentRepayment,
+    RecordPayment,
+    RecordPaymentReturnedByBank,
+    SetBankAccount,
+    SetBudget,
+)
+from services.commission.benefits.entitlement.four_eyes import run_or_queue_for_confirmation
+from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
+from shared.case.people.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
+    CasePart,
+    require_may_read_case_part,
+)
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.web.access import allow_roles
+from shared.web.command_execution import CommandAcceptedResponse
+from shared.web.command_request import CommandRequest, begin_unit_of_work_for_reading, command_request_for_roles
+
+router = APIRouter(prefix=COMMISSION_API_PREFIX + "/budgets/{provider}/{year}", tags=["budgets"])
+entitlement_router = APIRouter(prefix=COMMISSION_API_PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
+ExecutorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.EXECUTOR)]
+EntitlementId = Annotated[
+    UUID, Path(description="The application id or, for a person on a list, the id in `ShareChanged`")
+]
+BudgetYear = Annotated[int, Path(ge=2000, le=2098)]
+OfficialOrAuditorCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.PAYMENTS]))]
+
+
+@router.put("", summary="Set a provider's budget for a year")
+async def set_budget(
+    provider: str, year: BudgetYear, by: OfficeHeadCommandRequest, command: SetBudget
+) -> CommandAcceptedResponse:
+    return await by.execute(handlers.set_budget, provider, year, command)
+
+
+@router.get("", name="budget", summary="A provider's budget for a year and the remaining amount")
+async def get_budget(
+    provider: str, year: BudgetYear, request: Request, caller: OfficialOrAuditorCaller
+) -> YearlyBudgetResponse:
+    require_may_read_case_part(caller, CasePart.PAYMENTS, CaseAccessScope(provider))
+    return build_budget_response(
+        await (await begin_unit_of_work_for_reading(request, caller)).load_aggregate(
+            YearlyBudget, YearlyBudget.create_id(provider, year)
+        )
+    )
+
+
+@entitlement_router.post("/payments", name="pay", status_code=201, summary="Record that all due payments were made")
+async def record_benefit_payment(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPayment
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.record_payment, entitlement, command)
+
+
+@entitlement_router.post(
+    "/sent-back", name="send_back", status_code=201, summary="Record that the bank sent a payment back"
+)
+async def record_payment_returned_by_bank(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPaymentReturnedByBank
+) -> CommandAcceptedResponse:
+    return await by.execute(
+        run_or_queue_for_confirmation, payment_handlers.record_payment_returned_by_bank, entitlement, command
+    )
+
+
+@entitlement_router.post("/returns", name="give_back", status_code=201, summary="Record that overpaid money came back")
+async def record_repayment(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordOverpaymentRepayment
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.record_repayment, entitlement, command)
+
+
+@entitlement_router.post(
+    "/returns/undone", name="undo_return", status_code=201, summary="Undo the last repayment, which was a mistake"
+)
+async def cancel_last_repayment(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelLastRepayment
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.undo_repayment, entitlement, command)
+
+
+@entitlement_router.put("/account", name="name_account", summary="Set the recipient's bank account")
+async def set_bank_account(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: SetBankAccount
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.set_payment_details, entitlement, command)
+
+
+@entitlement_router.put("/cash", summary="Pay the recipient in cash from now on")
+async def choose_cash_payment(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: ChooseCashPayment
+) -> CommandAcceptedResponse:
+    return await by.execute(run_or_queue_for_confirmation, payment_handlers.set_payment_details, entitlement, command)

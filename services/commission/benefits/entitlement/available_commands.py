@@ -1,0 +1,21 @@
+"""The commands that set a provider's yearly budgets."""
+
+from collections.abc import Iterable, Iterator
+
+from services.commission.benefits.entitlement import api
+from shared.web.available_commands.offer import CandidateCommand
+
+EXAMPLE_BUDGET_FOR_DRY_RUN = {"amount": "1" + "0" * 12}
+"""The request body for a dry run of `set-budget`. The amount is huge, because a budget below the sums granted is refused."""
+
+
+def offer_budget_commands(provider: str, years: Iterable[int]) -> Iterator[CandidateCommand]:
+    for year in map(str, years):
+        yield CandidateCommand(
+            "set-budget",
+            api.set_budget,
+            {"provider": provider, "year": year},
+            example=EXAMPLE_BUDGET_FOR_DRY_RUN,
+            item=year,
+            summary_values={"budget_year": year},
+        )

@@ -1,0 +1,242 @@
+"""Read-only calculations for an entitlement (a granted benefit): the sums paid, due, owed and reserved."""
+
+from collections.abc import Collection, Iterable, Mapping
+from datetime import date, datetime, tzinfo
+from decimal import Decimal
+from uuid import UUID
+
+from services.commission.benefits.entitlement.values import (
+    PaymentStop,
+    SentPayment,
+)
+from shared.calendar.deadline import add_months
+from shared.contracts.commission import Giving
+from shared.contracts.money import Standing
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
+
+
+def spread_received_sums_over_months(
+    received: Mapping[date, Decimal], months: Iterable[date], each: Decimal
+) -> dict[date, Decimal]:
+    """Distribute sums that were already received over a benefit's months, and return the amount counted for each month.
+
+    Each month is worth `each`. A sum counts towards its own month first. Any excess goes to the earliest months not yet
+    full.
+    """
+    counted = {month: min(received.get(month, Decimal(0)), each) for month in months}
+    rest = sum(received.values(), Decimal(0)) - sum(counted.values())
+    for month, own in counted.items():
+        counted[month] += (more := min(rest, each - own))
+        rest -= more
+    return {month: amount for month, amount in counted.items() if amount}
+
+
+class EntitlementBalance:
+    """The base class of `Entitlement` that calculates what is paid, due and owed. The aggregate's events set the
+    attributes.
+
+    - `sent_payments`: every payment that was sent.
+    - `unreturned_payments`: the sent payments that the bank has not returned.
+    - `spared_payments`: for each stop of the benefit, the ordinals of the payments that the recipient may keep.
+    - `earlier_sums`: what was paid under cancelled decisions on the same application, by month.
+    - `earlier_reservations`: what those decisions reserved, by the budget's stream id.
+    """
+
+    gives: Giving
+    months: list[date]
+    budget: str | None
+    annulled: bool
+    paid_at: datetime | None
+    sent_payments: list[SentPayment]
+    unreturned_payments: list[SentPayment]
+    stops: list[PaymentStop]
+    spared_payments: dict[PaymentStop, tuple[int, ...]]
+    repayments: list[Decimal]
+    earlier_sums: dict[date, Decimal]
+    earlier_reservations: dict[str, Decimal]
+    replaced_by: UUID | None
+
+    @property
+    def benefit_stopped_since(self) -> date | None:
+        """The day from which the benefit is stopped, according to the earliest recorded stop.
+
+        Later stops are kept in case the earliest turns out to be a mistake.
+        """
+        return min(self.stops).since if self.stops else None
+
+    @property
+    def repaid_amount(self) -> Decimal:
+        return sum(self.repayments, Decimal(0))
+
+    @property
+    def paid_sum_by_month(self) -> dict[date, Decimal]:
+        """The sum paid to the benefit's recipient for each month, not counting payments that the bank returned."""
+        sums: dict[date, Decimal] = {}
+        for payment in self.unreturned_payments:
+            sums[payment.month] = sums.get(payment.month, 0) + payment.sum
+        return sums
+
+    @property
+    def paid_months(self) -> tuple[date, ...]:
+        return tuple(self.paid_sum_by_month)
+
+    @property
+    def unpaid_sum_by_month(self) -> dict[date, Decimal]:
+        """The sum that is still unpaid for each month. Months after a stop of the benefit are included."""
+        each, paid, earlier = Decimal(self.gives.sum), self.paid_sum_by_month, self.earlier_sums
+        rests = {month: each - paid.get(month, 0) - earlier.get(month, 0) for month in self.months}
+        return {} if self.replaced_by else {month: rest for month, rest in rests.items() if rest > 0}
+
+    @property
+    def net_received_sum_by_month(self) -> dict[date, Decimal]:
+        """The sum that the benefit's recipient has received for each month, minus the recipient's repayments.
+
+        Payments under earlier, cancelled decisions on the same application are included.
+        """
+        paid, repaid, sums = self.paid_sum_by_month, self.repaid_amount, {}
+        for month in reversed(self.months):
+            repaid -= (taken := min(repaid, paid.get(month, Decimal(0))))
+            sums[month] = paid.get(month, 0) + self.earlier_sums.get(month, 0) - taken
+        return sums
+
+    def get_months_due_for_payment(self, until: date) -> tuple[date, ...]:
+        """Return the months of the benefit that are due by the day `until` and not paid yet.
+
+        If payments were stopped, only months before the stop count.
+        """
+        unpaid = (month for month in self.unpaid_sum_by_month if month <= until)
+        return tuple(
+            month for month in unpaid if self.benefit_stopped_since is None or month < self.benefit_stopped_since
+        )
+
+    def list_unreturned_monthly_parts_of_payment(self, ordinal: int) -> tuple[SentPayment, ...]:
+        """Return the parts of the payment with the sequence number `ordinal` that the bank has not returned.
+
+        A payment has one part for each month that it pays.
+        """
+        return tuple(payment for payment in self.unreturned_payments if payment.ordinal == ordinal)
+
+    def find_payment_not_returned_by_bank(self, month: date, ordinal: int | None = None) -> SentPayment | None:
+        """Return the latest payment for this month that the bank has not returned. If `ordinal` is given, it must match."""
+        candidates = (payment for payment in reversed(self.unreturned_payments) if payment.month == month)
+        return next((payment for payment in candidates if ordinal in (None, payment.ordinal)), None)
+
+    def find_payment_sent_on(self, month: date, day: date, zone: tzinfo) -> SentPayment | None:
+        """Return the payment for `month` that the bank says it sent on `day`, even if the bank has since returned it.
+
+        Prefer the first payment recorded on that day. Otherwise take the last one before it, because a bank may send
+        the money a few days after the payment was recorded.
+        """
+        sent = [payment for payment in self.sent_payments if payment.month == month]
+        by_then = [payment for payment in sent if payment.at.astimezone(zone).date() <= day]
+        on_day = [payment for payment in by_then if payment.at.astimezone(zone).date() == day]
+        return next(iter(on_day or by_then[-1:] or sent), None)
+
+    @property
+    def overpaid_amount(self) -> Decimal:
+        """The overpayment: the amount paid for months in which the benefit was already stopped, minus the recipient's
+        repayments.
+        """
+        return self._calculate_sum_paid_for_stopped_months(self.stops) - self.repaid_amount
+
+    def _calculate_sum_paid_for_stopped_months(self, stops: Collection[PaymentStop]) -> Decimal:
+        return sum((p.sum for p in self.unreturned_payments if self._is_overpayment(p, stops)), Decimal(0))
+
+    def _is_overpayment(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
+        """Return whether a payment was made for a month in which the benefit was stopped by one of these stops."""
+        return any(payment.month >= s.since and payment.ordinal not in self.spared_payments[s] for s in stops)
+
+    def calculate_unpaid_sum_for_months(self, months: Collection[date]) -> Decimal:
+        """Return the sum of the benefit that is still to be paid for these months."""
+        return sum((rest for month, rest in self.unpaid_sum_by_month.items() if month in months), Decimal(0))
+
+    @property
+    def last_benefit_date(self) -> date:
+        """The last valid day of a non-cash benefit, or the month of the last payment of a money benefit."""
+        return date.min if self.annulled else self.gives.last or max(self.months, default=date.min)
+
+    @property
+    def months_covered_by_benefit(self) -> set[date]:
+        """The months that past and future payments cover. A quarterly payment covers three months."""
+        span = range(PAYMENT_INTERVAL_MONTHS[self.gives.every] if self.gives.every else 0)
+        months = (*self.paid_months, *self.earlier_sums, *self.get_months_due_for_payment(date.max))
+        return {add_months(month, later) for month in months for later in span}
+
+    @property
+    def cost_to_budget(self) -> Decimal:
+        """The entitlement's cost to the budget: everything paid and not repaid, plus all future payments."""
+        received = sum((*self.paid_sum_by_month.values(), *self.earlier_sums.values()), Decimal(0)) - self.repaid_amount
+        return received + self.calculate_unpaid_sum_for_months(self.get_months_due_for_payment(date.max))
+
+    @property
+    def reservations(self) -> dict[str, Decimal]:
+        """The sum that this benefit reserves in each yearly budget, by the budget's stream id.
+
+        A benefit that was replaced after its decision was cancelled reserves nothing: the new benefit takes its
+        reservation over. That reservation stays in its original budget even after the year ends, so resending an old
+        returned payment needs no new money.
+        """
+        if self.budget is None or self.replaced_by:
+            return {}
+        rest, shares = self.cost_to_budget, {}
+        for budget, reserved in self.earlier_reservations.items():
+            shares[budget] = min(rest, reserved)
+            rest -= shares[budget]
+        return shares | {self.budget: shares.get(self.budget, 0) + rest}
+
+    @property
+    def payment_status(self) -> Standing:
+        ground = min(self.stops).ground if self.stops else None
+        return Standing(
+            due=self.get_months_due_for_payment(date.max),
+            owed=f"{self.overpaid_amount:.2f}",
+            ground=ground,
+            since=self.benefit_stopped_since,
+        )
+
+    def was_one_time_benefit_paid_by_date(self, day: date, zone: tzinfo) -> bool:
+        """Return whether a one-time benefit had been paid in full by this day.
+
+        Such a benefit can be paid in several parts if it replaces the benefit of a cancelled decision.
+        """
+        paid_by_then = self._list_payments_made_up_to_day(day, zone)
+        return (
+            bool(paid_by_then) and len(paid_by_then) == len(self.unreturned_payments) and not self.unpaid_sum_by_month
+        )
+
+    def _list_payment_ordinals_recipient_may_keep(self, arose: date, zone: tzinfo) -> tuple[int, ...]:
+        """Return the ordinals of the payments that the recipient keeps when a partly paid one-time benefit is stopped.
+
+        These are the payments made by the day on which the reason for the stop (such as death) arose.
+        """
+        if self.gives.every or self.was_one_time_benefit_paid_by_date(arose, zone):
+            return ()
+        return tuple(payment.ordinal for payment in self._list_payments_made_up_to_day(arose, zone))
+
+    def _list_payments_made_up_to_day(self, day: date, zone: tzinfo) -> list[SentPayment]:
+        return [payment for payment in self.unreturned_payments if payment.at.astimezone(zone).date() <= day]
+
+    def calculate_benefit_stop_date(self, arose: date, zone: tzinfo) -> date:
+        """Return the date from which the benefit stops, given the day on which the reason (such as death) arose.
+
+        A non-cash benefit stops from that day. A money benefit stops from the first day of that month.
+
+        We assume that a one-time sum is stopped too if it was still unpaid on that day. For example, an unpaid sum for
+        March is stopped by a death in April, so the result is 1 March.
+        """
+        if self.gives.last:
+            return arose
+        return min(
+            arose.replace(day=1),
+            date.max if self.gives.every or self.was_one_time_benefit_paid_by_date(arose, zone) else self.gives.first,
+        )
+
+    def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
+        """Return the stop of payments that has this reason code (`ground`) and arose on the given day.
+
+        If no day is given, return the earliest stop with this reason.
+        """
+        return min(
+            (candidate for candidate in self.stops if candidate.ground == ground and arose in (None, candidate.arose)),
+            default=None,
+        )

@@ -1,0 +1,92 @@
+"""Applies a clerk's correction of an applicant's payment details, with the same safeguards as any change of bank account."""
+
+from uuid import UUID
+
+from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
+from services.commission.benefits.confirmation.handlers import (
+    close_duplicate_confirmation_requests,
+    is_confirmation_required,
+    queue_for_confirmation,
+)
+from services.commission.benefits.entitlement.commands import ChooseCashPayment, SetBankAccount
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.four_eyes import (
+    CONFIRMATION_KIND_BY_COMMAND_TYPE,
+    build_queued_command_deduplication_key,
+)
+from services.commission.benefits.entitlement.payee import get_applicant_name, get_personal_text_or_empty
+from services.commission.benefits.entitlement.succession import load_last_replacement_of_entitlement
+from services.commission.benefits.entitlement.values import PaymentDetailsChange
+from services.commission.duties import is_account_barred_from_paying_case
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.money.payment_details import pays_money_to_applicant
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
+from shared.contracts.personal import Personal
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+
+
+async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, row: EventRow) -> None:
+    """Apply a clerk's correction of the applicant's payment details, or queue it for a second official's confirmation.
+
+    The correction is queued under the policy `four-eyes`. It is also queued if the clerk helped to decide the case
+    under the policy `separate-duties`: it cannot be refused here, because the intake service has already accepted it.
+    The queued request gets the id of the correction's event.
+    """
+    if (clerk := ApplicantDetailsGiven.model_validate_json(row.data).corrected_by) is None:
+        return
+    case = await load_case(work, row.subject or "")
+    payment = work.parse_event(ApplicantDetailsGiven, row).payment
+    is_relevant = pays_money_to_applicant(case.procedure) and work.key_ring.has_key(case.person)
+    if payment is None or not is_relevant or await _is_correction_applied_or_queued(work, case, row.id):
+        return
+    request = _build_request_to_confirm_correction(work, case, payment, row.id, clerk)
+    if await is_confirmation_required(work, case.registered.provider) or await is_account_barred_from_paying_case(
+        work, case, clerk
+    ):
+        await queue_for_confirmation(work, request)
+    else:
+        change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
+        await apply_corrected_payment_details(work, case, change)
+        await close_duplicate_confirmation_requests(work, request)
+
+
+async def _is_correction_applied_or_queued(work: UnitOfWork, case: Case, correction: UUID) -> bool:
+    bodies = (event.body for event in case.events.values())
+    if any(isinstance(body, PaymentDetailsChanged) and body.correction == correction for body in bodies):
+        return True
+    return await work.find_aggregate(ConfirmationRequest, ConfirmationRequest.create_id(correction)) is not None
+
+
+def _build_request_to_confirm_correction(
+    work: UnitOfWork, case: Case, payment: PaymentDetails, request: UUID, clerk: UUID
+) -> ConfirmationRequest:
+    command = ChooseCashPayment() if payment.cash else SetBankAccount(iban=get_personal_text_or_empty(payment.iban))
+    proposal = Proposal(
+        provider=case.registered.provider,
+        kind=CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)],
+        target=build_queued_command_deduplication_key(case.application, command),
+        application=case.application,
+        entitlement=case.application,
+        is_correction=True,
+    )
+    body, name = (Personal(person=case.person, text=t) for t in (command.model_dump_json(), get_applicant_name(case)))
+    return ConfirmationRequest(request, proposal, body, name, clerk, work.now)
+
+
+async def apply_corrected_payment_details(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> None:
+    """Record corrected payment details on the case's benefit or, if none is granted yet, on the case itself.
+
+    If a later case's benefit has replaced this one, that benefit gets the details too, because it is the one being
+    paid.
+    """
+    if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
+        entitlement.set_payment_details(change)
+        work.save_aggregate(entitlement)
+        _, newest = await load_last_replacement_of_entitlement(work, case, entitlement)
+        if newest is not entitlement:
+            newest.set_payment_details(change)
+            work.save_aggregate(newest)
+    else:
+        work.record_integration_event(case.subject, PaymentDetailsChanged(**dict(change)))

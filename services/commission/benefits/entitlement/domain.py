@@ -1,0 +1,399 @@
+"""The `Entitlement` aggregate: a granted benefit with its monthly payments, stops and repayments of overpaid money."""
+
+# ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
+
+from collections.abc import Mapping
+from datetime import date, datetime, tzinfo
+from decimal import Decimal
+from typing import Annotated
+from uuid import UUID
+
+from eventsourcing.domain import event
+
+from services.commission.benefits.entitlement.balance import EntitlementBalance, spread_received_sums_over_months
+from services.commission.benefits.entitlement.refusals import (
+    BenefitAlreadyStopped,
+    BenefitEndsBeforeStopDate,
+    BenefitStopReasonNotRecorded,
+    NoPaymentDue,
+    NoPaymentMadeForMonth,
+    NoRepaymentToCancel,
+    OverpaymentAlreadyRepaid,
+    PaymentCameBackFromAccount,
+    RepaymentExceedsDebt,
+)
+from services.commission.benefits.entitlement.values import (
+    BLANK_BENEFIT,
+    BLANK_PAYMENT_STOP,
+    PaymentDetailsChange,
+    PaymentStop,
+    RecipientListPersonEntry,
+    ReturnedAccount,
+    SentPayment,
+    make_entitlement_key,
+)
+from shared.case.money.payment_status import list_payment_months
+from shared.contracts.commission import Giving
+from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.personal import Personal
+from shared.contracts.sensitive import DataOwner, Sensitive, SensitiveModel
+from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
+
+
+class Entitlement(EntitlementBalance, Aggregate):
+    """A benefit granted to an applicant or to a person on a list of recipients. It continues after the case has ended.
+
+    Each payment is identified by its month. If the benefit replaces that of a cancelled decision, only the difference
+    is paid for each month. If the bank then returns a payment made under the cancelled decision, that sum becomes due
+    here as well.
+    """
+
+    class BenefitGranted(Aggregate.Created, SensitiveModel):
+        """A benefit was granted. `budget` is the stream id of the budget in which its cost is reserved."""
+
+        application: UUID
+        gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
+        at: datetime
+        budget: str | None = None
+        share: RecipientListPersonEntry | None = None
+
+    class GrantAnnulled(Aggregate.Event):
+        """The granted benefit was annulled: the official's decision was a mistake, found before any notification or
+        payment.
+        """
+
+    class BenefitGrantedAgain(Aggregate.Event, SensitiveModel):
+        """The benefit was granted again by a corrected decision.
+
+        The bank account and any stops of payments are kept.
+        """
+
+        gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
+        budget: str | None
+
+    class EarlierBenefitTakenOver(Aggregate.Event, SensitiveModel):
+        """This benefit replaced the benefit of a cancelled decision. `reserved` holds the old reservations, by budget
+        stream id.
+        """
+
+        reserved: Annotated[dict[str, Decimal], Sensitive({})]
+
+    class EarlierPaymentsCounted(Aggregate.Event, SensitiveModel):
+        """Payments made under cancelled decisions were counted towards this benefit. `sums` holds the amount for each
+        month.
+        """
+
+        sums: Annotated[dict[date, Decimal], Sensitive({})]
+        at: datetime
+
+    class BenefitHandedOver(Aggregate.Event):
+        """This benefit was replaced by the benefit of the later case `successor`, whose case number is `number`.
+
+        Nothing more is due under this benefit.
+        """
+
+        successor: UUID
+        number: str
+        at: datetime
+
+    class BenefitReinstated(Aggregate.Event):
+        """This benefit is in force again, because the benefit that replaced it was annulled before any notice or payment."""
+
+        at: datetime
+
+    class BankAccountSet(Aggregate.Event):
+        """The recipient's bank account was recorded. Only earlier releases wrote this event."""
+
+        account: Personal
+        by: UUID
+        at: datetime
+
+    class PaymentDetailsSet(Aggregate.Event):
+        change: PaymentDetailsChange
+
+    class RecipientToldOfHold(Aggregate.Event):
+        """The recipient was told that their money stays due until they give usable payment details."""
+
+        at: datetime
+
+    class BenefitPaid(Aggregate.Event, SensitiveModel):
+        months: Annotated[tuple[date, ...], Sensitive(())]
+        by: UUID
+        at: datetime
+        to: PaymentDetails | None = None
+
+    class PaymentReturnedByBank(Aggregate.Event):
+        """The bank sent a payment back, so that month is due again.
+
+        `details_changed` is true if the recipient's payment details were changed after that payment, so the current
+        details are still usable. `ordinal` identifies the payment. Events of earlier releases lack it, and refer to the
+        month's latest payment.
+        """
+
+        month: date
+        reason: Personal
+        by: UUID
+        at: datetime
+        details_changed: bool = False
+        ordinal: int | None = None
+
+    class HeldForReturnedAccount(Aggregate.Event):
+        """Payments were put on hold, because the bank returned another benefit's payment from the same account."""
+
+        at: datetime
+
+    class BenefitStopped(Aggregate.Event, SensitiveModel):
+        """The benefit was stopped, for example because the recipient died.
+
+        `spared` holds the ordinals of the parts of a one-time benefit that were paid before then, and so need not be
+        repaid.
+        """
+
+        stop: Annotated[PaymentStop, Sensitive(BLANK_PAYMENT_STOP)]
+        by: UUID
+        at: datetime
+        spared: tuple[int, ...] = ()
+
+    class BenefitResumed(Aggregate.Event, SensitiveModel):
+        """The benefit was resumed because it had been stopped by mistake."""
+
+        stop: Annotated[PaymentStop, Sensitive(BLANK_PAYMENT_STOP)]
+        reason: Personal
+        by: UUID
+        at: datetime
+
+    class OverpaymentRepaid(Aggregate.Event, SensitiveModel):
+        """The recipient repaid some or all of an overpayment."""
+
+        sum: Annotated[str, Sensitive("0.00")]
+        by: UUID
+        at: datetime
+
+    class RepaymentCancelled(Aggregate.Event):
+        """The most recent repayment was cancelled because it was entered by mistake."""
+
+        reason: Personal
+        by: UUID
+        at: datetime
+
+    @staticmethod
+    def create_id(application: UUID, share: RecipientListPersonEntry | None = None) -> str:
+        return f"entitlement:{make_entitlement_key(application, share)}"
+
+    @event(BenefitGranted)
+    def __init__(
+        self,
+        application: UUID,
+        gives: Giving,
+        at: datetime,
+        budget: str | None = None,
+        share: RecipientListPersonEntry | None = None,
+    ) -> None:
+        self.application, self.gives, self.budget, self.share = application, gives, budget, share
+        self.key, self.months = make_entitlement_key(application, share), list_payment_months(gives)
+        self.payment_details = share.payment_details if share else None
+        self.details_changes: list[PaymentDetailsChange] = []
+        self.has_returned_payment = self.is_recipient_told_of_hold = False
+        self.returned_accounts: list[ReturnedAccount] = []
+        self.months_paid_before_change: tuple[date, ...] = ()
+        self.paid_at = share.paid_at if share else None
+        self.sent_payments = [
+            SentPayment(month, self.paid_at, self.payment_details, Decimal(gives.sum))
+            for month in self.months
+            if self.paid_at
+        ]
+        self.unreturned_payments = list(self.sent_payments)
+        self.last_returned_sum = Decimal(0)
+        self.earlier_sums: dict[date, Decimal] = {}
+        self.earlier_reservations: dict[str, Decimal] = {}
+        self.replaced_by: UUID | None = None
+        self.stops: list[PaymentStop] = []
+        self.spared_payments: dict[PaymentStop, tuple[int, ...]] = {}
+        self.repayments: list[Decimal] = []
+        self.annulled = False
+
+    # -- personal data
+
+    def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner | None:
+        return DataOwner(self.share.of.person) if self.share else get_applicant(str(self.application))
+
+    def blank_sensitive_fields(self) -> None:
+        """Clear the benefit, its payments and its stops in memory, for a recipient whose data was erased. No event is
+        written.
+
+        Earlier releases stored these values unencrypted, so deleting the recipient's key does not remove them.
+        """
+        self.gives, self.months, self.stops, self.repayments = BLANK_BENEFIT, [], [], []
+        self.sent_payments, self.unreturned_payments, self.earlier_sums = [], [], {}
+
+    # -- rules
+
+    def pay_due_months(self, until: date, by: UUID, at: datetime, to: PaymentDetails | None = None) -> None:
+        """Record payment of all months due up to `until`. Raises NoPaymentDue or PaymentCameBackFromAccount."""
+        if not (months := self.get_months_due_for_payment(until)):
+            raise NoPaymentDue
+        if self.has_returned_payment:
+            raise PaymentCameBackFromAccount
+        self._record_benefit_paid(months, by, at, to)
+
+    def tell_recipient_of_hold(self, at: datetime) -> None:
+        """Tell the recipient, once, that money cannot be sent without usable payment details."""
+        if self.get_months_due_for_payment(date.max) and not self.is_recipient_told_of_hold:
+            self._record_recipient_told_of_hold(at)
+
+    def take_over(self, reserved: dict[str, Decimal], received: Mapping[date, Decimal], at: datetime) -> None:
+        """Let this benefit replace that of a cancelled decision: move its reserved money here, and count its payments as made."""
+        self._record_earlier_benefit_taken_over(reserved)
+        self._record_earlier_payments_counted(
+            spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum)), at
+        )
+
+    def recount_earlier_payments(self, received: Mapping[date, Decimal], at: datetime) -> None:
+        """Update the sums already received under a cancelled decision, after one of those payments was returned or repaid."""
+        if (
+            sums := spread_received_sums_over_months(received, self.months, Decimal(self.gives.sum))
+        ) != self.earlier_sums:
+            self._record_earlier_payments_counted(sums, at)
+
+    def record_payment_returned_by_bank(
+        self, month: date, reason: Personal, by: UUID, at: datetime, ordinal: int | None = None
+    ) -> None:
+        """Record that the bank sent back a month's payment: the one with this sequence number, or else the latest.
+
+        Raises NoPaymentMadeForMonth, or RepaymentExceedsDebt if the recipient has already repaid it.
+        """
+        if (sent := self.find_payment_not_returned_by_bank(month, ordinal)) is None:
+            raise NoPaymentMadeForMonth
+        if self._is_overpayment(sent, self.stops) and sent.sum > self.overpaid_amount:
+            raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
+        details_changed = month in self.months_paid_before_change and sent.to != self.payment_details
+        self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal)
+
+    def stop_benefit(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
+        """Stop the benefit for a legal reason, such as death.
+
+        Raises BenefitAlreadyStopped for the same reason and day, or BenefitEndsBeforeStopDate.
+        """
+        first = self.calculate_benefit_stop_date(since, zone)
+        if same := self.find_payment_stop(ground, since):
+            raise BenefitAlreadyStopped(since=same.since)
+        if first > self.last_benefit_date:
+            raise BenefitEndsBeforeStopDate
+        self._record_benefit_stopped(
+            PaymentStop(first, ground, since), by, at, self._list_payment_ordinals_recipient_may_keep(since, zone)
+        )
+
+    def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
+        """Resume a benefit that was stopped by mistake.
+
+        Raises BenefitStopReasonNotRecorded. Raises OverpaymentAlreadyRepaid if the recipient has already repaid money
+        that was owed only because of this stop.
+        """
+        if stop is None:
+            raise BenefitStopReasonNotRecorded
+        if self.repaid_amount > self._calculate_sum_paid_for_stopped_months(
+            [other for other in self.stops if other != stop]
+        ):
+            raise OverpaymentAlreadyRepaid
+        self._record_benefit_resumed(stop, reason, by, at)
+
+    def record_repayment(self, amount: Decimal, by: UUID, at: datetime) -> None:
+        """Record that the recipient repaid overpaid money. Raises RepaymentExceedsDebt if it is more than is owed."""
+        if amount > self.overpaid_amount:
+            raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
+        self._record_overpayment_repaid(f"{amount:.2f}", by, at)
+
+    def undo_repayment(self, reason: Personal, by: UUID, at: datetime) -> None:
+        """Cancel the most recent repayment. Raises NoRepaymentToCancel if there is none."""
+        if not self.repayments:
+            raise NoRepaymentToCancel
+        self._record_repayment_cancelled(reason, by, at)
+
+    # -- state
+
+    @event(GrantAnnulled)
+    def annul_grant(self) -> None:
+        self.months, self.annulled = [], True
+        self.earlier_sums, self.earlier_reservations = {}, {}
+
+    @event(EarlierBenefitTakenOver)
+    def _record_earlier_benefit_taken_over(self, reserved: dict[str, Decimal]) -> None:
+        self.earlier_reservations = reserved
+
+    @event(EarlierPaymentsCounted)
+    def _record_earlier_payments_counted(self, sums: dict[date, Decimal], at: datetime) -> None:
+        self.earlier_sums = sums
+
+    @event(BenefitHandedOver)
+    def hand_over(self, successor: UUID, number: str, at: datetime) -> None:
+        self.replaced_by = successor
+
+    @event(BenefitReinstated)
+    def reinstate(self, at: datetime) -> None:
+        self.replaced_by = None
+
+    @event(BenefitGrantedAgain)
+    def grant_benefit_again(self, gives: Giving, budget: str | None) -> None:
+        self.gives, self.budget, self.months, self.annulled = gives, budget, list_payment_months(gives), False
+
+    @event(BankAccountSet)
+    def _replay_bank_account_set(self, account: Personal, by: UUID, at: datetime) -> None:
+        self._apply_details_change(PaymentDetailsChange(payment=PaymentDetails(iban=account), by=by, happened_at=at))
+
+    @event(PaymentDetailsSet)
+    def set_payment_details(self, change: PaymentDetailsChange) -> None:
+        self._apply_details_change(change)
+
+    def _apply_details_change(self, change: PaymentDetailsChange) -> None:
+        self.payment_details, self.months_paid_before_change = change.payment, self.paid_months
+        self.has_returned_payment = self.is_recipient_told_of_hold = False
+        self.details_changes.append(change)
+        self.returned_accounts = [old for old in self.returned_accounts if old.to not in (None, change.payment)]
+
+    @event(HeldForReturnedAccount)
+    def hold_for_returned_account(self, at: datetime) -> None:
+        self.has_returned_payment = True
+        self.returned_accounts.append(ReturnedAccount(self.payment_details, at))
+
+    @event(RecipientToldOfHold)
+    def _record_recipient_told_of_hold(self, at: datetime) -> None:
+        self.is_recipient_told_of_hold = True
+
+    @event(BenefitPaid)
+    def _record_benefit_paid(self, months: tuple[date, ...], by: UUID, at: datetime, to: PaymentDetails | None) -> None:
+        ordinal = self.sent_payments[-1].ordinal + 1 if self.sent_payments else 1
+        unpaid, to = self.unpaid_sum_by_month, to or self.payment_details
+        payments = [SentPayment(month, at, to, unpaid.get(month, Decimal(0)), ordinal) for month in months]
+        self.sent_payments += payments
+        self.unreturned_payments += payments
+        self.has_returned_payment = self.is_recipient_told_of_hold = False
+        self.paid_at = at
+
+    @event(PaymentReturnedByBank)
+    def _record_payment_returned_by_bank(
+        self, month: date, reason: Personal, by: UUID, at: datetime, details_changed: bool, ordinal: int | None
+    ) -> None:
+        self.has_returned_payment |= not details_changed
+        sent = self.find_payment_not_returned_by_bank(month, ordinal)  # None after an erasure
+        sent_to, self.last_returned_sum = (sent.to, sent.sum) if sent else (None, Decimal(0))
+        if sent_to or not details_changed:
+            self.returned_accounts.append(ReturnedAccount(sent_to, at))
+        self.months_paid_before_change = tuple(paid for paid in self.months_paid_before_change if paid != month)
+        self.unreturned_payments = [payment for payment in self.unreturned_payments if payment is not sent]
+
+    @event(BenefitStopped)
+    def _record_benefit_stopped(self, stop: PaymentStop, by: UUID, at: datetime, spared: tuple[int, ...]) -> None:
+        self.stops.append(stop)
+        self.spared_payments[stop] = spared
+
+    @event(BenefitResumed)
+    def _record_benefit_resumed(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime) -> None:
+        self.stops = [other for other in self.stops if other != stop]
+
+    @event(OverpaymentRepaid)
+    def _record_overpayment_repaid(self, sum: str, by: UUID, at: datetime) -> None:
+        self.repayments.append(Decimal(sum))
+
+    @event(RepaymentCancelled)
+    def _record_repayment_cancelled(self, reason: Personal, by: UUID, at: datetime) -> None:
+        self.repayments.pop()

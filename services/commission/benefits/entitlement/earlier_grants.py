@@ -1,0 +1,179 @@
+"""Finds earlier grants of the same benefit to the same people, so that no month is granted twice.
+
+It includes grants under earlier acts of the same provider.
+"""
+
+from collections.abc import Iterable
+from datetime import date
+from decimal import Decimal
+from itertools import takewhile
+from typing import NamedTuple
+from uuid import UUID
+
+from services.commission.benefits.entitlement.claim import YearlyBenefitClaim
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.recipient import BenefitRecipient
+from services.commission.benefits.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
+from services.commission.benefits.entitlement.updates import load_benefit_recipients
+from shared.calendar.deadline import add_months
+from shared.case.case import Case
+from shared.case.money.benefit_calculation import calculate_benefit
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.figures import load_entered_reference_amounts
+from shared.case.money.payment_status import list_payment_months
+from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
+from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
+
+
+class EarlierGrant(NamedTuple):
+    """An earlier grant of a benefit: its application number, the year for which it counts, and the months that it
+    covers.
+    """
+
+    number: str
+    year: int
+    covered_months: set[date]
+
+
+def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition) -> list[str]:
+    """Return the marks (pseudonymous ids) of the applicant and, for a family benefit, of all household members."""
+    relatives = case.registered.household if definition.family else ()
+    return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
+
+
+async def load_once_a_year_benefit_grant_records(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition, years: Iterable[int]
+) -> list[YearlyBenefitClaim]:
+    """Return the records (claims) which show that the case's beneficiaries got this once-a-year benefit in `years`.
+
+    Only earlier releases recorded such claims. A claim made by a predecessor (a case whose cancelled decision this case
+    makes again) is left out, because it must not block this case.
+    """
+    streams = [
+        YearlyBenefitClaim.create_id(case.registered.procedure, definition.code, year, mark)
+        for year in years
+        for mark in list_beneficiary_pseudonyms(case, definition)
+    ]
+    await work.prefetch_events((), streams)
+    claims = [await work.find_aggregate(YearlyBenefitClaim, stream) for stream in streams]
+    inherited = get_ids_of_case_and_predecessors(case) - {case.application}
+    return [claim for claim in claims if claim and claim.is_held and claim.application not in inherited]
+
+
+async def link_application_to_beneficiaries(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition
+) -> BenefitRecipient | None:
+    """Record the application on the `BenefitRecipient` of each person that the benefit is for.
+
+    Return the applicant's `BenefitRecipient`. Two concurrent grants for the same person then write to the same
+    aggregate and cause a version conflict. The second grant is retried and sees the first.
+    """
+    recipients_by_mark, applicant_mark = (
+        await load_benefit_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition)),
+        case.registered.applicant.mark,
+    )
+    for mark, recipient in recipients_by_mark.items():
+        (recipient.add_entitlement if mark == applicant_mark else recipient.include_in_household)(case.application)
+        work.save_aggregate(recipient)
+    return recipients_by_mark[applicant_mark] if applicant_mark else None
+
+
+async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitDefinition) -> list[EarlierGrant]:
+    """Return earlier grants of this benefit to the person or household, excluding this case and the cases that it replaces."""
+    recipients_by_mark = (
+        await load_benefit_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition))
+    ).values()
+    application_ids = {
+        key
+        for recipient in recipients_by_mark
+        for key in recipient.applications | (recipient.households if definition.family else set())
+    }
+    application_ids |= (
+        await _find_recently_granted_application_ids(work, case, definition) if definition.every else set()
+    )
+    entitlements = [
+        await load_entitlement_with_case(work, key)
+        for key in sorted(application_ids - get_ids_of_case_and_predecessors(case))
+    ]
+    return [
+        EarlierGrant(
+            earlier_case.registered.number,
+            get_year_that_grant_counts_for(earlier_case, decided.happened_at),
+            entitlement.months_covered_by_benefit,
+        )
+        for earlier_case, entitlement in entitlements
+        if (earlier_case.procedure.code, entitlement.gives.what) == (case.procedure.code, definition.code)
+        and not (entitlement.annulled or entitlement.replaced_by)
+        and (decided := earlier_case.get_latest_event(ApplicationDetermined))
+    ]
+
+
+async def _find_recently_granted_application_ids(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition
+) -> set[UUID]:
+    """Return the ids of recent applications through which the same people already got this once-a-year benefit.
+
+    Older versions of the software did not link an application to the applicant's relatives. They stored only the claim.
+    Without this lookup, those earlier grants to a relative would be missed.
+    """
+    application_year, current_year = (case.calendar.to_local_date(at).year for at in (case.applied_at, work.now))
+    years = range(application_year - 1, current_year + 1)
+    return {claim.application for claim in await load_once_a_year_benefit_grant_records(work, case, definition, years)}
+
+
+async def calculate_benefit_of_case(
+    work: UnitOfWork,
+    case: Case,
+    proposal: Proposed,
+    earlier_grants: list[EarlierGrant],
+    day: date,
+    people: int | None = None,
+) -> Giving:
+    """Calculate the sums and months of the case's benefit, for a decision made on `day`.
+
+    Months that another grant of the same benefit covers are left out.
+
+    A successor case, which makes a cancelled decision again, pays what the first decision should have paid. Its
+    payments start in the month of the application. They end with the first decision's year, or where a grant made in
+    the meantime begins. Raises ReferenceAmountNotSet.
+    """
+    gives, entered = case.procedure.gives, await load_entered_reference_amounts(work, case.edition.act.code)
+    assert gives
+    ordinary = calculate_benefit(gives, proposal, _get_benefit_start_date(case, earlier_grants), day, people, entered)
+    if not (case.registered.anew_of and ordinary.every):
+        return ordinary
+    covered = {month for grant in earlier_grants for month in grant.covered_months}
+    first = case.calendar.to_local_date(case.applied_at).replace(day=1)
+    while first in covered:
+        first = add_months(first, 1)
+    benefit = calculate_benefit(gives, proposal, first, day, people, entered)
+    span = range(PAYMENT_INTERVAL_MONTHS[ordinary.every])
+    free = list(takewhile(lambda m: covered.isdisjoint(add_months(m, n) for n in span), list_payment_months(benefit)))
+    if gives.get_benefit(proposal.what).times:
+        return benefit if len(free) == benefit.payments else ordinary
+    payments = sum(month.year <= get_year_that_grant_counts_for(case, work.now) for month in free)
+    return benefit.model_copy(update={"payments": payments, "total": f"{Decimal(benefit.sum) * payments:.2f}"})
+
+
+def _get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> date:
+    """Return the day from which a new grant of the benefit starts, normally the day of the application.
+
+    A person may apply while an earlier grant is still running. The new grant then starts on the first day of the month
+    after the earlier grant ends.
+    """
+    ends = [add_months(month, 1) for grant in earlier_grants for month in grant.covered_months]
+    return max([case.calendar.to_local_date(case.applied_at), *ends])
+
+
+async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
+    """Raise MonthsAlreadyCoveredByLaterGrant if resuming this benefit would pay for months that a later grant covers."""
+    if resumed.replaced_by or not resumed.months_covered_by_benefit:
+        return
+    definition = get_benefit_definition(case.procedure, resumed.gives)
+    for other in await find_earlier_grants(work, case, definition):
+        if other.covered_months & resumed.months_covered_by_benefit:
+            raise MonthsAlreadyCoveredByLaterGrant(number=other.number)
+    await link_application_to_beneficiaries(work, case, definition)

@@ -1,0 +1,85 @@
+"""Runs a command on one entitlement at once or, under the policy `four-eyes`, queues it for a second official.
+
+A command that stops a benefit is never queued. It sends no money anywhere, and waiting could cause an overpayment.
+"""
+
+from collections.abc import Awaitable, Callable
+from typing import Any, TypeVar
+from uuid import UUID, uuid4
+
+from services.commission.benefits.confirmation.domain import ConfirmationKind, ConfirmationRequest, Proposal
+from services.commission.benefits.confirmation.handlers import (
+    close_duplicate_confirmation_requests,
+    is_confirmation_required,
+    queue_for_confirmation,
+    run_command_without_commit,
+)
+from services.commission.benefits.entitlement import commands
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import get_payee
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from shared.case.case import Case
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext, Command
+
+CommandT = TypeVar("CommandT", bound=Command)
+EntitlementHandler = Callable[[UnitOfWork, ActorContext, UUID, CommandT], Awaitable[str]]
+CONFIRMATION_KIND_BY_COMMAND_TYPE: dict[type[Any], ConfirmationKind] = {
+    commands.SetBankAccount: "account",
+    commands.ChooseCashPayment: "cash",
+    commands.RecordPaymentReturnedByBank: "sent-back",
+    commands.RecordPayment: "payment",
+    commands.RecordOverpaymentRepayment: "repayment",
+    commands.CancelLastRepayment: "repayment-undone",
+    commands.ResumePayments: "resumption",
+}
+COMMAND_KINDS_TIED_TO_BENEFIT_STATE = ("payment", "repayment-undone", "resumption")
+"""The kinds of queued command that cannot be confirmed if the entitlement has changed since they were queued.
+
+Their effect, such as the sum paid, depends on the entitlement's state and not on the request body.
+"""
+
+
+async def run_or_queue_for_confirmation(
+    work: UnitOfWork, acting: ActorContext, handler: EntitlementHandler[CommandT], key: UUID, command: CommandT
+) -> str:
+    case, entitlement = await load_entitlement_with_case(work, key)
+    request = build_entitlement_confirmation_request(work, acting.account, case, entitlement, command)
+    if not await is_confirmation_required(work, case.registered.provider):
+        result = await handler(work, acting, key, command)
+        await close_duplicate_confirmation_requests(work, request)
+        return result
+    result, has_effect = await run_command_without_commit(
+        work, lambda rehearsal: handler(rehearsal, acting, key, command)
+    )
+    if has_effect:
+        await queue_for_confirmation(work, request)
+    return result
+
+
+def build_entitlement_confirmation_request(
+    work: UnitOfWork, author: UUID, case: Case, entitlement: Entitlement, command: Command
+) -> ConfirmationRequest:
+    kind, payee = CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)], get_payee(case, entitlement)
+    proposal = Proposal(
+        provider=case.registered.provider,
+        kind=kind,
+        target=build_queued_command_deduplication_key(entitlement.key, command),
+        application=case.application,
+        entitlement=entitlement.key,
+        pinned_versions={entitlement.key: entitlement.version} if kind in COMMAND_KINDS_TIED_TO_BENEFIT_STATE else {},
+    )
+    body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
+    return ConfirmationRequest(uuid4(), proposal, body, name, author, work.now)
+
+
+def build_queued_command_deduplication_key(key: UUID, command: Command) -> str:
+    """Return the key that identifies duplicates among the commands that wait for a second official.
+
+    The key names the entitlement and the kind of change. Setting a bank account and choosing cash share a key. Returned
+    payments get a separate key for each month.
+    """
+    if isinstance(command, commands.SetBankAccount | commands.ChooseCashPayment):
+        return f"details:{key}"
+    month = f":{command.month:%Y-%m}" if isinstance(command, commands.RecordPaymentReturnedByBank) else ""
+    return f"{CONFIRMATION_KIND_BY_COMMAND_TYPE[type(command)]}:{key}{month}"

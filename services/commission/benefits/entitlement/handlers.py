@@ -1,0 +1,229 @@
+"""Sets budgets, and grants or revokes a benefit when an official decides an application.
+
+Granting checks for earlier grants, calculates the amount and reserves it in the budget.
+"""
+
+from contextlib import suppress
+from datetime import date, datetime
+from decimal import Decimal
+
+from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.commands import SetBudget
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import (
+    EarlierGrant,
+    calculate_benefit_of_case,
+    find_earlier_grants,
+    link_application_to_beneficiaries,
+    load_once_a_year_benefit_grant_records,
+)
+from services.commission.benefits.entitlement.refusals import BenefitAlreadyGrantedThisYear, NoBudgetForYear
+from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.benefits.entitlement.succession import (
+    annul_entitlement_and_restore_earlier_one,
+    find_earlier_entitlement,
+    replace_earlier_entitlement,
+)
+from services.commission.benefits.entitlement.updates import (
+    apply_reasons_to_stop_benefit,
+    save_budget,
+    save_entitlement_and_budget_on_exit,
+)
+from shared.calendar.deadline import ONE_DAY
+from shared.case.case import Case
+from shared.case.money.held_grant import require_benefit_not_below_cancelled_grant
+from shared.case.successors import get_year_that_grant_counts_for
+from shared.contracts.commission import Giving, Proposed
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import BenefitRules
+from shared.procedure.figures import ReferenceAmountNotSet
+from shared.web.commands import ActorContext
+
+
+async def set_budget(work: UnitOfWork, acting: ActorContext, provider: str, year: int, command: SetBudget) -> str:
+    acting.caller.require_service_provider_role(Role.HEAD, provider=provider)
+    acting.set_actor_role(work, Role.HEAD, provider=provider)
+    stream = YearlyBudget.create_id(provider, year)
+    if budget := await work.find_aggregate(YearlyBudget, stream):
+        budget.change_budget_amount(command.amount, acting.account, work.now)
+    else:
+        budget = YearlyBudget(provider, year, f"{command.amount:.2f}", acting.account, work.now)
+    work.save_aggregate(budget)
+    return stream
+
+
+async def grant_benefit(
+    work: UnitOfWork,
+    case: Case,
+    gives: BenefitRules,
+    proposal: Proposed,
+    at: datetime,
+    renewed: RenewableNonCashBenefit | None,
+) -> Giving:
+    """Grant the benefit in the same commit as the official's decision, so that two concurrent grants cannot both
+    succeed.
+
+    `at` is the time of the decision, which may have been made on paper last year. Raises BenefitAlreadyGrantedThisYear,
+    LessThanBefore, ShorterThanBefore, NoBudgetForYear, InsufficientBudget or ReferenceAmountNotSet.
+    """
+    day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
+    earlier_grants, claim_year = (
+        await find_earlier_grants(work, case, definition),
+        get_year_that_grant_counts_for(case, at),
+    )
+    starts_on = renewed.last_day + ONE_DAY if renewed else day
+    benefit = await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on)
+    benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
+    _require_benefit_not_granted_yet(gives, benefit, earlier_grants, claim_year)
+    if gives.once_a_year:
+        await _require_benefit_unclaimed_in_year(work, case, gives, benefit, claim_year)
+    require_benefit_not_below_cancelled_grant(case, benefit)
+    entitlement = await _reserve_and_save_entitlement(work, case, gives, benefit, at)
+    if applicant := await link_application_to_beneficiaries(work, case, definition):
+        await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
+    return entitlement.gives
+
+
+async def require_benefit_not_below_earlier_grant(
+    work: UnitOfWork, case: Case, gives: BenefitRules, proposal: Proposed
+) -> None:
+    """Raise LessThanBefore or ShorterThanBefore if the proposed benefit gives a complainant less than their earlier
+    grant.
+
+    The benefit is calculated as if granted today. A non-cash benefit is assumed to renew the existing one that ends
+    last. If today's monthly calculation index is unknown, the check is skipped here and made when the official decides.
+    """
+    if not case.registered.held:
+        return
+    rights = (
+        right for right in await find_renewable_non_cash_benefits(work, case) if right.benefit_code == proposal.what
+    )
+    starts_on = max([case.calendar.to_local_date(work.now), *(right.last_day + ONE_DAY for right in rights)])
+    earlier_grants = await find_earlier_grants(work, case, gives.get_benefit(proposal.what))
+    with suppress(ReferenceAmountNotSet):
+        require_benefit_not_below_cancelled_grant(
+            case, await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on)
+        )
+
+
+async def _reserve_and_save_entitlement(
+    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, at: datetime
+) -> Entitlement:
+    """Save the application's `Entitlement` (granted benefit), and reserve its cost in the budget of the decision's year.
+
+    If the case makes a cancelled decision again, the new entitlement replaces the old one and reserves only the
+    difference.
+    """
+    year = case.calendar.to_local_date(at).year
+    if earlier := await find_earlier_entitlement(work, case):
+        await _find_yearly_budget(work, case, gives, year)
+        if received := sum(earlier[1].net_received_sum_by_month.values()):
+            benefit = benefit.model_copy(update={"paid_before": f"{received:.2f}"})
+        entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year)
+        await replace_earlier_entitlement(work, case, entitlement, *earlier, at)
+        return entitlement
+    await reserve_money_in_budget(work, case, gives, benefit, year)
+    entitlement = await _create_or_reuse_entitlement(work, case, benefit, at, year)
+    if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
+        await release_money_reserved_in_budget(work, case, gives, stopped_amount, year)
+    work.save_aggregate(entitlement)
+    return entitlement
+
+
+async def _create_or_reuse_entitlement(
+    work: UnitOfWork, case: Case, benefit: Giving, at: datetime, year: int
+) -> Entitlement:
+    """Create the case's entitlement. If a corrected decision left one behind, reuse it, so that its stops still apply."""
+    if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
+        entitlement.grant_benefit_again(benefit, get_yearly_budget_stream_id(case, year))
+        return entitlement
+    return Entitlement(case.application, benefit, at, get_yearly_budget_stream_id(case, year))
+
+
+async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: datetime) -> None:
+    """Annul the benefit that an official granted at the time `at`, and undo everything else that `grant_benefit` did."""
+    entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
+    if earlier := await find_earlier_entitlement(work, case):
+        await annul_entitlement_and_restore_earlier_one(work, entitlement, earlier[1])
+    else:
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.annul_grant()
+    if gives.once_a_year:
+        definition, year = gives.get_benefit(entitlement.gives.what), get_year_that_grant_counts_for(case, at)
+        for claim in await load_once_a_year_benefit_grant_records(work, case, definition, [year]):
+            claim.release_benefit_claim()
+            work.save_aggregate(claim)
+
+
+def get_yearly_budget_stream_id(case: Case, year: int) -> str | None:
+    """Return the stream id of the provider's budget for the year, or None if the act sets no budget limit."""
+    gives = case.procedure.gives
+    return YearlyBudget.create_id(case.registered.provider, year) if gives and gives.budget else None
+
+
+async def reserve_money_in_budget(
+    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
+) -> None:
+    """Reserve the benefit's total in the provider's yearly budget, if the act has one.
+
+    Raises NoBudgetForYear or InsufficientBudget.
+    """
+    if budget := await _find_yearly_budget(work, case, gives, year):
+        budget.reserve_money(case.application, Decimal(benefit.total))
+        await save_budget(work, budget)
+
+
+async def _find_yearly_budget(work: UnitOfWork, case: Case, gives: BenefitRules, year: int) -> YearlyBudget | None:
+    """Return the year's budget, or None if the act sets no budget limit. Raises NoBudgetForYear."""
+    if gives.budget is None:
+        return None
+    budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
+    if budget is None:
+        raise NoBudgetForYear(year=year, paragraph=gives.budget.paragraph)
+    return budget
+
+
+async def release_money_reserved_in_budget(
+    work: UnitOfWork, case: Case, gives: BenefitRules, amount: Decimal, year: int
+) -> None:
+    """Release money that was reserved in the provider's yearly budget but will not be paid."""
+    if gives.budget is None:
+        return
+    budget = await work.load_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
+    budget.release_reserved_money(case.application, amount)
+    await save_budget(work, budget)
+
+
+def _require_benefit_not_granted_yet(
+    gives: BenefitRules, benefit: Giving, earlier_grants: list[EarlierGrant], year: int
+) -> None:
+    """Raise BenefitAlreadyGrantedThisYear if an earlier grant of the same benefit prevents granting it again.
+
+    That is so in two situations:
+
+    - The benefit is allowed only once a year and was already granted this year, even under another act.
+    - The benefit is recurring, and earlier grants already cover all the months that it would pay for.
+    """
+    definition = gives.get_benefit(benefit.what)
+    if gives.once_a_year and (same := next((grant for grant in earlier_grants if grant.year == year), None)):
+        raise BenefitAlreadyGrantedThisYear(
+            number=same.number, what=definition.title, paragraph=gives.once_a_year.paragraph
+        )
+    if definition.every and not benefit.payments:
+        raise BenefitAlreadyGrantedThisYear(
+            number=max(earlier_grants, key=lambda grant: max(grant.covered_months, default=date.min)).number,
+            what=definition.title,
+        )
+
+
+async def _require_benefit_unclaimed_in_year(
+    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
+) -> None:
+    """Raise BenefitAlreadyGrantedThisYear if an earlier release recorded a `YearlyBenefitClaim` on the benefit for `year`."""
+    definition = gives.get_benefit(benefit.what)
+    assert gives.once_a_year
+    if claims := await load_once_a_year_benefit_grant_records(work, case, definition, [year]):
+        raise BenefitAlreadyGrantedThisYear(
+            number=claims[0].number, what=definition.title, paragraph=gives.once_a_year.paragraph
+        )

@@ -1,0 +1,201 @@
+"""Command handlers for one entitlement: payments, the bank account, payments sent back by the bank, and repayments."""
+
+from collections.abc import AsyncIterator, Iterable
+from contextlib import asynccontextmanager
+from datetime import date
+from uuid import UUID
+
+from services.commission.benefits.confirmation.handlers import get_confirming_official
+from services.commission.benefits.entitlement.commands import (
+    CancelLastRepayment,
+    ChooseCashPayment,
+    RecordOverpaymentRepayment,
+    RecordPayment,
+    RecordPaymentReturnedByBank,
+    SetBankAccount,
+)
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import get_payee
+from services.commission.benefits.entitlement.refusals import (
+    ApplicantNotNotifiedYet,
+    BenefitReplaced,
+    ReturnAlreadyRecorded,
+)
+from services.commission.benefits.entitlement.succession import (
+    hold_payments_if_failed_account_is_reused,
+    load_last_replacement_of_entitlement,
+    require_payment_not_sent_in_earlier_case,
+)
+from services.commission.benefits.entitlement.updates import (
+    notify_recipient_if_payment_is_on_hold,
+    reapply_reasons_to_stop_benefit,
+    save_entitlement_and_budget_on_exit,
+)
+from services.commission.benefits.entitlement.values import PaymentDetailsChange
+from services.commission.duties import require_not_barred_from_paying_case
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.money.payment_status import is_granted_in_kind
+from shared.case.refusals import InvalidBankAccountNumber
+from shared.case.successors import find_grant_replaced_event
+from shared.contracts.payment_details import PaymentDetails
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import NotFound
+from shared.tables.iban import parse_iban
+from shared.web.commands import ActorContext
+
+
+async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: RecordPayment) -> str:
+    """Record that a benefit was paid for all months that are due.
+
+    Raises NoPaymentDue, PaymentCameBackFromAccount, or ApplicantNotNotifiedYet if the applicant has not been notified.
+    """
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        await require_not_barred_from_paying_case(work, case, acting.account)
+        today = case.calendar.to_local_date(work.now)
+        if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):
+            raise ApplicantNotNotifiedYet
+        to = None if is_granted_in_kind(case) else get_payee(case, entitlement).details or PaymentDetails()
+        entitlement.pay_due_months(today, acting.account, work.now, to)
+    return str(key)
+
+
+async def set_payment_details(
+    work: UnitOfWork, acting: ActorContext, key: UUID, command: SetBankAccount | ChooseCashPayment
+) -> str:
+    """Set the recipient's bank account, or choose payment in cash.
+
+    After the bank has returned a payment, entering the same account again confirms it and lets payments continue.
+
+    Raises InvalidBankAccountNumber if the IBAN is invalid, or BenefitReplaced.
+    """
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        await require_not_barred_from_paying_case(work, case, acting.account)
+        if replacement := find_grant_replaced_event(case):
+            raise BenefitReplaced(number=replacement.number)
+        payee, details = get_payee(case, entitlement), PaymentDetails(cash=True)
+        if isinstance(command, SetBankAccount):
+            if (iban := parse_iban(command.iban)) is None:
+                raise InvalidBankAccountNumber
+            details = PaymentDetails(iban=payee.as_personal_data(iban))
+        if details != payee.details or entitlement.has_returned_payment:
+            entitlement.set_payment_details(
+                PaymentDetailsChange(
+                    payment=details,
+                    by=acting.account,
+                    happened_at=work.now,
+                    confirmed_by=get_confirming_official(acting),
+                )
+            )
+    return str(key)
+
+
+async def record_payment_returned_by_bank(
+    work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordPaymentReturnedByBank
+) -> str:
+    """Record that the bank returned one month's benefit payment, so that the month is due again.
+
+    Raises PaymentSentInEarlierCase, ReturnAlreadyRecorded, or an error of `make_returned_monthly_payments_due_again`.
+    """
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    if command.sent_on:
+        await require_payment_not_sent_in_earlier_case(work, case, command.sent_on)
+    month, zone = command.month.replace(day=1), case.calendar.zone
+    sent = entitlement.find_payment_sent_on(month, command.sent_on, zone) if command.sent_on else None
+    if sent and sent not in entitlement.unreturned_payments:
+        raise ReturnAlreadyRecorded(sent=case.calendar.to_local_date(sent.at))
+    ordinal = sent.ordinal if sent else None
+    await make_returned_monthly_payments_due_again(
+        work, case, entitlement, [month], command.reason, acting.account, ordinal
+    )
+    return str(key)
+
+
+async def make_returned_monthly_payments_due_again(
+    work: UnitOfWork,
+    case: Case,
+    entitlement: Entitlement,
+    months: Iterable[date],
+    reason: str,
+    by: UUID,
+    ordinal: int | None = None,
+) -> None:
+    """Record that the bank returned the payments for these months, so that the months are due again.
+
+    `ordinal` selects the payment; the default is each month's latest. If a later case's benefit has replaced this one,
+    the money becomes due under that benefit. Raises NoPaymentMadeForMonth or RepaymentExceedsDebt.
+    """
+    personal_reason = get_payee(case, entitlement).as_personal_data(reason)
+    for month in months:
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.record_payment_returned_by_bank(month, personal_reason, by, work.now, ordinal)
+    await reapply_reasons_to_stop_benefit(work, case, entitlement)
+    newest_case, newest = await load_last_replacement_of_entitlement(work, case, entitlement)
+    if newest is not entitlement and entitlement.has_returned_payment:
+        async with save_entitlement_and_budget_on_exit(work, newest):
+            hold_payments_if_failed_account_is_reused(work, newest_case, newest, case, entitlement)
+    await notify_recipient_if_payment_is_on_hold(work, newest_case, newest)
+
+
+async def record_repayment(
+    work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordOverpaymentRepayment
+) -> str:
+    async with open_entitlement_for_update(work, acting, key) as (_, entitlement):
+        entitlement.record_repayment(command.sum, acting.account, work.now)
+    return str(key)
+
+
+async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelLastRepayment) -> str:
+    """Cancel the latest record that the recipient repaid an overpayment.
+
+    Raises InsufficientBudget if the repaid money has since been granted to other people.
+    """
+    async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        entitlement.undo_repayment(
+            get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now
+        )
+    return str(key)
+
+
+def authorize_caller_as_executor(work: UnitOfWork, acting: ActorContext, provider: str) -> None:
+    """Require the caller to be an executor of the provider, and attribute the events to that role.
+
+    No act says who pays, so any executor may. Raises CallerLacksRoleInGovernmentOffice.
+    """
+    if not get_confirming_official(acting):
+        acting.caller.require_service_provider_role(Role.EXECUTOR, provider=provider)
+        acting.set_actor_role(work, Role.EXECUTOR, provider=provider)
+
+
+async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case, Entitlement]:
+    """Load an entitlement together with the case that granted it. Raises NotFound.
+
+    If the recipient's data was erased, the entitlement's benefit, payments and stops are empty.
+    """
+    entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(key))
+    case = await load_case(work, entitlement.application)
+    if get_payee(case, entitlement).is_personal_data_erased:
+        entitlement.blank_sensitive_fields()
+    return case, entitlement
+
+
+@asynccontextmanager
+async def open_entitlement_for_update(
+    work: UnitOfWork, acting: ActorContext, key: UUID
+) -> AsyncIterator[tuple[Case, Entitlement]]:
+    """Load an entitlement and its case for an executor to change, and save it on exit.
+
+    Raises CallerLacksRoleInGovernmentOffice, or NotFound if it does not exist or its recipient was erased.
+    """
+    case, entitlement = await load_entitlement_for_executor(work, acting, key)
+    async with save_entitlement_and_budget_on_exit(work, entitlement):
+        yield case, entitlement
+
+
+async def load_entitlement_for_executor(work: UnitOfWork, acting: ActorContext, key: UUID) -> tuple[Case, Entitlement]:
+    case, entitlement = await load_entitlement_with_case(work, key)
+    authorize_caller_as_executor(work, acting, case.registered.provider)
+    if get_payee(case, entitlement).is_personal_data_erased:
+        raise NotFound
+    return case, entitlement

@@ -1,0 +1,142 @@
+"""Updates a granted benefit and its budget in one commit, and stops the benefit for recorded reasons such as death."""
+
+from collections.abc import AsyncIterator, Iterable, Mapping, Sequence
+from contextlib import asynccontextmanager
+from decimal import Decimal
+from uuid import UUID
+
+from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.erasures import hide_benefit_stop_reasons_of_erased_people
+from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent
+from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.contracts.people import part_of
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+
+@asynccontextmanager
+async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Entitlement) -> AsyncIterator[None]:
+    """Save the entitlement on exit, and adjust its budget reservation to its new cost.
+
+    If a newer entitlement has replaced this one, the newer one's sums are recalculated. Recorded reasons to stop
+    benefits, such as death, are then applied to any money that has become due. The entitlement's case must already be
+    loaded. Raises InsufficientBudget.
+    """
+    reserved = entitlement.reservations
+    yield
+    await adjust_money_reserved_in_budgets(work, entitlement.application, reserved, entitlement.reservations)
+    if entitlement.share:
+        await work.load_stream_version_before_append(part_of(entitlement.application, entitlement.share.part))
+    work.save_aggregate(entitlement)
+    if entitlement.replaced_by:
+        case = await load_case(work, entitlement.replaced_by)
+        successor = await work.load_aggregate(Entitlement, Entitlement.create_id(entitlement.replaced_by))
+        counted = successor.earlier_sums
+        async with save_entitlement_and_budget_on_exit(work, successor):
+            successor.recount_earlier_payments(entitlement.net_received_sum_by_month, work.now)
+        if successor.earlier_sums != counted:
+            await reapply_reasons_to_stop_benefit(work, case, successor)
+
+
+async def adjust_money_reserved_in_budgets(
+    work: UnitOfWork, application: UUID, before: Mapping[str, Decimal], after: Mapping[str, Decimal]
+) -> None:
+    """Change the sums reserved for an application in yearly budgets from `before` to `after`. Raises InsufficientBudget.
+
+    Both arguments map the stream id of a yearly budget to the sum reserved in it.
+    """
+    for stream in sorted({*before, *after}):
+        if difference := after.get(stream, Decimal(0)) - before.get(stream, 0):
+            budget = await work.load_aggregate(YearlyBudget, stream)
+            (budget.reserve_money if difference > 0 else budget.release_reserved_money)(application, abs(difference))
+            await save_budget(work, budget)
+
+
+async def notify_recipient_if_payment_is_on_hold(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
+    """Notify the recipient if their benefit cannot be paid, for example because they have no bank account."""
+    if find_reason_payment_cannot_be_sent(case, entitlement):
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.tell_recipient_of_hold(work.now)
+
+
+async def save_budget(work: UnitOfWork, budget: YearlyBudget) -> None:
+    await work.load_person_keys([budget.key_id])
+    work.save_aggregate(budget)
+
+
+async def save_recipient_with_changed_stop_reasons(work: UnitOfWork, recipient: BenefitRecipient) -> None:
+    """Save a recipient whose reasons to stop benefits have changed.
+
+    If the person has ever applied, the reasons are encrypted with their own key, so that erasing their data destroys
+    the reasons.
+    """
+    cases = [await load_case(work, application) for application in recipient.applications]
+    recipient.key_id = next((case.person for case in cases if not case.is_erased), recipient.key_id)
+    await work.load_person_keys([recipient.key_id])
+    work.save_aggregate(recipient)
+
+
+async def load_benefit_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, BenefitRecipient]:
+    """Return the service provider's benefit recipients, keyed by pseudonymous person id.
+
+    Unknown people get a new, unsaved recipient.
+    """
+    streams = {mark: BenefitRecipient.create_id(provider, mark) for mark in marks}
+    await work.prefetch_events((), streams.values())
+    recipients = {
+        mark: await work.find_aggregate(BenefitRecipient, stream) or BenefitRecipient(provider, mark)
+        for mark, stream in streams.items()
+    }
+    await hide_benefit_stop_reasons_of_erased_people(work, list(recipients.values()))
+    return recipients
+
+
+async def apply_reasons_to_stop_benefit(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Iterable[ReasonToStopBenefits]
+) -> None:
+    for circumstance in circumstances:
+        if is_benefit_stopped_by_reason(case, entitlement, circumstance):
+            async with save_entitlement_and_budget_on_exit(work, entitlement):
+                entitlement.stop_benefit(*circumstance, work.now, case.calendar.zone)
+
+
+async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
+    """Check again whether a one-time benefit must be stopped, for example because the recipient has died.
+
+    Call this when the sum has become due again, such as after the bank returned the payment. A reason that was ignored
+    because the sum had been paid may now stop the benefit.
+    """
+    if (mark := get_payee_pseudonym(case, entitlement)) and not entitlement.gives.every:
+        recipient = (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark]
+        recipient.record_missed_payment(entitlement.key)
+        work.save_aggregate(recipient)
+        await apply_reasons_to_stop_benefit(work, case, entitlement, recipient.circumstances)
+
+
+def get_payee_pseudonym(case: Case, entitlement: Entitlement) -> str | None:
+    return entitlement.share.of.mark if entitlement.share else case.registered.applicant.mark
+
+
+def is_benefit_stopped_by_reason(case: Case, entitlement: Entitlement, circumstance: ReasonToStopBenefits) -> bool:
+    """Return whether this reason (such as death or moving away) stops the granted benefit.
+
+    It does not in these situations:
+
+    - The procedure does not list the reason.
+    - The benefit is a one-time sum that was paid before the reason arose. This rule is our assumption.
+    - The reason is temporary, and the person applied after it arose. Officials examined that application with the newer
+      facts.
+    - The benefit ended earlier, or is already stopped for this reason and day.
+    """
+    (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
+    if gives is None or (stop_ground := gives.find_benefit_stop_reason_by_code(ground)) is None:
+        return False
+    if not (stop_ground.for_good or entitlement.share) and since < case.calendar.to_local_date(case.applied_at):
+        return False
+    if not entitlement.gives.every and entitlement.was_one_time_benefit_paid_by_date(since, zone):
+        return False
+    return entitlement.calculate_benefit_stop_date(
+        since, zone
+    ) <= entitlement.last_benefit_date and not entitlement.find_payment_stop(ground, since)

@@ -1,0 +1,154 @@
+"""Builds the XLSX spreadsheet of payees and sums that a provider sends to its bank.
+
+The first sheet holds only payments, because programs that import it treat every row as a payment. The totals and the
+payment codes are on the second sheet.
+"""
+
+import asyncio
+from collections import Counter, defaultdict
+from collections.abc import AsyncIterable, AsyncIterator, Iterable, Iterator
+from contextlib import closing
+from decimal import Decimal
+from typing import NamedTuple
+
+from openpyxl.comments import Comment
+from openpyxl.worksheet.header_footer import HeaderFooter, HeaderFooterItem
+from openpyxl.worksheet.properties import PageSetupProperties
+from starlette.responses import StreamingResponse
+
+from services.commission.benefits.recipient_list.banks import (
+    Bank,
+    BeneficiaryCode,
+    PaymentPurposeCode,
+    load_bank_directory,
+)
+from shared.identity.number import is_bin
+from shared.tables.xlsx import XLSX_MEDIA_TYPE, new_workbook, set_column_widths, write_row
+from shared.tables.xlsx_stream import AMOUNT_FORMAT, StreamedCellValue, StreamingXlsxWriter
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+
+COLUMN_WIDTHS = {
+    "position": 8,
+    "number": 18,
+    "name": 40,
+    "bank-account": 31,
+    "sum": 20,
+    "address": 50,
+    "bic": 22,
+    "kbe": 7,
+}
+TOTALS_SHEET_COLUMN_WIDTHS = (70, 16, 22)
+PAYEE_GROUPS_WITHOUT_KNOWN_BANK = ("unknown-bank", "cash", "no-account", "erased")
+
+
+class BankSpreadsheetRow(NamedTuple):
+    """One payment in the spreadsheet for the bank. A field is empty if its value is unknown or was erased."""
+
+    number: str
+    name: str
+    account: str
+    cash: bool
+    sum: str
+    address: str
+
+
+def get_paid_in_cash_label(language: Language) -> str:
+    """Return the text that stands in place of the account of a person who is paid in cash."""
+    return get_display_name_for_code("pay-list", "cash", language)
+
+
+def build_bank_spreadsheet_response(
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language, file_name: str
+) -> StreamingResponse:
+    """Return a response that streams the spreadsheet for the bank while it is built, so that proxies do not time out."""
+    headers = {"Content-Disposition": f"attachment; filename={file_name}"}
+    return StreamingResponse(stream_bank_spreadsheet(batches, language), media_type=XLSX_MEDIA_TYPE, headers=headers)
+
+
+async def stream_bank_spreadsheet(
+    batches: AsyncIterable[Iterable[BankSpreadsheetRow]], language: Language
+) -> AsyncIterator[bytes]:
+    """Yield the bytes of the XLSX spreadsheet for the bank. The event loop can serve other requests between batches."""
+    table = _BankWorkbookBuilder(language)
+    with closing(StreamingXlsxWriter(table.book)) as stream:
+        async for lines in batches:
+            yield stream.append_rows(map(table.add_payment, lines))
+            await asyncio.sleep(0)
+        table.write_totals_per_bank_sheet()
+        yield stream.finish()
+
+
+class _BankWorkbookBuilder:
+    """Builds the workbook for the bank: one row per payment on the first sheet, and totals per bank on the second."""
+
+    def __init__(self, language: Language) -> None:
+        self._language, self._directory, self._last_position = language, load_bank_directory(), 0
+        self._counts = Counter[str]()
+        self._sums = defaultdict[str, Decimal](Decimal)
+        self._banks_by_bic: dict[str, Bank] = {}
+        self.book = new_workbook()
+        payments = self.book.create_sheet(self._translate_label("title"))
+        set_column_widths(payments, *COLUMN_WIDTHS.values())
+        write_row(payments, 1, [self._translate_label(column) for column in COLUMN_WIDTHS], bold=True)
+        payments.freeze_panes = "A2"
+        where_totals_are = self._translate_label("totals-note")
+        payments.cell(1, list(COLUMN_WIDTHS).index("sum") + 1).comment = Comment(where_totals_are, "", width=260)
+        footer = HeaderFooterItem()
+        footer.left.text = where_totals_are
+        payments.HeaderFooter = HeaderFooter(oddFooter=footer)
+        payments.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
+        payments.page_setup.orientation, payments.page_setup.fitToHeight = "landscape", 0
+        self._summary = self.book.create_sheet(self._translate_label("summary"))
+        set_column_widths(self._summary, *TOTALS_SHEET_COLUMN_WIDTHS)
+
+    def add_payment(self, line: BankSpreadsheetRow) -> tuple[StreamedCellValue, ...]:
+        """Add a payment to the totals per bank, and return the cells of its row in the spreadsheet."""
+        account, bic, kbe = line.account, "", ""
+        if not line.number:
+            group = "erased"
+        elif line.cash:
+            group, account = "cash", get_paid_in_cash_label(self._language)
+        elif not account:
+            group = "no-account"
+        elif bank := self._directory.find_bank(account):
+            group = bic = bank.bic
+            self._banks_by_bic[bic] = bank
+        else:
+            group, bic = "unknown-bank", self._translate_label("unknown-bank")
+        if bic and not is_bin(line.number):  # An organisation's code depends on its sector.
+            kbe = self._directory.kbe.code
+        amount = Decimal(line.sum or 0)
+        self._last_position += 1
+        self._counts[group] += 1
+        self._sums[group] += amount
+        return self._last_position, line.number, line.name, account, amount or "", line.address, bic, kbe
+
+    def write_totals_per_bank_sheet(self) -> None:
+        sheet, totals = self._summary, list(self._iter_totals_per_bank())
+        write_row(sheet, 1, [self._translate_label(code) for code in ("recipient-bank", "count", "sum")], bold=True)
+        for row, (title, count, total) in enumerate(totals, 2):
+            write_row(sheet, row, [title, count, 0], bold=row == len(totals) + 1)
+            sheet.cell(row, 3, total).number_format = AMOUNT_FORMAT
+        notes = [
+            self._build_payment_code_row("knp-title", self._directory.knp),
+            self._build_payment_code_row("kbe-title", self._directory.kbe),
+            *([[self._translate_label("unknown-bank-note")]] if self._counts["unknown-bank"] else []),
+            [self._translate_label("carry-over-note")],
+        ]
+        for row, note in enumerate(notes, len(totals) + 3):
+            write_row(sheet, row, note)
+
+    def _iter_totals_per_bank(self) -> Iterator[tuple[str, int, Decimal]]:
+        for bic, bank in sorted(self._banks_by_bic.items()):
+            yield f"{bic}, {bank.name}", self._counts[bic], self._sums[bic]
+        for group in PAYEE_GROUPS_WITHOUT_KNOWN_BANK:
+            if self._counts[group]:
+                yield self._translate_label(group), self._counts[group], self._sums[group]
+        yield self._translate_label("total"), self._last_position, sum(self._sums.values(), Decimal(0))
+
+    def _build_payment_code_row(self, title: str, code: BeneficiaryCode | PaymentPurposeCode) -> list[str]:
+        return [self._translate_label(title), code.code, *([self._translate_label("assumed")] if code.assumed else [])]
+
+    def _translate_label(self, code: str) -> str:
+        return get_display_name_for_code("pay-list", code, self._language)

@@ -1,0 +1,71 @@
+"""Loads the payments of a paid list of benefit recipients, as rows of the spreadsheet for the bank."""
+
+from collections.abc import AsyncIterator
+
+from asyncpg.pgproto import pgproto
+from pydantic_core import from_json
+
+from services.commission.benefits.recipient_list.bank_table import BankSpreadsheetRow
+from services.commission.benefits.recipient_list.domain import RecipientListPayment
+from services.commission.benefits.recipient_list.refusals import RecipientListNotPaidYet
+from services.commission.benefits.recipient_list.shares import load_recipient_list_payment
+from shared.case.case import Case
+from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.people import PeopleGranted, PeopleListed, PeopleProposed, part_of
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+RECIPIENT_BATCH_EVENTS_SQL = (
+    "select subject, type, data from events where subject = any($1::text[])"
+    " and type in ('PeopleListed', 'PeopleGranted')"
+)
+RECIPIENT_BATCHES_PER_QUERY = 5
+"""How many batches of listed people are loaded at once. A larger number would block other requests for longer."""
+ENCRYPTED_RECIPIENT_FIELDS = ("number", "name", "account", "address")
+
+
+async def load_payments_of_recipient_list(work: UnitOfWork, case: Case) -> AsyncIterator[list[BankSpreadsheetRow]]:
+    """Return an iterator over the payments of a paid list of recipients, in chunks and in list order.
+
+    Raises RecipientListNotPaidYet at once, not during the iteration.
+    """
+    listed, payment = case.get_latest_event(PeopleProposed), await load_recipient_list_payment(work, case)
+    determined = case.get_latest_event(ApplicationDetermined)
+    if listed is None or payment.paid_at is None or determined is None or determined.gives is None:
+        raise RecipientListNotPaidYet
+    each, subjects = determined.gives.sum, [part_of(case.application, part) for part in range(1, listed.parts + 1)]
+    return (
+        await _load_bank_rows_of_recipient_batches(
+            work, subjects[start : start + RECIPIENT_BATCHES_PER_QUERY], payment, each
+        )
+        for start in range(0, len(subjects), RECIPIENT_BATCHES_PER_QUERY)
+    )
+
+
+async def _load_bank_rows_of_recipient_batches(
+    work: UnitOfWork, subjects: list[str], payment: RecipientListPayment, each: str
+) -> list[BankSpreadsheetRow]:
+    """Return the rows of the bank's payment spreadsheet for these batches of recipients, read directly from the events' JSON.
+
+    Loading the events through the unit of work would validate every field and cache every key and event, which is too
+    slow for 200,000 people.
+    """
+    rows = await work.store.pool.fetch(RECIPIENT_BATCH_EVENTS_SQL, subjects)
+    data = {(row["subject"], row["type"]): from_json(row["data"]) for row in rows}
+    paid = {person for subject in subjects for person in data[subject, PeopleGranted.name()]["granted"]}
+    # asyncpg's kind of UUID is parsed, hashed and compared in C.
+    people = [
+        (person, listed)
+        for subject in subjects
+        for listed in data[subject, PeopleListed.name()]["people"]
+        if listed["person"] in paid and (person := pgproto.UUID(listed["person"])) not in payment.withheld
+    ]
+    keys, lines = await work.vault.load_keys(person for person, _ in people), []
+    for person, listed in people:
+        has_account = listed.get("account") is not None
+        if has_account or payment.unbanked != "stay-due":
+            sealed = [value["sealed"] if (value := listed.get(field)) else None for field in ENCRYPTED_RECIPIENT_FIELDS]
+            number, name, account, address = [text or "" for text in keys.decrypt_texts(person, sealed)]
+            lines.append(
+                BankSpreadsheetRow(number, name, account, not has_account and payment.unbanked == "cash", each, address)
+            )
+    return lines

@@ -1,0 +1,76 @@
+"""Handles one person's payment (share) within an approved list of benefit recipients.
+
+Nearly all people are paid together with the list, and nothing is stored for them individually. A separate `Entitlement`
+is stored only if a person's payment is stopped, is returned by the bank or waits for an account.
+"""
+
+from collections.abc import Sequence
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id
+from services.commission.benefits.entitlement.recipient import ReasonToStopBenefits, RecipientListMembership
+from services.commission.benefits.entitlement.updates import apply_reasons_to_stop_benefit, is_benefit_stopped_by_reason
+from services.commission.benefits.entitlement.values import RecipientListPersonEntry
+from services.commission.benefits.recipient_list.domain import RecipientListPayment
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.people import ListedPerson, PeopleListed, part_of
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+
+async def load_listed_person_entitlement(
+    work: UnitOfWork, membership: RecipientListMembership, mark: str
+) -> tuple[Case, Entitlement]:
+    """Return the case and the `Entitlement` of one person on a list of benefit recipients.
+
+    If no entitlement is stored, build an unsaved one from the list.
+    """
+    case, rows = (
+        await load_case(work, membership.application),
+        await work.load_events(part_of(membership.application, membership.part)),
+    )
+    listed = work.parse_event(PeopleListed, next(row for row in rows if row.type == PeopleListed.name()))
+    person = next(listed_person for listed_person in listed.people if listed_person.mark == mark)
+    return case, await find_or_build_listed_person_entitlement(work, case, membership.part, person)
+
+
+async def find_or_build_listed_person_entitlement(
+    work: UnitOfWork, case: Case, part: int, person: ListedPerson
+) -> Entitlement:
+    payment, determined = await load_recipient_list_payment(work, case), case.get_latest_event(ApplicationDetermined)
+    assert determined
+    assert determined.gives
+    share = RecipientListPersonEntry(
+        part=part,
+        of=person,
+        paid_at=None if payment.is_held(person) else payment.paid_at,
+        cash=payment.unbanked == "cash",
+    )
+    gives = determined.gives.model_copy(update={"people": None, "total": determined.gives.sum, "payments": 1})
+    stored = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application, share))
+    year = case.calendar.to_local_date(case.registered.moments["day"]).year
+    return stored or Entitlement(case.application, gives, work.now, get_yearly_budget_stream_id(case, year), share)
+
+
+async def stop_benefit_for_recorded_reasons(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Sequence[ReasonToStopBenefits]
+) -> None:
+    """Stop a granted benefit for each recorded reason (such as death) that applies to it.
+
+    If the person is on a list of recipients that is not paid yet, also exclude them from its payment.
+    """
+    if entitlement.share and any(
+        is_benefit_stopped_by_reason(case, entitlement, circumstance) for circumstance in circumstances
+    ):
+        payment = await load_recipient_list_payment(work, case)
+        if payment.paid_at is None:
+            payment.exclude_person_from_payment(entitlement.share.of.person)
+            work.save_aggregate(payment)
+    await apply_reasons_to_stop_benefit(work, case, entitlement, circumstances)
+
+
+async def load_recipient_list_payment(work: UnitOfWork, case: Case) -> RecipientListPayment:
+    return await work.find_aggregate(
+        RecipientListPayment, RecipientListPayment.create_id(case.application)
+    ) or RecipientListPayment(case.application)

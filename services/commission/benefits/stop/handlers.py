@@ -1,0 +1,193 @@
+"""Command handlers for reasons to stop a person's benefits (circumstances), such as death or moving away.
+
+Each reason is recorded once. The same commit stops all benefits that the person has from this service provider.
+"""
+
+from collections.abc import AsyncIterator, Sequence
+from functools import partial
+from uuid import uuid4
+
+from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
+from services.commission.benefits.confirmation.handlers import (
+    is_confirmation_required,
+    queue_for_confirmation,
+    run_command_without_commit,
+)
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.earlier_grants import require_no_overlapping_grant
+from services.commission.benefits.entitlement.payee import get_payee
+from services.commission.benefits.entitlement.payer import PayingProvider, load_payer
+from services.commission.benefits.entitlement.payment_handlers import (
+    authorize_caller_as_executor,
+    load_entitlement_with_case,
+)
+from services.commission.benefits.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
+from services.commission.benefits.entitlement.refusals import BenefitStopDateInFuture
+from services.commission.benefits.entitlement.updates import (
+    is_benefit_stopped_by_reason,
+    load_benefit_recipients,
+    save_entitlement_and_budget_on_exit,
+    save_recipient_with_changed_stop_reasons,
+)
+from services.commission.benefits.recipient_list.shares import (
+    load_listed_person_entitlement,
+    stop_benefit_for_recorded_reasons,
+)
+from services.commission.benefits.stop.commands import CancelReasonToStopBenefits, RecordReasonToStopBenefits
+from services.commission.benefits.stop.own_benefits import require_no_personal_interest_in_benefits
+from services.commission.benefits.stop.refusals import GroundIsPermanent
+from services.commission.benefits.stop.registry import BenefitStopTableEntry
+from shared.case.case import Case
+from shared.case.refusals import UnknownRefusalGround
+from shared.identity.digests import compute_person_pseudonym
+from shared.identity.names import hash_name_words_for_same_person_check
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+
+async def record_reason_to_stop_benefits(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: RecordReasonToStopBenefits
+) -> str:
+    entry = BenefitStopTableEntry(iin=command.number, since=command.since)
+    await record_reasons_to_stop_benefits(work, acting, secret, provider, command.ground, [entry])
+    return provider
+
+
+async def record_reasons_to_stop_benefits(
+    work: UnitOfWork,
+    acting: ActorContext,
+    secret: bytes,
+    provider: str,
+    ground: str,
+    entries: Sequence[BenefitStopTableEntry],
+) -> str:
+    """Record a reason to stop benefits (such as death) for each person in `entries`, and stop their benefits.
+
+    Return the provider's code and the indexes of the entries that stopped a benefit, separated by spaces.
+
+    People without a benefit are recorded too, because a list of benefit recipients may name them later. Repeating the
+    command changes nothing. Raises BenefitStopDateInFuture.
+    """
+    today = (await load_payer_and_check_benefit_stop_reason(work, acting, provider, ground)).today
+    if any(entry.since > today for entry in entries):
+        raise BenefitStopDateInFuture
+    await require_no_personal_interest_in_benefits(work, acting.identity, provider, [entry.iin for entry in entries])
+    marks = [compute_person_pseudonym(secret, entry.iin) for entry in entries]
+    recipients_by_mark = await load_benefit_recipients(work, provider, marks)
+    stopped = [
+        str(index)
+        for index, (mark, entry) in enumerate(zip(marks, entries, strict=True))
+        if await stop_all_entitlements(
+            work,
+            recipients_by_mark[mark],
+            ReasonToStopBenefits(ground, entry.since, acting.account),
+            hash_name_words_for_same_person_check(secret, mark, entry.name),
+        )
+    ]
+    return " ".join([provider, *stopped])
+
+
+async def stop_all_entitlements(
+    work: UnitOfWork, recipient: BenefitRecipient, circumstance: ReasonToStopBenefits, name_words: tuple[str, ...] = ()
+) -> bool:
+    """Record a new reason to stop a person's benefits, such as death, and stop the benefits to which it applies.
+
+    Return whether any benefit was stopped. A reason that is already recorded changes nothing.
+    """
+    has_stopped = False
+    if recipient.record_reason_to_stop_benefits(circumstance, work.now, name_words):
+        await save_recipient_with_changed_stop_reasons(work, recipient)
+        async for case, entitlement in iter_entitlements(work, recipient):
+            has_stopped |= is_benefit_stopped_by_reason(case, entitlement, circumstance)
+            await stop_benefit_for_recorded_reasons(work, case, entitlement, [circumstance])
+    return has_stopped
+
+
+async def cancel_stop_reason_or_queue_for_confirmation(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: CancelReasonToStopBenefits
+) -> str:
+    """Cancel a reason to stop a person's benefits. Under the policy `four-eyes`, queue the command for a second
+    official.
+
+    If the person has no benefit, the command is never queued: it releases no money, and the person has no key with
+    which to encrypt a queued command.
+    """
+    cancel = partial(cancel_reason_to_stop_benefits, acting=acting, secret=secret, provider=provider, command=command)
+    if not await is_confirmation_required(work, provider):
+        return await cancel(work)
+    await run_command_without_commit(work, cancel)
+    mark = compute_person_pseudonym(secret, command.number)
+    benefit = await anext(iter_entitlements(work, (await load_benefit_recipients(work, provider, [mark]))[mark]), None)
+    if benefit is None:
+        return await cancel(work)
+    case, payee = benefit[0], get_payee(*benefit)
+    proposal = Proposal(
+        provider=provider, kind="lifting", target=f"lifting:{payee.person}", application=case.application
+    )
+    body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
+    await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
+    return provider
+
+
+async def cancel_reason_to_stop_benefits(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: CancelReasonToStopBenefits
+) -> str:
+    """Cancel a recorded reason to stop a person's benefits. If it was a mistake, also resume the payments that it
+    stopped.
+
+    Raises GroundIsPermanent, BenefitStopReasonNotRecorded, OverpaymentAlreadyRepaid, InsufficientBudget or
+    MonthsAlreadyCoveredByLaterGrant.
+    """
+    payer = await load_payer_and_check_benefit_stop_reason(work, acting, provider, command.ground)
+    await require_no_personal_interest_in_benefits(work, acting.identity, provider, [command.number])
+    mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
+    if command.ground in payer.permanent_grounds and not mistaken:
+        raise GroundIsPermanent
+    recipient = (await load_benefit_recipients(work, provider, [mark]))[mark]
+    lifted = recipient.cancel_reason_to_stop_benefits(command.ground, mistaken, acting.account, work.now)
+    await save_recipient_with_changed_stop_reasons(work, recipient)
+    if mistaken:
+        await resume_all_entitlements(work, recipient, lifted._replace(by=acting.account), command.reason)
+    return provider
+
+
+async def resume_all_entitlements(
+    work: UnitOfWork, recipient: BenefitRecipient, mistake: ReasonToStopBenefits, reason: str
+) -> None:
+    """Resume every benefit that was stopped for a mistakenly recorded reason, such as a wrong report of death.
+
+    `mistake.by` is the official who cancels that record.
+    """
+    async for case, entitlement in iter_entitlements(work, recipient):
+        if stop := entitlement.find_payment_stop(mistake.ground, mistake.since):
+            async with save_entitlement_and_budget_on_exit(work, entitlement):
+                entitlement.resume_benefit(
+                    stop, get_payee(case, entitlement).as_personal_data(reason), mistake.by, work.now
+                )
+            await require_no_overlapping_grant(work, case, entitlement)
+
+
+async def load_payer_and_check_benefit_stop_reason(
+    work: UnitOfWork, acting: ActorContext, provider: str, ground: str
+) -> PayingProvider:
+    """Return the service provider that pays the benefits.
+
+    The caller must be its executor, and `ground` must be one of its reasons to stop payments. Raises
+    CallerLacksRoleInGovernmentOffice, NotFound or UnknownRefusalGround.
+    """
+    authorize_caller_as_executor(work, acting, provider)
+    payer = await load_payer(work, provider)
+    if ground not in payer.stop_grounds:
+        raise UnknownRefusalGround
+    return payer
+
+
+async def iter_entitlements(work: UnitOfWork, recipient: BenefitRecipient) -> AsyncIterator[tuple[Case, Entitlement]]:
+    """Yield each benefit granted to the person, with its case: from their own applications and from lists of
+    recipients.
+    """
+    own = [await load_entitlement_with_case(work, application) for application in sorted(recipient.applications)]
+    listed = [await load_listed_person_entitlement(work, list_id, recipient.mark) for list_id in recipient.lists]
+    for case, entitlement in own + listed:
+        if not get_payee(case, entitlement).is_personal_data_erased:
+            yield case, entitlement

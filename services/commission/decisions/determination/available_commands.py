@@ -1,0 +1,248 @@
+"""The commands available to an official who decides an application, alone or on the advice of a commission or
+council.
+"""
+
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from services.commission.benefits.entitlement import api as entitlements
+from services.commission.benefits.entitlement.available_commands import EXAMPLE_BUDGET_FOR_DRY_RUN
+from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.calculation import (
+    find_missed_application_deadline,
+    validate_benefit_proposal,
+)
+from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
+from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id
+from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.benefits.entitlement.updates import load_benefit_recipients
+from services.commission.benefits.recipient_list.granting import get_benefit_occasion_date
+from services.commission.decisions.determination import api
+from services.commission.decisions.determination.handlers import (
+    NOT_A_RENEWAL_CHOICE,
+    OFFICIAL_DECISION_STEP_KIND,
+    get_benefit_proposed_by_commission,
+)
+from services.commission.decisions.determination.referral import find_advisory_commission_sitting
+from shared.case.case import Case
+from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
+from shared.case.money.benefit_texts import (
+    build_benefit_dropdown_label,
+    describe_benefit,
+    describe_benefit_proposal,
+    get_benefit_amount_unit,
+)
+from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit
+from shared.case.successors import calculate_increase_over_earlier_grants
+from shared.contracts.commission import ApplicationDetermined, Proposed
+from shared.contracts.intake import ApplicationAdmitted
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import BenefitRules
+from shared.procedure.figures import ReferenceAmountNotSet
+from shared.procedure.format import Procedure
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.form import get_request_body_schema
+from shared.web.available_commands.hearing import RefusalAnnouncementCommands
+from shared.web.available_commands.offer import CandidateCommand
+
+DRY_RUN_BENEFIT_PLACEHOLDERS = {"what": "-", "count": "1"}
+"""Placeholder values for the dry run that tests whether the grant command is available.
+
+They match no real benefit on purpose. A real benefit could be already granted or over budget, and the failed dry run
+would then hide the command for all other benefits.
+"""
+
+
+async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language: Language) -> list[CandidateCommand]:
+    """Return the commands with which an official grants or refuses an application, or corrects that decision.
+
+    If there is no benefit to choose, the grant command explains what prevents the grant.
+    """
+    correctable = case.get_latest_event(ApplicationDetermined) and not (case.progress.ended or case.procedure.people)
+    if not (correctable or _is_official_decision_step_open(case)):
+        return []
+    path_params, gives = {"application": case.application}, case.procedure.gives
+    day = get_benefit_occasion_date(case) if case.procedure.people else case.calendar.to_local_date(work.now)
+    summary = await _build_summary_for_deciding_official(work, case, gives, day, language) if gives else {}
+    form = _build_benefit_fields_of_grant_form(case.procedure, language)
+    form["preset_fields"] |= {"total": summary.get("total")}
+    rights = await find_renewable_non_cash_benefits(work, case)
+    grounds = {"ground": get_applicable_refusal_ground_titles(case, language, work.now)}
+    if correctable:
+        grant = CandidateCommand(
+            "grant-instead", api.replace_decision_with_grant, path_params, summary_values=summary, **form
+        )
+        return [
+            _add_benefit_renewal_choice(grant, rights, language),
+            CandidateCommand("refuse-instead", api.replace_decision_with_refusal, path_params, choices=grounds),
+        ]
+    grant = CandidateCommand(
+        "grant-service",
+        api.grant_application,
+        path_params,
+        step_kind=OFFICIAL_DECISION_STEP_KIND,
+        summary_values=summary,
+        explain_any_refusal="example" not in form,
+        **form,
+    )
+    refuse = CandidateCommand(
+        "refuse-service", api.refuse_application, path_params, choices=grounds, step_kind=OFFICIAL_DECISION_STEP_KIND
+    )
+    offers = [_add_benefit_renewal_choice(grant, rights, language), refuse]
+    if find_advisory_commission_sitting(case):
+        offers.append(CandidateCommand("send-back", api.send_application_back, path_params, step_kind=grant.step_kind))
+    return _add_set_budget_command(offers, case, day.year, summary) if gives and gives.budget else offers
+
+
+def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
+    path_params = {"application": case.application}
+    return RefusalAnnouncementCommands(
+        OFFICIAL_DECISION_STEP_KIND,
+        CandidateCommand("intend-refusal", api.announce_refusal, path_params),
+        CandidateCommand("intend-refusal-again", api.announce_refusal, path_params),
+    )
+
+
+def _is_official_decision_step_open(case: Case) -> bool:
+    return any(open_step.step.kind == OFFICIAL_DECISION_STEP_KIND for open_step in case.progress.open_steps)
+
+
+def _add_set_budget_command(
+    offers: list[CandidateCommand], case: Case, year: int, summary: dict[str, object]
+) -> list[CandidateCommand]:
+    """Add the command that sets the yearly budget to `offers`. It comes first if the budget is too small for the grant."""
+    left, needed = (
+        summary.get("left"),
+        Decimal(calculate_increase_over_earlier_grants(case, str(summary.get("total", 0)))),
+    )
+    set_budget = CandidateCommand(
+        "set-budget",
+        entitlements.set_budget,
+        {"provider": case.registered.provider, "year": year},
+        example=EXAMPLE_BUDGET_FOR_DRY_RUN,
+        summary_values={"budget_year": str(year), **({"left": left} if left else {})},
+    )
+    can_be_granted = not case.procedure.body or get_benefit_proposed_by_commission(case)
+    if can_be_granted and (left is None or Decimal(str(left)) < needed):
+        return [replace(set_budget, step_kind=OFFICIAL_DECISION_STEP_KIND), *offers]
+    return [*offers, set_budget]
+
+
+def _add_benefit_renewal_choice(
+    grant: CandidateCommand, rights: list[RenewableNonCashBenefit], language: Language
+) -> CandidateCommand:
+    """Add the `renews` field to the grant command, but only if the applicant holds a non-cash benefit that can be
+    renewed.
+    """
+    if not rights:
+        return replace(grant, preset_fields={**grant.preset_fields, "renews": None})
+    choices = {right.number: f"{right.number}: {right.title}" for right in rights}
+    choices[NOT_A_RENEWAL_CHOICE] = get_display_name_for_code("giving", NOT_A_RENEWAL_CHOICE, language)
+    return replace(
+        grant,
+        choices={**grant.choices, "renews": choices},
+        schema={**grant.schema, **_build_required_field_schemas("renews")},
+    )
+
+
+def _build_benefit_fields_of_grant_form(procedure: Procedure, language: Language) -> dict[str, Any]:
+    """Configure the form fields in which an official chooses the benefit to grant and its quantity.
+
+    Return arguments for `CandidateCommand`: preset values, choices, required fields and values for the dry run.
+    """
+    gives = procedure.gives
+    preset_fields: dict[str, Any] = {} if gives and gives.in_kind else {"in_kind": None}
+    if gives is None or procedure.body or procedure.people:
+        return {"preset_fields": {"what": None, "count": None, **preset_fields}}
+    up_to = [what.up_to for what in gives.what]
+    if up_to == [False]:
+        return {
+            "preset_fields": {"what": gives.what[0].code, "count": None, **preset_fields},
+            "schema": _build_required_field_schemas("what"),
+        }
+    return {
+        "preset_fields": preset_fields if any(up_to) else {"count": None, **preset_fields},
+        "choices": {"what": {what.code: build_benefit_dropdown_label(what)[language] for what in gives.what}},
+        "schema": _build_required_field_schemas("what", "count")
+        if all(up_to)
+        else _build_required_field_schemas("what"),
+        "example": DRY_RUN_BENEFIT_PLACEHOLDERS,
+    }
+
+
+def _build_required_field_schemas(*fields: str) -> dict[str, Any]:
+    """Return the JSON schemas of these fields of the grant command, so that its form can require them.
+
+    The HTTP route declares the fields as optional, because some procedures do not use them.
+    """
+    return {name: get_request_body_schema(api.grant_application)["properties"][name] for name in fields}
+
+
+async def _build_summary_for_deciding_official(
+    work: UnitOfWork, case: Case, gives: BenefitRules, day: date, language: Language
+) -> dict[str, object]:
+    """Return what the official needs to know before deciding on an application.
+
+    That is the benefit to confirm (fixed by a list of recipients or by a commission), any recorded reasons to stop the
+    applicant's benefits, and the remaining budget. Amounts are calculated as of `day`.
+    """
+    stream = get_yearly_budget_stream_id(case, day.year)
+    budget = await work.find_aggregate(YearlyBudget, stream) if stream else None
+    proposed_benefit = (
+        validate_benefit_proposal(gives, case.registered.what, None)
+        if case.procedure.people
+        else get_benefit_proposed_by_commission(case)
+    )
+    summary = {
+        **(
+            await _describe_benefit_about_to_be_granted(work, case, gives, proposed_benefit, day, language)
+            if proposed_benefit
+            else {}
+        ),
+        "recorded": await _describe_reasons_to_stop_benefits(work, case, language),
+        "granted_before": case.registered.held and case.registered.held.sum,
+        "left": budget and f"{budget.available_amount:.2f}",
+    }
+    return {name: value for name, value in summary.items() if value}
+
+
+async def _describe_benefit_about_to_be_granted(
+    work: UnitOfWork, case: Case, gives: BenefitRules, proposed_benefit: Proposed, day: date, language: Language
+) -> dict[str, object]:
+    definition, admitted = gives.get_benefit(proposed_benefit.what), case.get_latest_event(ApplicationAdmitted)
+    people = admitted.people if admitted and case.procedure.people else None
+    summary: dict[str, object] = {
+        "what": describe_benefit_proposal(
+            definition.title.text_by_language, get_benefit_amount_unit(definition), proposed_benefit.count
+        )[language],
+        "for_day": people and day,
+        "recipients": people,
+        "apply_by": find_missed_application_deadline(case, gives, proposed_benefit),
+    }
+    with suppress(ReferenceAmountNotSet):
+        earlier_grants = await find_earlier_grants(work, case, definition)
+        benefit = await calculate_benefit_of_case(work, case, proposed_benefit, earlier_grants, day, people)
+        if benefit.payments:
+            words = {name: text[language] for name, text in describe_benefit(case.procedure, benefit).items()}
+            each = words["sum"] if people or definition.every else None
+            summary |= {"each": each, "for_months": words.get("months"), "total": benefit.total}
+    return summary
+
+
+async def _describe_reasons_to_stop_benefits(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
+    """Return the recorded reasons to stop the applicant's benefits (such as moving away), each with its date."""
+    if (mark := case.registered.applicant.mark) is None:
+        return ()
+    recipient, titles = (
+        (await load_benefit_recipients(work, case.registered.provider, [mark]))[mark],
+        get_titles_of_reasons_to_stop_benefit(case, language),
+    )
+    return tuple(
+        f"{titles[circumstance.ground]} ({circumstance.since:%d.%m.%Y})"
+        for circumstance in recipient.circumstances
+        if circumstance.ground in titles
+    )

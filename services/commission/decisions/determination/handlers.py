@@ -1,0 +1,242 @@
+"""Command handlers with which an official grants or refuses an application, alone or on the advice of a commission.
+
+The procedure names the role that does this step.
+"""
+
+from datetime import datetime
+from decimal import Decimal
+from typing import Any
+from uuid import UUID
+
+from services.commission.benefits.entitlement.calculation import validate_benefit_proposal
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.handlers import grant_benefit, revoke_benefit
+from services.commission.benefits.entitlement.refusals import (
+    BenefitAmountFixedByLaw,
+    CommissionFoundNoNeedForAssistance,
+    GoodsInsteadOfMoneyNotAllowed,
+    UnknownBenefit,
+)
+from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.benefits.entitlement.updates import notify_recipient_if_payment_is_on_hold
+from services.commission.benefits.grant_budget.budget import (
+    record_grants_in_budgets,
+    release_money_if_no_longer_granted,
+)
+from services.commission.benefits.recipient_list.granting import grant_benefit_to_recipient_list
+from services.commission.contract.access import should_case_get_contract
+from services.commission.contract.handlers import draft_contracts_if_granted
+from services.commission.decisions.determination.commands import (
+    GrantApplication,
+    RefuseApplication,
+    ReplaceDecisionWithGrant,
+    ReplaceDecisionWithRefusal,
+)
+from services.commission.decisions.determination.corrections import (
+    copy_case_without_official_decisions,
+    get_correctable_official_decision,
+    list_official_decisions,
+)
+from services.commission.decisions.determination.domain import OfficialDecision
+from services.commission.decisions.determination.refusals import BenefitAmountChanged, BenefitToRenewNotSpecified
+from services.commission.duties import require_not_barred_from_deciding_case
+from services.commission.sitting.access import load_sitting
+from shared.case.case import Case
+from shared.case.disputes.hearing_guard import load_policies_and_check_if_hearing_required, require_applicant_heard
+from shared.case.disputes.refusal_grounds import require_applicable_refusal_ground
+from shared.case.loading import load_case
+from shared.case.money.carry_out import should_escalate_late_payment
+from shared.case.money.held_grant import forbid_refusal_if_granted_before_complaint
+from shared.case.people.officials import load_official_name
+from shared.contracts.commission import ApplicationDecided, Giving, Proposed
+from shared.contracts.personal import Personal
+from shared.documents.decisions import build_grant_decision_document, build_refusal_document
+from shared.documents.hearing import add_objection_answers_to_refusal
+from shared.documents.issuing import DocumentIssuer, build_document_location
+from shared.documents.rendering import PdfDocument
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import BenefitRules
+from shared.web.commands import ActorContext, BackdatableCommand
+
+OFFICIAL_DECISION_STEP_KIND = "determine"
+NOT_A_RENEWAL_CHOICE = "separate"
+"""The value of the `renews` field that grants a new non-cash benefit instead of renewing an earlier one."""
+DecisionCorrectionCommand = ReplaceDecisionWithGrant | ReplaceDecisionWithRefusal
+
+
+async def grant_application(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: GrantApplication, issuer: DocumentIssuer
+) -> str:
+    """Grant an application and store the signed decision.
+
+    Raises CommissionFoundNoNeedForAssistance, GoodsInsteadOfMoneyNotAllowed, BenefitToRenewNotSpecified, or an error
+    from granting the benefit.
+
+    Raises BenefitAmountChanged if the total differs from the one shown to the official. This check is skipped if the
+    command states its own time (`at`). The official was shown today's total, and the total for another day can rightly
+    differ.
+    """
+    at, case, official = await _begin_official_decision(work, acting, application, command)
+    late_payment_escalates = await should_escalate_late_payment(work, case, at)
+    gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
+    if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
+        raise BenefitAmountChanged(total=gives.total)
+    document = build_grant_decision_document(
+        case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
+    )
+    common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
+    common_fields["late_payment_escalates"] = late_payment_escalates
+    work.save_aggregate(
+        OfficialDecision(
+            application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
+        )
+    )
+    if gives and not case.procedure.people:
+        entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
+        await notify_recipient_if_payment_is_on_hold(work, case, entitlement)
+    await record_grants_in_budgets(work, [case])
+    await _draft_contract(work, issuer, case, at)
+    return case.subject
+
+
+async def _draft_contract(work: UnitOfWork, issuer: DocumentIssuer, case: Case, at: datetime) -> None:
+    """Draft the case's contract after the official's decision to grant, if the procedure has a contract."""
+    if should_case_get_contract(case) and (decided := case.get_latest_event(ApplicationDecided)):
+        protocol = (await load_sitting(work, decided.sitting)).drafted_protocol
+        if protocol.is_final:  # otherwise its approval drafts the contract
+            await draft_contracts_if_granted(work, issuer, [case], protocol.number, protocol.digest, at)
+
+
+async def refuse_application(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: RefuseApplication, issuer: DocumentIssuer
+) -> str:
+    """Refuse an application and store the signed refusal. Raises UnknownRefusalGround."""
+    at, case, official = await _begin_official_decision(work, acting, application, command)
+    forbid_refusal_if_granted_before_complaint(case)
+    require_applicable_refusal_ground(case, command.ground, at)
+    step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
+    is_required = await load_policies_and_check_if_hearing_required(work, case, at)
+    answers = require_applicant_heard(case, step.code, command.ground, at, command.answers, is_required=is_required)
+    document = build_refusal_document(
+        case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
+    )
+    document = add_objection_answers_to_refusal(document, case, answers)
+    common_fields = await _store_signed_decision_document(work, case, command, document, issuer)
+    work.save_aggregate(
+        OfficialDecision(
+            application, "refused", command.ground, by=acting.account, at=at, answers=answers, **common_fields
+        )
+    )
+    await release_money_if_no_longer_granted(work, case)
+    return case.subject
+
+
+async def _begin_official_decision(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: BackdatableCommand
+) -> tuple[datetime, Case, str | None]:
+    """Check that the caller may decide the application now. Return the decision's time, the case and the official's
+    name.
+
+    A correction first revokes the benefit that was granted. Raises StepAlreadyCompleted, StepNotOpenYet, CaseEnded,
+    CallerLacksRoleInGovernmentOffice, CaseAssignedToAnotherExecutor, NoDecisionToCorrect or DecisionNoLongerCorrectable.
+    """
+    at, case = command.resolve_action_time(work), await load_case(work, application)
+    step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
+    acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
+    mistaken = get_correctable_official_decision(case, step) if isinstance(command, DecisionCorrectionCommand) else None
+    (copy_case_without_official_decisions(case) if mistaken else case).require_open_step(
+        step.code, acting.caller, at, work.now
+    )
+    await acting.set_event_actor_for_procedure_step(work, case, step, at)
+    await require_not_barred_from_deciding_case(work, case, acting.account)
+    if mistaken:
+        case.require_step_time_not_too_early(mistaken.happened_at, at, case.get_step_action(step.code))
+        if mistaken.gives and case.procedure.gives:
+            await revoke_benefit(work, case, case.procedure.gives, mistaken.happened_at)
+    return at, case, await load_official_name(work, acting.account)
+
+
+async def _store_signed_decision_document(
+    work: UnitOfWork,
+    case: Case,
+    command: GrantApplication | RefuseApplication,
+    document: PdfDocument,
+    issuer: DocumentIssuer,
+) -> dict[str, Any]:
+    """Store an official's signed grant or refusal, and return the `OfficialDecision` arguments that both have in common."""
+    version_number = len(list_official_decisions(case)) + 1
+    location = build_document_location("determination", case.application, version=version_number)
+    stored = await issuer.store_and_sign_document(work, case, document, location, command.signature)
+    correction = _as_personal_data(case, command.correction) if isinstance(command, DecisionCorrectionCommand) else None
+    return {
+        "reasons": _as_personal_data(case, command.reasons),
+        "code": stored.code,
+        "drawing": version_number,
+        "correction": correction,
+        "explains_complaint": await issuer.explains_complaint(work, document),
+    }
+
+
+async def _grant_benefit(work: UnitOfWork, case: Case, command: GrantApplication, at: datetime) -> Giving | None:
+    gives = case.procedure.gives
+    benefit = _choose_benefit_to_grant(case, gives, command) if gives else None
+    if command.in_kind and not (gives and benefit and gives.in_kind and not gives.get_benefit(benefit.what).valid):
+        raise GoodsInsteadOfMoneyNotAllowed
+    if gives is None or benefit is None:
+        return None
+    if case.procedure.people:
+        return await grant_benefit_to_recipient_list(work, case, gives, benefit)
+    return await grant_benefit(
+        work, case, gives, benefit, at, await _find_non_cash_benefit_to_renew(work, case, benefit, command.renews)
+    )
+
+
+async def _find_non_cash_benefit_to_renew(
+    work: UnitOfWork, case: Case, benefit: Proposed, number: str | None
+) -> RenewableNonCashBenefit | None:
+    """Return the applicant's earlier non-cash benefit (right) that this grant renews, if any.
+
+    Raises BenefitToRenewNotSpecified if the command does not identify it.
+    """
+    rights = {
+        right.number: right
+        for right in await find_renewable_non_cash_benefits(work, case)
+        if right.benefit_code == benefit.what
+    }
+    if (rights or number) and number not in (*rights, NOT_A_RENEWAL_CHOICE):
+        raise BenefitToRenewNotSpecified(numbers=list(rights))
+    return rights.get(number or NOT_A_RENEWAL_CHOICE)
+
+
+def _choose_benefit_to_grant(case: Case, gives: BenefitRules, command: GrantApplication) -> Proposed:
+    """Return the benefit to grant: the official's choice, the commission's proposal, or the one named for a list of people.
+
+    A list of recipients or a commission's conclusion may already fix it. Otherwise the official's choice applies.
+    Raises CommissionFoundNoNeedForAssistance, UnknownBenefit, BenefitAmountFixedByLaw, or an error from validating the choice.
+    """
+    if not (case.procedure.people or case.procedure.body):
+        return validate_benefit_proposal(gives, command.what, command.count)
+    benefit = (
+        validate_benefit_proposal(gives, case.registered.what, None)
+        if case.procedure.people
+        else get_benefit_proposed_by_commission(case)
+    )
+    if benefit is None:
+        raise CommissionFoundNoNeedForAssistance
+    if command.what not in (None, benefit.what):
+        raise UnknownBenefit
+    if command.count not in (None, Decimal(benefit.count)):
+        raise BenefitAmountFixedByLaw(count=benefit.count)
+    return benefit
+
+
+def get_benefit_proposed_by_commission(case: Case) -> Proposed | None:
+    """Return the benefit that the commission recommended, or None if it concluded that the applicant needs no
+    assistance.
+    """
+    vote = case.standing_vote
+    return vote.gives if vote else None
+
+
+def _as_personal_data(case: Case, text: str | None) -> Personal | None:
+    return Personal(person=case.person, text=text) if text else None

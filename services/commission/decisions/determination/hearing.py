@@ -1,0 +1,34 @@
+"""Announces that the official who decides an application is going to refuse it."""
+
+from uuid import UUID
+
+from services.commission.decisions.determination.corrections import (
+    get_correctable_official_decision,
+    list_official_decisions,
+)
+from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
+from services.commission.duties import require_not_barred_from_deciding_case
+from shared.case.loading import load_case
+from shared.documents.issuing import DocumentIssuer
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+from shared.web.hearing_routes import AnnounceRefusal, announce_refusal_in_step
+
+
+async def announce_refusal(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: AnnounceRefusal, issuer: DocumentIssuer
+) -> str:
+    """Tell the applicant that the official intends to refuse the application, so that the applicant can object.
+
+    If the refusal would correct an earlier decision, the earlier decision stays in force until the correction is made.
+    """
+    case = await load_case(work, application)
+    step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
+    acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
+    if list_official_decisions(case):
+        get_correctable_official_decision(case, step)
+    else:
+        case.require_open_step(step.code, acting.caller, work.now, work.now)
+    await acting.set_event_actor_for_procedure_step(work, case, step, work.now)
+    await require_not_barred_from_deciding_case(work, case, acting.account)
+    return await announce_refusal_in_step(work, case, step.code, command, issuer)

@@ -1,0 +1,100 @@
+"""Types and helpers shared by the payment orders of contracts, pay lists and lists of recipients.
+
+A payment order is not stored. It is built from its contract or list on each read, so those of earlier releases have
+orders too.
+"""
+
+from collections.abc import Awaitable, Callable, Collection, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from decimal import Decimal
+from typing import NamedTuple, Protocol
+from uuid import UUID
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import Payee
+from services.commission.payments.order.domain import PaymentOutcomes
+from shared.case.case import Case
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+
+class PaymentOrderLine(NamedTuple):
+    """One payment in a payment order. `key` is the key of the payee's entitlement or, for a contract, the application id."""
+
+    line: int
+    case: Case
+    key: UUID
+    payee: Payee
+    sum: str
+
+
+class BenefitPaymentReference(NamedTuple):
+    """Identifies one payment of a granted benefit, by its entitlement and the payment's sequence number."""
+
+    entitlement: Entitlement
+    ordinal: int
+
+    @property
+    def months(self) -> tuple[date, ...]:
+        """The months that this payment covered, without those that the bank returned."""
+        return tuple(
+            payment.month for payment in self.entitlement.list_unreturned_monthly_parts_of_payment(self.ordinal)
+        )
+
+    def was_returned_by_bank(self, line: PaymentOrderLine) -> bool:
+        """Return whether the bank has returned all or part of the line's payment. It is False if the payee's data was
+        erased.
+        """
+        if line.payee.is_personal_data_erased:
+            return False
+        return sum(
+            payment.sum for payment in self.entitlement.list_unreturned_monthly_parts_of_payment(self.ordinal)
+        ) != Decimal(line.sum)
+
+
+class PaymentOrderLineSource(Protocol):
+    """Loads the lines of one payment order from the contract or list that the order is built from."""
+
+    async def load_lines(self, numbers: Sequence[int]) -> list[PaymentOrderLine]:
+        """Return the lines with these numbers, in the same order."""
+
+    async def load_benefits(self, lines: Sequence[PaymentOrderLine]) -> dict[int, BenefitPaymentReference]:
+        """Map each payment order line's number to the benefit that it paid. Empty if the order pays a grant contract."""
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentOrder:
+    """A payment order, limited to the lines that one reader may see. `line_numbers` lists those lines in ascending order."""
+
+    path: str
+    provider: str
+    issued_at: datetime
+    line_numbers: Sequence[int]
+    source: PaymentOrderLineSource
+
+
+PaymentOrderLoader = Callable[[UnitOfWork, Collection[str] | None], Awaitable[PaymentOrder]]
+"""A function that loads a payment order, limited to the lines of the given procedures (None means all procedures).
+
+It raises NotFound if the order has no such line.
+"""
+
+
+async def load_reported_payment_outcomes(
+    work: UnitOfWork, lines: Sequence[PaymentOrderLine]
+) -> dict[int, PaymentOutcomes]:
+    """Return the treasury's reports on the grant or benefit that each line pays, by line number."""
+    await work.prefetch_events((), [PaymentOutcomes.create_id(line.key) for line in lines])
+    return {
+        line.line: await work.find_aggregate(PaymentOutcomes, PaymentOutcomes.create_id(line.key))
+        or PaymentOutcomes(line.key, line.payee.person)
+        for line in lines
+    }
+
+
+async def find_lines_with_returned_payment(order: PaymentOrder, lines: Sequence[PaymentOrderLine]) -> set[int]:
+    """Return the numbers of the lines whose payment was returned wholly or in part, as recorded by a treasury or an
+    executor.
+    """
+    benefits = await order.source.load_benefits(lines)
+    return {line.line for line in lines if line.line in benefits and benefits[line.line].was_returned_by_bank(line)}

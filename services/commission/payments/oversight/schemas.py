@@ -1,0 +1,168 @@
+"""The response schema of the head's review of payments: changed accounts, repeated payments and shared accounts."""
+
+from collections import Counter
+from datetime import date
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import get_applicant_name, get_payee, list_payment_details_changes
+from services.commission.payments.oversight import queries
+from services.commission.payments.payment.confirmation_values import format_payment_details
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.money.payment_details import get_payment_details_filed_with_application
+from shared.case.people.officials import load_official_name
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+
+SUSPICIOUS_PAYMENTS_PER_PAGE = 25
+MAX_PEOPLE_NAMED_PER_SHARED_ACCOUNT = 20
+
+
+class ReviewedRecipient(BaseModel):
+    """A recipient named in the review of suspicious payments. `entitlement` is null if there is no benefit to link to."""
+
+    application: UUID
+    entitlement: UUID | None
+    number: str = Field(description="Of the case")
+    name: str
+
+
+class AccountChangeResponse(BaseModel):
+    """One change of a recipient's payment details. `was` and `now` each hold an IBAN, the word for cash, or a dash."""
+
+    at: AwareDatetime
+    was: str
+    now: str
+    by: str | None
+    confirmed_by: str | None
+
+
+class ChangedAccountFinding(ReviewedRecipient):
+    """A recipient whose payment details were changed, as listed in the review of suspicious payments."""
+
+    changes: list[AccountChangeResponse]
+
+
+class SentPaymentResponse(BaseModel):
+    month: date
+    at: AwareDatetime
+    sum: str
+    account: str
+
+
+class RepeatedPaymentFinding(ReviewedRecipient):
+    """A recipient who was paid more than once for the same month. `payments` lists every payment for such months."""
+
+    payments: list[SentPaymentResponse]
+
+
+class SharedAccountFinding(BaseModel):
+    """A bank account that was entered for several people. `people` counts them, and `recipients` names the first twenty."""
+
+    account: str
+    people: int
+    recipients: list[ReviewedRecipient]
+
+
+class PaymentReviewResponse(BaseModel):
+    """One page of the review of suspicious payments. `more` is true if any of the three lists continues on the next page."""
+
+    changed_accounts: list[ChangedAccountFinding]
+    repeated_payments: list[RepeatedPaymentFinding]
+    shared_accounts: list[SharedAccountFinding]
+    page: int
+    more: bool
+
+    def list_applications(self) -> set[UUID]:
+        sharing = (recipient for finding in self.shared_accounts for recipient in finding.recipients)
+        return {recipient.application for recipient in (*self.changed_accounts, *self.repeated_payments, *sharing)}
+
+
+async def build_review_of_suspicious_payments(
+    work: UnitOfWork, secret: bytes, provider: str, page: int, language: Language
+) -> PaymentReviewResponse:
+    skip, size = (page - 1) * SUSPICIOUS_PAYMENTS_PER_PAGE, SUSPICIOUS_PAYMENTS_PER_PAGE
+    changed = await queries.query_recipients_with_suspicious_payments(
+        work, queries.CHANGED_PAYMENT_DETAILS_SQL, provider, size + 1, skip
+    )
+    repeated = await queries.query_recipients_with_suspicious_payments(
+        work, queries.REPEATED_PAYMENTS_SQL, provider, size + 1, skip
+    )
+    shared = (await queries.find_bank_accounts_shared_by_people(work, secret, provider))[skip:]
+    repeats = [await _build_repeated_payment_finding(work, *found, language) for found in repeated[:size]]
+    return PaymentReviewResponse(
+        changed_accounts=[await _build_changed_account_finding(work, *found, language) for found in changed[:size]],
+        repeated_payments=[finding for finding in repeats if finding.payments],
+        shared_accounts=[await _build_shared_account_finding(work, holders) for holders in shared[:size]],
+        page=page,
+        more=any(len(findings) > size for findings in (changed, repeated, shared)),
+    )
+
+
+def _describe_recipient(case: Case, entitlement: Entitlement | None) -> ReviewedRecipient:
+    return ReviewedRecipient(
+        application=case.application,
+        entitlement=entitlement.key if entitlement else None,
+        number=case.registered.number,
+        name=get_payee(case, entitlement).name if entitlement else get_applicant_name(case),
+    )
+
+
+async def _build_changed_account_finding(
+    work: UnitOfWork, application: UUID, key: UUID, language: Language
+) -> ChangedAccountFinding:
+    case = await load_case(work, application)
+    entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(key))
+    was = (
+        entitlement.share.payment_details
+        if entitlement and entitlement.share
+        else get_payment_details_filed_with_application(case)
+    )
+    changes = []
+    for change in list_payment_details_changes(case, entitlement):
+        changes.append(
+            AccountChangeResponse(
+                at=change.happened_at.astimezone(case.calendar.zone),
+                was=format_payment_details(was, language),
+                now=format_payment_details(change.payment, language),
+                by=await load_official_name(work, change.by),
+                confirmed_by=await load_official_name(work, change.confirmed_by),
+            )
+        )
+        was = change.payment
+    return ChangedAccountFinding(**dict(_describe_recipient(case, entitlement)), changes=changes)
+
+
+async def _build_repeated_payment_finding(
+    work: UnitOfWork, application: UUID, key: UUID, language: Language
+) -> RepeatedPaymentFinding:
+    case = await load_case(work, application)
+    entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(key))
+    times_sent = Counter(payment.month for payment in entitlement.sent_payments)
+    payments = [
+        SentPaymentResponse(
+            month=month,
+            at=at.astimezone(case.calendar.zone),
+            sum=f"{amount:.2f}",
+            account=format_payment_details(to, language),
+        )
+        for month, at, to, amount, _ in entitlement.sent_payments
+        if times_sent[month] > 1 and not get_payee(case, entitlement).is_personal_data_erased
+    ]
+    return RepeatedPaymentFinding(**dict(_describe_recipient(case, entitlement)), payments=payments)
+
+
+async def _build_shared_account_finding(
+    work: UnitOfWork, holders: list[queries.BankAccountHolder]
+) -> SharedAccountFinding:
+    named, recipients = holders[:MAX_PEOPLE_NAMED_PER_SHARED_ACCOUNT], []
+    keys = await work.vault.load_keys(holder.person for holder in named)
+    for holder in named:
+        recipient = _describe_recipient(await load_case(work, holder.application), None)
+        listed_name = {"name": keys.open(holder.person, holder.name) or ""} if holder.name else {}
+        recipients.append(recipient.model_copy(update=listed_name))
+    account = keys.open(named[0].person, named[0].account) or ""
+    return SharedAccountFinding(account=account, people=len(holders), recipients=recipients)

@@ -1,0 +1,223 @@
+"""Creates a list of payees for the bank (a pay list), and records its payments as sent in one commit.
+
+The commit fails if another command changed one of the benefits after it was read. So no month is paid twice, or after
+payments were stopped.
+"""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+from uuid import UUID, uuid4
+
+from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
+from services.commission.benefits.confirmation.handlers import is_confirmation_required, queue_for_confirmation
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
+from services.commission.benefits.entitlement.payer import load_payer
+from services.commission.benefits.entitlement.payment_handlers import (
+    authorize_caller_as_executor,
+    load_entitlement_with_case,
+)
+from services.commission.benefits.entitlement.refusals import NobodyCanBePaid, NoPaymentDue
+from services.commission.benefits.entitlement.returned_accounts import (
+    has_bank_account_bounced_payment,
+    query_entitlements_with_returned_payment,
+)
+from services.commission.benefits.entitlement.updates import (
+    notify_recipient_if_payment_is_on_hold,
+    save_entitlement_and_budget_on_exit,
+)
+from services.commission.duties import require_not_barred_from_paying_case
+from services.commission.payments.payment import projections
+from services.commission.payments.payment.commands import MAX_PAY_LIST_LINES, CreateBankPayList
+from services.commission.payments.payment.domain import IssuedPayList, PayListLine, PayListRegister
+from shared.case.case import Case
+from shared.case.people.parties import is_caller_party_to_case, require_caller_not_party_to_case
+from shared.case.refusals import OfficialBarredFromCase
+from shared.contracts.payment_orders import PayListDrawn, build_pay_list_order_path
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+
+class DuePayment(NamedTuple):
+    """The months of one entitlement that go on a pay list."""
+
+    case: Case
+    entitlement: Entitlement
+    months: tuple[date, ...]
+
+
+async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: CreateBankPayList) -> str:
+    """Pay the provider's due entitlements and return the number of the new pay list.
+
+    Under the policy `four-eyes`, the command is only queued, and the list is created when a second official confirms
+    it. People without usable payment details are left off, and their money stays due. Raises NoPaymentDue or
+    NobodyCanBePaid.
+    """
+    authorize_caller_as_executor(work, acting, provider)
+    today = (await load_payer(work, provider)).today
+    payments = await select_payments_for_next_pay_list(work, acting, provider, today, command.most)
+    if not await is_confirmation_required(work, provider):
+        return await record_payments_on_new_pay_list(work, acting, provider, payments)
+    versions = {payment.entitlement.key: payment.entitlement.version for payment in payments}
+    proposal = Proposal(provider=provider, kind="pay-list", target="pay-list", pinned_versions=versions)
+    await queue_for_confirmation(work, ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now))
+    return str(len((await load_pay_list_register(work, provider)).lists) + 1)
+
+
+async def load_queued_pay_list_payments(
+    work: UnitOfWork, request: ConfirmationRequest, keys: Sequence[UUID]
+) -> list[DuePayment]:
+    """Return the payments for these entitlement keys on a pay list that waits for a second official's confirmation.
+
+    Each payment has the months that were due when the list was queued. If the entitlement has changed since then, for
+    example by a stop or a new bank account, the payment has no months and will be left off the list.
+    """
+    payments = []
+    for case, entitlement in await load_entitlements_with_cases(work, keys):
+        is_unchanged = entitlement.version == request.proposal.pinned_versions[entitlement.key]
+        months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
+        is_payable = is_unchanged and not get_payee(case, entitlement).is_personal_data_erased
+        payments.append(DuePayment(case, entitlement, months if is_payable else ()))
+    return payments
+
+
+async def select_payments_for_next_pay_list(
+    work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
+) -> list[DuePayment]:
+    """Return the payments for the next pay list. Raises NoPaymentDue or NobodyCanBePaid."""
+    payments = [
+        DuePayment(case, entitlement, months)
+        for case, entitlement in await _load_entitlements_to_pay(work, acting, provider, today, limit)
+        if (months := entitlement.get_months_due_for_payment(today))
+        and not (
+            get_payee(case, entitlement).is_personal_data_erased
+            or find_reason_payment_cannot_be_sent(case, entitlement)
+        )
+    ]
+    if not payments:
+        totals = await projections.query_payment_totals(work.store, provider, today)
+        held = totals["unbanked"] + totals["returned"]
+        raise NobodyCanBePaid(people=held) if held else NoPaymentDue
+    return payments
+
+
+async def record_payments_on_new_pay_list(
+    work: UnitOfWork, acting: ActorContext, provider: str, payments: Sequence[DuePayment]
+) -> str:
+    """Record the payments as sent, put them on a new pay list and return its number."""
+    register, lines = await load_pay_list_register(work, provider), []
+    await work.load_person_keys([register.key_id])
+    await _emit_pay_list_drawn_event(work, provider, len(register.lists) + 1, payments)
+    for case, entitlement, months in payments:
+        payee, total = get_payee(case, entitlement), f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}"
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.pay_due_months(max(months), acting.account, work.now, payee.details)
+        payee_fields = {
+            name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
+        }
+        lines.append(PayListLine(application=case.application, sum=total, cash=payee.cash, **payee_fields))
+    await notify_recipients_who_cannot_be_paid(work, acting, provider)
+    register.add_pay_list_to_register(
+        len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
+    )
+    work.save_aggregate(register)
+    work.save_aggregate(IssuedPayList(provider, len(register.lists), tuple(lines)))
+    return str(len(register.lists))
+
+
+async def _emit_pay_list_drawn_event(
+    work: UnitOfWork, provider: str, number: int, payments: Sequence[DuePayment]
+) -> None:
+    """Emit the integration event `PayListDrawn`, which says that a new list of payments for the bank was created.
+
+    Call this before recording the payments, so that the command's consistency token refers to a case and not to the pay
+    list.
+    """
+    sums = defaultdict[str, list[Decimal]](list)
+    for case, entitlement, months in payments:
+        sums[case.registered.procedure].append(entitlement.calculate_unpaid_sum_for_months(months))
+    drawn = PayListDrawn(
+        happened_at=work.now,
+        provider=provider,
+        number=number,
+        order=build_pay_list_order_path(provider, number),
+        lines={procedure: len(amounts) for procedure, amounts in sums.items()},
+        sums={procedure: f"{sum(amounts):.2f}" for procedure, amounts in sums.items()},
+    )
+    await work.load_stream_version_before_append(subject := IssuedPayList.create_id(provider, number))
+    work.record_integration_event(subject, drawn)
+
+
+async def _load_entitlements_to_pay(
+    work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
+) -> list[tuple[Case, Entitlement]]:
+    """Return up to `limit` benefits that are due and that the calling official may pay. The rest wait for another official.
+
+    Raises OfficialIsPartyToCase or DeciderMayNotPay if the caller is barred from paying every due entitlement.
+    """
+    payable: list[tuple[Case, Entitlement]] = []
+    bars: list[OfficialBarredFromCase] = []
+    while len(payable) < limit:
+        wanted, seen = limit - len(payable), len(payable) + len(bars)
+        keys = await projections.query_entitlement_keys_in_category(
+            work.store, provider, today, "payable", wanted, seen
+        )
+        for case, entitlement in await load_entitlements_with_cases(work, keys):
+            try:
+                await require_caller_not_party_to_case(work, acting.identity, case)
+                await require_not_barred_from_paying_case(work, case, acting.account)
+                payable.append((case, entitlement))
+            except OfficialBarredFromCase as bar:
+                bars.append(bar)
+        if len(keys) < wanted:
+            break
+    if bars and not payable:
+        raise bars[0]
+    return payable
+
+
+async def notify_recipients_who_cannot_be_paid(work: UnitOfWork, acting: ActorContext, provider: str) -> str:
+    """Notify the recipients whose due money cannot be sent for lack of usable payment details, unless they already
+    know.
+
+    This covers, for example, benefits that an earlier release granted without such a notice.
+    """
+    today = (await load_payer(work, provider)).today
+    keys = await projections.query_benefits_on_hold_without_notice(work.store, provider, today, MAX_PAY_LIST_LINES)
+    for case, entitlement in await load_entitlements_with_cases(work, keys):
+        is_erased = get_payee(case, entitlement).is_personal_data_erased
+        if not (is_erased or await is_caller_party_to_case(work, acting.identity, case)):
+            await notify_recipient_if_payment_is_on_hold(work, case, entitlement)
+    return provider
+
+
+async def find_cases_whose_account_bounced_payment(work: UnitOfWork, provider: str, today: date) -> tuple[str, ...]:
+    """Return the numbers of the cases that are due to be paid into an account from which another payment was returned."""
+    returned, numbers = await query_entitlements_with_returned_payment(work, provider), set()
+    for key, mark in (
+        await projections.query_payable_entitlements_of_people(work.store, provider, today, returned)
+    ).items():
+        if returned[mark] != [key]:
+            case, entitlement = await load_entitlement_with_case(work, key)
+            if await has_bank_account_bounced_payment(
+                work, get_payee(case, entitlement).account, {key, *returned[mark]}
+            ):
+                numbers.add(case.registered.number)
+    return tuple(sorted(numbers))
+
+
+async def load_pay_list_register(work: UnitOfWork, provider: str) -> PayListRegister:
+    return await work.find_aggregate(PayListRegister, PayListRegister.create_id(provider)) or PayListRegister(provider)
+
+
+async def load_entitlements_with_cases(work: UnitOfWork, keys: Sequence[UUID]) -> list[tuple[Case, Entitlement]]:
+    await work.prefetch_events(map(str, keys), map(Entitlement.create_id, keys))
+    loaded = []
+    for key in keys:
+        await asyncio.sleep(0)  # yield to other tasks: loading a thousand entitlements takes seconds
+        loaded.append(await load_entitlement_with_case(work, key))
+    return loaded

@@ -1,0 +1,34 @@
+"""The commands that are available on an approved list of people."""
+
+from services.commission.benefits.recipient_list import api
+from services.commission.benefits.recipient_list.handlers import PAYMENT_STEP_KIND, calculate_recipient_list_payment
+from shared.case.case import Case
+from shared.case.money.payment_status import is_granted_in_kind
+from shared.contracts.people import ListPaid
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.available_commands.offer import CandidateCommand
+
+
+async def offer_recipient_list_commands(work: UnitOfWork, case: Case) -> list[CandidateCommand]:
+    path_params = {"application": case.application}
+    if any(open_step.step.kind == PAYMENT_STEP_KIND for open_step in case.progress.open_steps):
+        due = await calculate_recipient_list_payment(work, case)
+        unbanked = {"without_account": len(due.unbanked)} if due and due.unbanked else {}
+        returned = {"returned_accounts": len(due.returned)} if due and due.returned else {}
+        people = due.people - len(due.returned) if due else 0
+        totals = {"recipients": people, "total": due.calculate_total(people)} if due else {}
+        return [
+            CandidateCommand(
+                "pay-list",
+                api.pay_recipient_list,
+                path_params,
+                preset_fields={} if unbanked else {"unbanked": None},
+                schema={"unbanked": {"type": "string", "enum": ["stay-due", "cash"]}} if unbanked else {},
+                step_kind=PAYMENT_STEP_KIND,
+                summary_values=totals | unbanked | returned,
+            )
+        ]
+    if (paid := case.get_latest_event(ListPaid)) and not is_granted_in_kind(case):
+        preset = {"sent_on": case.calendar.to_local_date(paid.happened_at).isoformat()}
+        return [CandidateCommand("record-share-sent-back", api.record_payment_returned_by_bank, path_params, preset)]
+    return []

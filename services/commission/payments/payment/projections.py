@@ -1,0 +1,199 @@
+"""The read model of entitlements that are still to be paid or were stopped.
+
+It is only an index. The amount to pay always comes from the entitlement itself.
+"""
+
+from collections.abc import Collection, Mapping
+from datetime import date, datetime
+from decimal import Decimal
+from typing import Any, Literal
+from uuid import UUID
+
+from services.commission.benefits.entitlement.returned_accounts import JOIN_REGISTRATION_EVENT_SQL, PAYEE_PSEUDONYM_SQL
+from shared.case.disputes.complaints import is_overpayment_debt_disputed
+from shared.case.money.payment_details import get_payment_details
+from shared.case.money.payment_status import (
+    calculate_payment_status,
+    calculate_unpaid_sums_by_month,
+    get_granted_benefit,
+    get_latest_payment_change_per_recipient,
+    is_granted_in_kind,
+)
+from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
+from shared.contracts.commission import ApplicationDetermined
+from shared.contracts.money import ShareChanged, Standing
+from shared.contracts.payment_details import PaymentDetails
+from shared.kernel.projections.projection import Projection, ReadModelRows
+from shared.kernel.store.event_store import EventRow, EventStore
+
+CREATE_TABLE_SQL = """create table {table}(
+  subject text not null, entitlement uuid not null, provider text not null, number text not null, sums numeric[] not null,
+  has_details boolean not null,
+  goods boolean not null, due date[] not null, owed numeric not null, stopped boolean not null, changed timestamptz not null,
+  person uuid not null, is_disputed boolean not null, primary key (subject, entitlement)
+);
+create index on {table}(provider)"""
+HAS_PAYMENT_DETAILS_SQL = (
+    "(has_details or exists(select from events where stream = 'entitlement:' || entitlement"
+    " and (type in ('entitlement.account-named', 'entitlement.details-set')"
+    " or version = 1 and data::jsonb #>> '{share,of,account}' is not null)))"
+)
+HAS_RETURNED_PAYMENT_SQL = (
+    # Returns are rare. The first condition reads their index once, and spares every other entitlement a lookup.
+    "('entitlement:' || entitlement in ("
+    "select stream from events where type in ('entitlement.sent-back', 'entitlement.account-held'))"
+    " and coalesce((select type in ('entitlement.sent-back', 'entitlement.account-held')"
+    " from events where stream = 'entitlement:' || entitlement"
+    " and (type in ('entitlement.account-named', 'entitlement.details-set', 'entitlement.paid', 'entitlement.account-held')"
+    " or type = 'entitlement.sent-back' and data::jsonb ->> 'details_changed' is distinct from 'true')"
+    " order by version desc limit 1), false))"
+)
+"""The SQL condition that an entitlement is on hold because the bank returned a payment.
+
+It is the equivalent of `Entitlement.has_returned_payment`. Like `HAS_PAYMENT_DETAILS_SQL`, it reads the event store,
+because earlier releases published no integration event when a bank account was entered.
+"""
+BANK_TRANSFER_READINESS_SQL = f"""case
+  when months = 0 or goods then null
+  when not {HAS_PAYMENT_DETAILS_SQL} then 'unbanked'
+  when {HAS_RETURNED_PAYMENT_SQL} then 'returned'
+  else 'payable' end"""
+"""Says whether the money that is due can be sent to the bank, or why not. It is null if no money is due."""
+EntitlementCategory = Literal["due", "payable", "unbanked", "returned", "goods", "running", "stopped", "owing"]
+SQL_FILTER_BY_ENTITLEMENT_CATEGORY: Mapping[EntitlementCategory, str] = {
+    "due": "months > 0 and not goods",
+    "payable": "transfer_state = 'payable'",
+    "unbanked": "transfer_state = 'unbanked'",
+    "returned": "transfer_state = 'returned'",
+    "goods": "months > 0 and goods",
+    "running": "due <> '{}'",
+    "stopped": "stopped",
+    "owing": "owed > 0",
+}
+FROM_PROVIDER_ENTITLEMENTS_SQL = (
+    "from views.entitlements, lateral"
+    " (select count(*) as months, sum(unpaid) as sum from unnest(due, sums) as month(day, unpaid) where day <= $2) by_today,"
+    # Without `offset 0`, PostgreSQL would repeat the state's lookups wherever a query uses the column.
+    f" lateral (select {BANK_TRANSFER_READINESS_SQL} as transfer_state offset 0) transfer"
+    " where provider = $1"
+)
+BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL = (
+    # `case` makes PostgreSQL look up the events only for the few benefits that are on hold.
+    f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and case when transfer_state in ('unbanked', 'returned')"
+    " then (select type from events where stream = 'entitlement:' || entitlement"
+    " and type in ('entitlement.held', 'entitlement.details-set', 'entitlement.paid') order by version desc limit 1)"
+    " is distinct from 'entitlement.held' end limit $3"
+)
+PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL = (
+    f"select entitlement, {PAYEE_PSEUDONYM_SQL} as mark"
+    f" from (select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['payable']}) payable"
+    " join events granted on granted.stream = 'entitlement:' || entitlement and granted.version = 1"
+    f" {JOIN_REGISTRATION_EVENT_SQL} where {PAYEE_PSEUDONYM_SQL} = any($3::text[])"
+)
+COUNT_ENTITLEMENTS_BY_CATEGORY_SQL = ", ".join(
+    f"count(*) filter (where {where}) as {part}" for part, where in SQL_FILTER_BY_ENTITLEMENT_CATEGORY.items()
+)
+PAYMENT_TOTALS_SQL = (
+    f"select {COUNT_ENTITLEMENTS_BY_CATEGORY_SQL}, coalesce(sum(sum) filter (where not goods), 0) as sum,"
+    f" coalesce(sum(sum) filter (where {SQL_FILTER_BY_ENTITLEMENT_CATEGORY['payable']}), 0) as payable_sum,"
+    f" coalesce(sum(owed), 0) as owed, coalesce(sum(owed) filter (where is_disputed), 0) as disputed"
+    f" {FROM_PROVIDER_ENTITLEMENTS_SQL}"
+)
+
+
+def is_entitlement_projection_event(row: EventRow) -> bool:
+    return row.type == ShareChanged.name() or is_case_event(row)
+
+
+def project_entitlements(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    entries = [
+        {"entitlement": s.entitlement, "provider": s.provider, "number": s.number, "goods": s.goods}
+        | {"person": s.person, "is_disputed": False, "sums": [Decimal(s.sum)] * len(s.standing.due)}
+        | _build_payment_status_columns(s.standing, s.happened_at, s.payment)
+        for s in get_latest_payment_change_per_recipient(rows, context.keys).values()
+        if context.keys.has_key(s.person)
+    ]
+    if any(row.type == ApplicationDetermined.name() for row in rows):
+        case = context.get_case("commission", subject, rows)
+        if (gives := get_granted_benefit(case)) and gives.payments:
+            identity = {
+                "entitlement": subject,
+                "provider": case.registered.provider,
+                "number": case.registered.number,
+                "person": case.person,
+                "is_disputed": is_overpayment_debt_disputed(case),
+            }
+            status, unpaid = calculate_payment_status(case, gives), calculate_unpaid_sums_by_month(case, gives)
+            status_columns = _build_payment_status_columns(
+                status,
+                max(event.at for event in case.events.values()),
+                get_payment_details(case),
+            )
+            sums = [unpaid[month] for month in status.due]
+            entries.append({**identity, "sums": sums, "goods": is_granted_in_kind(case), **status_columns})
+    return [{"subject": subject, **entry} for entry in entries if entry["due"] or entry["stopped"]]
+
+
+def _build_payment_status_columns(
+    status: Standing, changed: datetime, details: PaymentDetails | None
+) -> dict[str, Any]:
+    return {
+        "has_details": details is not None,
+        "due": status.due,
+        "owed": status.owed,
+        "stopped": status.ground is not None,
+        "changed": changed,
+    }
+
+
+ENTITLEMENTS_PROJECTION = Projection(
+    "entitlements",
+    CREATE_TABLE_SQL,
+    is_entitlement_projection_event,
+    load_projection_context,
+    project_entitlements,
+    person_column="person",
+)
+
+
+async def query_payment_totals(store: EventStore, provider: str, today: date) -> dict[str, Any]:
+    """Return a provider's payment totals, and the number of its entitlements in each category.
+
+    `sum` is the amount due by today, and `payable_sum` is the part that can be sent. `owed` is the amount that
+    recipients must repay.
+    """
+    [row] = await store.pool.fetch(PAYMENT_TOTALS_SQL, provider, today)
+    return dict(row)
+
+
+async def query_entitlement_keys_in_category(
+    store: EventStore, provider: str, today: date, category: EntitlementCategory, limit: int, skip: int = 0
+) -> list[UUID]:
+    """Return one page of the keys of the provider's entitlements in a category, such as due or stopped.
+
+    They are sorted by case number. In the category `stopped`, the most recently changed come first.
+    """
+    order = "changed desc, number" if category == "stopped" else "number"
+    query = (
+        f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {SQL_FILTER_BY_ENTITLEMENT_CATEGORY[category]}"
+        f" order by {order}, entitlement limit $3 offset $4"
+    )
+    return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]
+
+
+async def query_benefits_on_hold_without_notice(
+    store: EventStore, provider: str, today: date, limit: int
+) -> list[UUID]:
+    """Return the keys of due entitlements that cannot be paid, and whose recipients have not been told so."""
+    return [
+        row["entitlement"]
+        for row in await store.pool.fetch(BENEFITS_ON_HOLD_WITHOUT_NOTICE_SQL, provider, today, limit)
+    ]
+
+
+async def query_payable_entitlements_of_people(
+    store: EventStore, provider: str, today: date, marks: Collection[str]
+) -> dict[UUID, str]:
+    """Return the keys of these people's payable entitlements, each with its recipient's pseudonym."""
+    rows = await store.pool.fetch(PAYABLE_ENTITLEMENTS_OF_PEOPLE_SQL, provider, today, list(marks)) if marks else []
+    return {row["entitlement"]: row["mark"] for row in rows}

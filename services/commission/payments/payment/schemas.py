@@ -1,0 +1,188 @@
+"""Response schemas for a provider's payments, as shown to its officials."""
+
+from datetime import date
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.commission.benefits.confirmation.handlers import load_confirmation_queue
+from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.domain import Entitlement
+from services.commission.benefits.entitlement.payee import find_reason_payment_cannot_be_sent, get_payee
+from services.commission.benefits.entitlement.payer import PayingProvider
+from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
+from services.commission.payments.payment import projections
+from services.commission.payments.payment.handlers import load_pay_list_register
+from shared.case.case import Case
+from shared.case.disputes.complaints import is_overpayment_debt_disputed
+from shared.case.money.benefit_texts import describe_benefit
+from shared.case.money.carry_out import PaymentDueResponse, build_payment_deadline_response_fields
+from shared.case.money.payment_details import PaymentHoldReason
+from shared.case.money.payment_status import (
+    calculate_overpayment_debt,
+    get_titles_of_reasons_to_stop_benefit,
+    is_granted_in_kind,
+)
+from shared.case.people.read_access import CaseAccessScope, CasePart, can_read_case_part
+from shared.contracts.schema_names import published_as
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+
+
+@published_as("PayerShown")
+class PayerTotalsResponse(BaseModel):
+    """A service provider's totals of benefit payments.
+
+    - `due`: the amount payable by today, in tenge.
+    - `payable`: the part of it that can be sent. The rest waits for payment details.
+    - `owed`: the amount that recipients were overpaid and have not yet repaid, in tenge.
+    - `counts`: the number of granted benefits in each category.
+    """
+
+    provider: str
+    title: str
+    due: str = Field(examples=["636300.00"])
+    payable: str
+    owed: str
+    disputed: str = Field("0.00", description="The part of `owed` that is not collected because of complaints")
+    counts: dict[projections.EntitlementCategory, int]
+    unconfirmed: int = Field(description="The number of commands that wait for a second official")
+
+
+@published_as("PayListShown")
+class BankPayListResponse(BaseModel):
+    number: int
+    people: int
+    sum: str
+    at: AwareDatetime
+
+
+@published_as("PaymentsShown")
+class PaymentsOverviewResponse(PayerTotalsResponse):
+    """A provider's payment totals, its `budgets` for this year and the next (if set), and its `pay_lists`, newest
+    first.
+    """
+
+    budgets: dict[int, YearlyBudgetResponse]
+    pay_lists: list[BankPayListResponse]
+    accounts_withheld: bool = Field(description="The caller may not see bank accounts or download the pay lists")
+
+
+@published_as("EntitlementShown")
+class EntitlementResponse(BaseModel):
+    """A granted benefit and its payment status.
+
+    After the recipient's data is erased, the personal fields, the benefit and its payments are empty.
+
+    - `gives`: texts that describe the benefit and its amount.
+    - `goods`: whether goods are given instead of money.
+    - `cash`: whether the recipient is paid in cash.
+    - `held`: why no money can be sent to the recipient.
+    - `due`: the amount payable by today.
+    - `months`: the months that this amount is for.
+    - `pay_by`: the deadline of the first payment, until it is made.
+    - `next`: the first month still to be paid.
+    - `paid`: the months whose payments were sent and have not come back.
+    - `stopped`: the reason why payments were stopped.
+    """
+
+    id: UUID
+    provider: str
+    application: UUID
+    number: str = Field(description="Of the case")
+    replaced_by: UUID | None = Field(
+        None, description="The benefit of a successor case that is paid instead of this one"
+    )
+    name: str
+    iin: str
+    account: str
+    account_withheld: bool = Field(description="There is an account, but it is not shown to this caller")
+    cash: bool
+    held: PaymentHoldReason | None
+    gives: dict[str, str]
+    goods: bool
+    due: str
+    months: list[date]
+    pay_by: PaymentDueResponse | None = None
+    next: date | None
+    paid: list[date]
+    stopped: str | None
+    since: date | None
+    overpaid: str
+    returned: str
+    owed: str
+    disputed: bool = Field(False, description="A complaint suspends the stop, so `owed` is not collected")
+
+
+async def build_payment_totals_response(
+    work: UnitOfWork, payer: PayingProvider, language: Language
+) -> PayerTotalsResponse:
+    totals = await projections.query_payment_totals(work.store, payer.code, payer.today)
+    return PayerTotalsResponse(
+        provider=payer.code,
+        title=getattr(payer.title, language),
+        due=f"{totals['sum']:.2f}",
+        payable=f"{totals['payable_sum']:.2f}",
+        owed=f"{totals['owed']:.2f}",
+        disputed=f"{totals['disputed']:.2f}",
+        unconfirmed=len((await load_confirmation_queue(work, payer.code)).waiting),
+        counts={part: totals[part] for part in projections.SQL_FILTER_BY_ENTITLEMENT_CATEGORY},
+    )
+
+
+async def build_payments_overview_response(
+    work: UnitOfWork, payer: PayingProvider, language: Language, reader: Caller
+) -> PaymentsOverviewResponse:
+    budgets = [
+        await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(payer.code, year)) for year in payer.budget_years
+    ]
+    pay_lists = reversed((await load_pay_list_register(work, payer.code)).lists)
+    return PaymentsOverviewResponse(
+        **dict(await build_payment_totals_response(work, payer, language)),
+        budgets={budget.year: build_budget_response(budget) for budget in budgets if budget},
+        accounts_withheld=not can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope(payer.code)),
+        pay_lists=[
+            BankPayListResponse(number=b.number, people=b.people, sum=b.sum, at=b.at.astimezone(payer.zone))
+            for b in pay_lists
+        ],
+    )
+
+
+def build_entitlement_response(
+    case: Case, entitlement: Entitlement, today: date, language: Language, reader: Caller
+) -> EntitlementResponse:
+    payee, status, months = (
+        get_payee(case, entitlement),
+        entitlement.payment_status,
+        entitlement.get_months_due_for_payment(today),
+    )
+    shows_account = can_read_case_part(reader, CasePart.BANK_ACCOUNTS, CaseAccessScope.from_case(case))
+    benefit_texts = {} if payee.is_personal_data_erased else describe_benefit(case.procedure, entitlement.gives)
+    pay_by = build_payment_deadline_response_fields(
+        case, lambda reasons: [r.render(language, case.calendar.zone) for r in reasons]
+    )
+    return EntitlementResponse(
+        id=entitlement.key,
+        provider=case.registered.provider,
+        application=case.application,
+        number=case.registered.number,
+        replaced_by=entitlement.replaced_by,
+        name=payee.name,
+        iin=payee.number,
+        account=payee.account if shows_account else "",
+        account_withheld=bool(payee.account) and not shows_account,
+        cash=payee.cash,
+        held=find_reason_payment_cannot_be_sent(case, entitlement) if status.due else None,
+        gives={name: texts[language] for name, texts in benefit_texts.items()},
+        goods=is_granted_in_kind(case),
+        due=f"{entitlement.calculate_unpaid_sum_for_months(months):.2f}",
+        months=list(months),
+        pay_by=PaymentDueResponse.model_validate(pay_by) if pay_by else None,
+        paid=sorted(entitlement.paid_months),
+        stopped=status.ground and get_titles_of_reasons_to_stop_benefit(case, language)[status.ground],
+        since=status.since,
+        next=min(status.due, default=None),
+        disputed=is_overpayment_debt_disputed(case),
+        **calculate_overpayment_debt(status, entitlement.paid_sum_by_month),
+    )

@@ -1,0 +1,101 @@
+"""Command handlers with which the secretary corrects a sitting's record, until the protocol is approved."""
+
+from uuid import UUID
+
+from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
+from services.commission.sitting.access import load_sitting_as_secretary, require_benefit_proposed_for_granted_items
+from services.commission.sitting.commands import (
+    CorrectDecisionReasons,
+    CorrectDiscussionNote,
+    CorrectRollCall,
+    CorrectVote,
+    ReopenVote,
+)
+from services.commission.sitting.competition.handlers import recalculate_ranking_and_save_sitting
+from services.commission.sitting.decisions import check_decisions_and_apply_their_effects
+from services.commission.sitting.withdrawal import take_case_off_agenda
+from services.commission.steps import require_no_later_step_done
+from shared.case.loading import load_case
+from shared.case.withdrawal import answer_withdrawal_requests
+from shared.documents.issuing import DocumentIssuer
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+
+async def correct_roll_call(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CorrectRollCall, issuer: DocumentIssuer
+) -> str:
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    reasons = {
+        application: sitting.as_personal_data(application, text) for application, text in command.reasons.items()
+    }
+    voted_on = [item.application for item in sitting.active_agenda_items if item.vote_count]
+    sitting.correct_roll_call(command.present, command.reason, work.now, reasons)
+    if sitting.terms.competition and not sitting.end_reason:
+        await recalculate_ranking_and_save_sitting(work, issuer, sitting)
+        return str(sitting_id)
+    await require_benefit_proposed_for_granted_items(
+        work, sitting, [item.application for item in sitting.active_agenda_items]
+    )
+    work.save_aggregate(sitting)
+    await check_decisions_and_apply_their_effects(work, issuer, sitting, voted_on, work.now, takes_grounds=False)
+    return str(sitting_id)
+
+
+async def correct_discussion_note(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectDiscussionNote
+) -> str:
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    sitting.correct_discussion_note(
+        application, sitting.as_personal_data(application, command.note), command.reason, work.now
+    )
+    work.save_aggregate(sitting)
+    return str(sitting_id)
+
+
+async def correct_vote(
+    work: UnitOfWork,
+    acting: ActorContext,
+    sitting_id: UUID,
+    application: UUID,
+    command: CorrectVote,
+    issuer: DocumentIssuer,
+) -> str:
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    reasons = sitting.as_personal_data(application, command.reasons) if command.reasons else None
+    sitting.correct_vote(application, command.member, command.choice, command.reason, work.now, reasons, command.ground)
+    await require_benefit_proposed_for_granted_items(work, sitting, [application])
+    work.save_aggregate(sitting)
+    await check_decisions_and_apply_their_effects(work, issuer, sitting, [application], work.now)
+    return str(sitting_id)
+
+
+async def correct_decision_reasons(
+    work: UnitOfWork,
+    acting: ActorContext,
+    sitting_id: UUID,
+    application: UUID,
+    command: CorrectDecisionReasons,
+    issuer: DocumentIssuer,
+) -> str:
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    reasons = sitting.as_personal_data(application, command.reasons)
+    sitting.correct_decision_reasons(application, reasons, command.reason, work.now, command.ground)
+    work.save_aggregate(sitting)
+    await check_decisions_and_apply_their_effects(work, issuer, sitting, [application], work.now)
+    return str(sitting_id)
+
+
+async def reopen_vote(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: ReopenVote
+) -> str:
+    """Clear the votes on an agenda item, so that the commission or council can vote again, for example on another sum."""
+    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
+    sitting.reopen_vote(application, command.reason, work.now)
+    case = await load_case(work, application)
+    case.require_case_not_ended()
+    require_no_later_step_done(case, "decide")
+    work.save_aggregate(sitting)
+    await answer_withdrawal_requests(work, case, take_case_off_agenda)  # it may have waited for the protocol
+    await release_money_if_no_longer_granted(work, case)
+    return str(sitting_id)

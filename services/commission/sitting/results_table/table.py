@@ -1,0 +1,174 @@
+"""Builds the data for the secretary's table of a sitting: benefits to choose from, totals, earlier benefits and the
+budget.
+"""
+
+from collections.abc import Mapping
+from contextlib import suppress
+from datetime import date
+from decimal import Decimal
+from uuid import UUID
+
+from pydantic import BaseModel, Field
+
+from services.commission.benefits.entitlement.budget import YearlyBudget
+from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
+from services.commission.benefits.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.benefits.entitlement.recipient import BenefitRecipient
+from services.commission.benefits.entitlement.updates import load_benefit_recipients
+from services.commission.body.access import load_deciding_body
+from services.commission.sitting.access import load_cases
+from services.commission.sitting.grounds import is_refusal_ground_required, list_refusal_ground_choices
+from services.commission.sitting.model.domain import Sitting
+from services.commission.sitting.model.state import AgendaItem
+from services.commission.sitting.schemas import SittingResponse, load_sitting_response
+from services.commission.sitting.tenge import convert_to_tenge, load_monthly_calculation_index_by_act
+from shared.case.case import Case
+from shared.case.money.benefit_texts import get_benefit_amount_unit
+from shared.case.successors import get_ids_of_case_and_predecessors, get_year_that_grant_counts_for
+from shared.contracts.commission import ApplicationDetermined
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.benefits import BenefitDefinition
+from shared.procedure.figures import ReferenceAmountNotSet
+from shared.texts.languages import Language
+
+
+class BenefitOption(BaseModel):
+    """A benefit that can be proposed for a vote. If `up_to` is true, the commission chooses a quantity of at most `count`."""
+
+    what: str = Field(examples=["hardship"])
+    title: str
+    count: str = Field(examples=["300"])
+    unit: str = Field(description="`mci`, `tenge`, or `right` for a benefit that is not money")
+    up_to: bool
+    every: str | None = Field(examples=["month"])
+    payment: str | None = Field(description="`count` in tenge", examples=["594600.00"])
+
+
+class HelpGivenThisYear(BaseModel):
+    """A benefit that the applicant, or the family as a whole, was granted in the year of the sitting."""
+
+    title: str
+    day: date
+    bars: str | None = Field(description="The option (`what`) that the act does not grant again this year")
+
+
+class SittingTableRow(BaseModel):
+    """The choices and totals for one application in the table where the secretary enters a sitting's results."""
+
+    options: list[BenefitOption] = Field(description="Empty if the procedure grants a sum instead of benefits")
+    earlier_help: list[HelpGivenThisYear]
+    total: str | None = Field(description="All payments in tenge, if the vote has granted money")
+    grounds: dict[str, str] = Field(description="The titles of the grounds of refusal, unless the body only advises")
+    needs_ground: bool = Field(description="Whether the general law demands that a refusal names one of them")
+
+
+class SittingTableResponse(BaseModel):
+    """A sitting, with the choices and totals that its secretary needs to enter all results in one table."""
+
+    sitting: SittingResponse
+    rows: dict[UUID, SittingTableRow] = Field(description="By application, for the items on the agenda")
+    index: str | None = Field(description="The monthly calculation index on the sitting's day, if a benefit uses it")
+    total: str = Field(description="The sum of the rows' totals")
+    budget_left: str | None = Field(description="What the year's budget has left after them; it may be negative")
+
+
+async def load_table_for_entering_sitting_results(
+    work: UnitOfWork, sitting: Sitting, language: Language
+) -> SittingTableResponse:
+    body, day = await load_deciding_body(work, sitting.body), sitting.to_local_date(sitting.starts_at)
+    cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
+    acts = {case.edition.act.code for case in cases if case.procedure.gives}
+    index_by_act = await load_monthly_calculation_index_by_act(work, acts, day)
+    recipients = await load_benefit_recipients(
+        work, body.provider, [mark for case in cases for mark in _list_household_pseudonyms(case)]
+    )
+    rows = {}
+    for case in cases:
+        act, benefits = case.edition.act.code, case.procedure.gives.what if case.procedure.gives else ()
+        rows[case.application] = SittingTableRow(
+            options=[_build_benefit_option(benefit, index_by_act.get(act), language) for benefit in benefits],
+            earlier_help=await _list_benefits_granted_in_year(work, case, recipients, day.year, language),
+            total=await _calculate_total_granted_for_item(work, case, sitting.items[case.application], day),
+            grounds=list_refusal_ground_choices(case, language, work.now),
+            needs_ground=is_refusal_ground_required(case, sitting.to_local_date(work.now)),
+        )
+    totals = {application: Decimal(row.total or 0) for application, row in rows.items()}
+    budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(body.provider, day.year))
+    unreserved = sum(totals[case.application] for case in cases if _is_budget_reservation_still_pending(case))
+    return SittingTableResponse(
+        sitting=await load_sitting_response(work, sitting, body, language),
+        rows=rows,
+        index=next((f"{index:.2f}" for index in index_by_act.values()), None),
+        total=f"{sum(totals.values()):.2f}",
+        budget_left=f"{budget.available_amount - unreserved:.2f}" if budget else None,
+    )
+
+
+def _list_household_pseudonyms(case: Case) -> list[str]:
+    """Return the pseudonymous ids of the applicant and the household, if the procedure grants benefits."""
+    marks = (case.registered.applicant.mark, *(relative.mark for relative in case.registered.household))
+    return list(filter(None, marks)) if case.procedure.gives else []
+
+
+def _is_budget_reservation_still_pending(case: Case) -> bool:
+    """Return whether the case's benefit needs budget money that is not reserved yet, because an official must still decide."""
+    gives = case.procedure.gives
+    return bool(gives and gives.budget) and not (case.progress.ended or case.get_latest_event(ApplicationDetermined))
+
+
+def _build_benefit_option(benefit: BenefitDefinition, index: Decimal | None, language: Language) -> BenefitOption:
+    unit = get_benefit_amount_unit(benefit)
+    return BenefitOption(
+        what=benefit.code,
+        title=getattr(benefit.title, language),
+        count=f"{benefit.max_amount.normalize():f}",
+        unit=unit,
+        up_to=benefit.up_to,
+        every=benefit.every,
+        payment=convert_to_tenge(benefit.max_amount, unit, index),
+    )
+
+
+async def _list_benefits_granted_in_year(
+    work: UnitOfWork, case: Case, recipients: Mapping[str, BenefitRecipient], year: int, language: Language
+) -> list[HelpGivenThisYear]:
+    """Return the benefits already granted in this year to the applicant, or to their family as a whole."""
+    applicant = recipients.get(case.registered.applicant.mark or "")
+    keys = {
+        key
+        for mark in _list_household_pseudonyms(case)
+        for key in recipients[mark].applications | recipients[mark].households
+    }
+    found = []
+    for key in keys - get_ids_of_case_and_predecessors(case):
+        earlier, entitlement = await load_entitlement_with_case(work, key)
+        gives, decided = earlier.procedure.gives, earlier.get_latest_event(ApplicationDetermined)
+        benefit = (
+            gives.find_benefit(entitlement.gives.what)
+            if gives and not (entitlement.annulled or entitlement.replaced_by)
+            else None
+        )
+        if not (benefit and decided and (benefit.family or (applicant and key in applicant.applications))):
+            continue
+        day, rules = earlier.calendar.to_local_date(decided.happened_at), case.procedure.gives
+        is_barred = rules and rules.once_a_year and earlier.procedure.code == case.procedure.code
+        if get_year_that_grant_counts_for(earlier, decided.happened_at) == (
+            get_year_that_grant_counts_for(case, work.now) if case.registered.anew_of else year
+        ):
+            title = getattr(benefit.title, language)
+            found.append(HelpGivenThisYear(title=title, day=day, bars=benefit.code if is_barred else None))
+    return sorted(found, key=lambda given: (given.day, given.title))
+
+
+async def _calculate_total_granted_for_item(work: UnitOfWork, case: Case, item: AgendaItem, day: date) -> str | None:
+    if item.vote_count is None or item.vote_count.outcome != "granted" or item.is_sent_back or case.is_erased:
+        return None
+    if (gives := case.procedure.gives) is None or item.proposed is None:
+        return item.sum or case.requested_amount if case.procedure.awards_sum else None
+    benefit = gives.get_benefit(item.proposed.what)
+    earlier = await find_earlier_grants(work, case, benefit) if benefit.every else []
+    with suppress(ReferenceAmountNotSet):
+        return (
+            None if benefit.valid else (await calculate_benefit_of_case(work, case, item.proposed, earlier, day)).total
+        )
+    return None

@@ -1,0 +1,350 @@
+"""The intake commands available for an application or a procedure, with their choices and form schemas."""
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime
+from typing import Any
+
+from services.intake.access import INTAKE_API_PREFIX
+from services.intake.cases.application import api
+from services.intake.cases.application.checklist import add_checklist_to_form
+from services.intake.cases.application.consent import build_data_consent_checkbox_schema
+from services.intake.cases.application.counter import (
+    has_separate_office_per_settlement,
+    list_registering_office_codes,
+    list_role_scopes_for_office,
+)
+from services.intake.cases.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
+from services.intake.cases.application.fee import build_warning_if_fee_payment_unconfirmed
+from services.intake.cases.application.household import needs_household_data
+from services.intake.cases.application.refusals import SameDocumentsAlreadyFiled
+from services.intake.cases.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
+from services.intake.cases.recipient_list.available_commands import list_commands_for_benefit_recipients
+from services.intake.identity.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
+from shared.case import corrections
+from shared.case.case import Case
+from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
+from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
+from shared.case.money.payment_details import pays_money_to_applicant
+from shared.case.people.address import does_procedure_include_home_visit, get_applicant_address
+from shared.case.people.representation import get_representative
+from shared.documents.scans import SCAN_LIMITS_SCHEMA
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.procedure.act import RegulationEdition
+from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
+from shared.procedure.format import Procedure
+from shared.procedure.wording import DisplayNameWithHint
+from shared.texts.commands import get_choice_titles, load_command_texts
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import CandidateCommand, preset_fields_to_stop_applicant_backdating
+from shared.web.available_commands.time_limits import list_suspend_resume_extend_commands
+
+POWER_OF_ATTORNEY_DOCUMENT_CODE = "power-of-attorney"
+EXAMPLE_REPRESENTATIVE = {
+    "representative": {"name": "–", "number": "010101000001", "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE},
+    "documents": [{"code": POWER_OF_ATTORNEY_DOCUMENT_CODE, "sheets": 1}],
+}
+"""An example request body with a representative who is not the applicant. The IIN belongs to no real person."""
+HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "object"}}
+
+
+def list_available_commands(
+    case: Case, caller: Caller, language: Language, now: datetime
+) -> Iterator[CandidateCommand]:
+    path_params = {"application": case.application}
+    package = corrections.get_current_application_documents(case)
+    titles = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
+    yield from _iter_admit_and_refuse_commands(case, language, now)
+    if case.procedure.corrections:
+        submitted = {d.code: titles[d.code] for d in package}
+        yield CandidateCommand(
+            "ask-for-corrections", api.request_document_corrections, path_params, choices={"documents": submitted}
+        )
+    yield from _iter_submit_documents_commands(case, caller, language)
+    executors = f"{INTAKE_API_PREFIX}/people?role=executor&provider={case.registered.provider}"
+    example = {"executor": str(caller.account)}
+    yield CandidateCommand(
+        "name-executor",
+        api.assign_application_executor,
+        path_params,
+        choices={"executor": executors},
+        example=example,
+        step_kind="assign",
+    )
+    scans = _build_field_for_scans_of_paper_documents(case, language)
+    yield CandidateCommand(
+        "send-materials", api.send_documents_to_institute, path_params, schema=scans, step_kind="send"
+    )
+    yield CandidateCommand(
+        "withdraw", api.request_application_withdrawal, path_params, preset_fields_to_stop_applicant_backdating(caller)
+    )
+    yield from _iter_correction_password_and_representative_commands(case, language)
+    yield from list_commands_for_benefit_recipients(case, language)
+    yield from list_suspend_resume_extend_commands(case, language)
+
+
+def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetime) -> Iterator[CandidateCommand]:
+    """Yield the commands that end the document check: admit the application, or refuse it.
+
+    Only the admission form requires an answer to every checklist question, because a refusal can stop the check early.
+    """
+    path_params, fee = {"application": case.application}, build_warning_if_fee_payment_unconfirmed(case, language)
+    choices = {"ground": get_applicable_refusal_ground_titles(case, language, now)}
+    admit = CandidateCommand("admit", api.admit_application, path_params, step_kind="check", summary_values=fee)
+    refuse = CandidateCommand("refuse", api.refuse_application, path_params, choices=choices, step_kind="check")
+    yield add_checklist_to_form(admit, case, language, is_required=True)
+    yield add_checklist_to_form(refuse, case, language, is_required=False)
+
+
+def _build_field_for_scans_of_paper_documents(case: Case, language: Language) -> dict[str, Any]:
+    """Return the form's field for the scans of documents that exist only on paper, if there are any."""
+    paper_only = [d.code for d in corrections.get_current_application_documents(case) if d.digest is None]
+    if not paper_only:
+        return {}
+    return {
+        "scans": {
+            **build_documents_form_schema(case.edition, language, paper_only, paper_only, case),
+            "type": "object",
+        }
+    }
+
+
+def _iter_correction_password_and_representative_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
+    """Yield three commands: correct the registration, issue a password setup code, and name a representative."""
+    path_params = {"application": case.application}
+    yield _build_registration_correction_command(case, language)
+    representative = get_representative(case)
+    code_preset = {} if representative and representative.until else {"representative": False}
+    yield CandidateCommand("give-code", api.issue_password_code_on_receipt, path_params, code_preset)
+    if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in case.procedure.documents]:
+        power_of_attorney_schema = {
+            "documents": build_documents_form_schema(
+                case.edition, language, [POWER_OF_ATTORNEY_DOCUMENT_CODE], [], case
+            ),
+            "same_person": NAME_CONFIRMATION_FIELD_SCHEMA,
+        }
+        preset = {"power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE}
+        yield CandidateCommand(
+            "name-representative",
+            api.set_applicant_representative,
+            path_params,
+            preset,
+            schema=power_of_attorney_schema,
+            example=EXAMPLE_REPRESENTATIVE,
+        )
+
+
+def _build_registration_correction_command(case: Case, language: Language) -> CandidateCommand:
+    """Return the command that corrects a registration, with each correctable field prefilled with its current value.
+
+    The bank account is not prefilled: a clerk may not read it, and submitting it again would count as a change.
+    """
+    fields, representative = get_corrected_registration_fields(case), case.registered.representative
+    project = build_application_form_schema(case.edition, language)
+    in_form_order = {
+        name: project["properties"][name] for name in (*project.get("required", ()), *project["properties"])
+    }
+    is_correctable = {
+        "representative_name": representative is not None and representative == get_representative(case),
+        "address": not case.procedure.people,
+        "payment": pays_money_to_applicant(case.procedure),
+        "project": case.is_this_service_responsible,
+    }
+    return CandidateCommand(
+        "correct-registration",
+        api.correct_application_registration,
+        {"application": case.application},
+        {name: None for name, can_change in is_correctable.items() if not can_change},
+        schema={"project": {**project, "properties": in_form_order, "required": []}},
+        example={"name": "–"},
+        present_values={
+            **{name: fields[f"applicant.{name}"] for name in ("name", "phone", "email", "language")},
+            "address": get_applicant_address(case),
+            "representative_name": fields.get("representative.name"),
+            "project": get_corrected_form_answers(case),
+        },
+        field_texts=select_form_labels_for_applicant_kinds(case.procedure),
+    )
+
+
+def _iter_submit_documents_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
+    """Yield the commands for submitting corrected documents, or documents that a later step requires."""
+    path_params, preset = {"application": case.application}, preset_fields_to_stop_applicant_backdating(caller)
+
+    def build_document_form_options(codes: Iterable[str]) -> dict[str, Any]:
+        schema = build_documents_form_schema(case.edition, language, codes, codes, case) | (
+            {"paper": False} if preset else {}
+        )
+        return {
+            "schema": {"documents": schema},
+            "example": {"documents": [{"code": code, "sheets": 1} for code in codes]},
+        }
+
+    if pending := corrections.find_unanswered_correction_request(case):
+        yield CandidateCommand(
+            "correct-package",
+            api.submit_corrected_documents,
+            path_params,
+            preset,
+            **build_document_form_options(pending[1].documents),
+        )
+    if any(opened.step.kind == BRING_DOCUMENTS_STEP_KIND for opened in case.progress.open_steps):
+        required_codes = case.get_current_step(BRING_DOCUMENTS_STEP_KIND).documents
+        yield CandidateCommand(
+            "bring-documents",
+            api.submit_requested_documents,
+            path_params,
+            preset,
+            step_kind=BRING_DOCUMENTS_STEP_KIND,
+            **build_document_form_options(required_codes),
+        )
+        yield CandidateCommand(
+            "record-missed", api.record_documents_not_submitted, path_params, step_kind=BRING_DOCUMENTS_STEP_KIND
+        )
+
+
+def build_register_application_command(
+    edition: RegulationEdition, caller: Caller, now: str, language: Language
+) -> CandidateCommand:
+    procedure, compared = edition.procedure, bool(edition.procedure.originals)
+    codes, required = [d.code for d in procedure.documents], [d.code for d in procedure.documents if d.required]
+    unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
+    household, pays = needs_household_data(procedure), pays_money_to_applicant(procedure)
+    optional_choices = {
+        "unit": unit,
+        "counter": counter,
+        "what": _get_benefit_titles_for_recipient_lists(edition, language),
+    }
+    asked_choices = {name: choices for name, choices in optional_choices.items() if choices and name != "counter"}
+    return CandidateCommand(
+        "register",
+        api.register_paper_application,
+        {},
+        preset_fields=_build_values_for_fields_not_on_form(edition, optional_choices),
+        choices={"kind": get_choice_titles(procedure.applicants, language), **optional_choices},
+        schema={
+            "receipt": {"type": "string", "format": "date-time", "default": now},
+            **({"address": ADDRESS_FORM_SCHEMA} if does_procedure_include_home_visit(edition) else {}),
+            "project": build_application_form_schema(edition, language),
+            "documents": {**build_documents_form_schema(edition, language, codes, required), "compared": compared},
+            **{name: {"type": "string"} for name in asked_choices},
+            "consent": build_data_consent_checkbox_schema(edition, language, at_counter=True),
+            "same_person": NAME_CONFIRMATION_FIELD_SCHEMA,
+            **({"household": HOUSEHOLD_SCHEMA} if household else {}),
+            **({"payment": PAYMENT_FORM_SCHEMA} if pays else {}),
+        },
+        example={
+            "documents": [{"code": code, "sheets": 1, "compared": compared} for code in required],
+            "receipt": now,
+            **(EXAMPLE_PAYMENT if pays else {}),
+            **{name: next(iter(choices)) for name, choices in asked_choices.items()},
+        },
+        example_refusals=(SameDocumentsAlreadyFiled,),
+        step_kind="register",
+        field_texts=select_form_labels_for_applicant_kinds(procedure),
+    )
+
+
+def select_form_labels_for_applicant_kinds(procedure: Procedure) -> dict[str, str]:
+    """Return the form labels that fit the procedure's kinds of applicant.
+
+    For example, a form that only citizens use asks for a person's IIN and does not mention a company's BIN.
+    """
+    texts = {"kind": "only_kind"} if len(procedure.applicants) == 1 else {}
+    return texts | ({"number": "iin", "name": "full_name"} if procedure.applicants == ("citizen",) else {})
+
+
+def _build_values_for_fields_not_on_form(
+    edition: RegulationEdition, choices: dict[str, dict[str, str]]
+) -> dict[str, Any]:
+    """Return fixed values for the fields of the registration command that this procedure's form does not ask for."""
+    procedure = edition.procedure
+    asked_fields = {**choices, "payment": pays_money_to_applicant(procedure), "address": not procedure.people}
+    return {
+        "procedure": edition.code,
+        "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE,
+        **{name: None for name, is_asked in asked_fields.items() if not is_asked},
+        **({} if needs_household_data(procedure) else {"household": []}),
+    }
+
+
+def _get_benefit_titles_for_recipient_lists(edition: RegulationEdition, language: Language) -> dict[str, str]:
+    """Return the title of each benefit that the procedure can grant to a whole list of recipients, by benefit code."""
+    procedure = edition.procedure
+    benefits = procedure.gives.what if procedure.people and procedure.gives else ()
+    return {benefit.code: getattr(benefit.title, language) for benefit in benefits}
+
+
+def _list_settlement_and_counter_choices(
+    edition: RegulationEdition, caller: Caller, language: Language
+) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the choices for the registration form: the towns and villages that the clerk can select, and the service
+    counters.
+
+    Counters are returned only if the clerk works at several.
+    """
+
+    def is_clerk_at_counter(counter: str, unit: str | None = None) -> bool:
+        return any(
+            caller.has_role(Role.CHANCELLERY, provider=scope)
+            for scope in list_role_scopes_for_office(edition, counter, unit)
+        )
+
+    counters = [code for code in list_registering_office_codes(edition) if is_clerk_at_counter(code)]
+    units = {
+        unit: title
+        for unit, title in get_settlement_names(edition, language).items()
+        if any(is_clerk_at_counter(counter, unit) for counter in counters)
+    }
+    titles = {code: getattr(get_participant_title(edition, code), language) for code in counters}
+    return units, titles if len(titles) > 1 else {}
+
+
+def get_settlement_names(edition: RegulationEdition, language: Language) -> dict[str, str]:
+    """Return the names of the legal act's towns and villages, keyed by code.
+
+    The result is empty if no step of the procedure is done by a town's or village's own office.
+    """
+    units = edition.act.units if has_separate_office_per_settlement(edition) else {}
+    return {code: getattr(title, language) for code, title in units.items()}
+
+
+def build_application_form_schema(edition: RegulationEdition, language: Language) -> dict[str, Any]:
+    """Return the JSON Schema of the procedure's application form, with a translated label and hint for each field."""
+    form, words = edition.procedure.form.project, get_display_names(edition).fields
+    properties = {
+        name: {
+            **field_schema,
+            **_get_field_title_and_hint(
+                words.get(name) or DisplayNameWithHint(title=get_form_field_title(edition, name)), language
+            ),
+        }
+        for name, field_schema in form["properties"].items()
+    }
+    heading = {} if "amount" in properties else {"title": getattr(load_command_texts().fields["about"].title, language)}
+    return {**form, **heading, "properties": properties}
+
+
+def build_documents_form_schema(
+    edition: RegulationEdition,
+    language: Language,
+    codes: Iterable[str],
+    required: Iterable[str],
+    case: Case | None = None,
+) -> dict[str, Any]:
+    """Return the JSON Schema of the form for submitting these documents.
+
+    Each document is given as a scan or as a number of paper sheets. `upload` is the URL for uploading scans.
+    """
+    words = get_display_names(edition).documents
+    options = [
+        {"const": code, **_get_field_title_and_hint(words[code], language), "needed": code in required}
+        for code in codes
+    ]
+    upload = f"{INTAKE_API_PREFIX}/applications/{case.subject}/documents" if case else f"{INTAKE_API_PREFIX}/documents"
+    return {"type": "array", "format": "documents", "items": {"oneOf": options}, "upload": upload, **SCAN_LIMITS_SCHEMA}
+
+
+def _get_field_title_and_hint(word: DisplayNameWithHint, language: Language) -> dict[str, str]:
+    hint = {"description": getattr(word.hint, language)} if word.hint else {}
+    return {"title": getattr(word.title, language), **hint}

@@ -1,0 +1,52 @@
+"""Adds the procedure's checklist to the forms that admit or refuse an application, and records the official's answers."""
+
+from dataclasses import replace
+from datetime import datetime
+
+from services.intake.cases.application.commands import AnswersChecklist
+from services.intake.cases.application.refusals import UnknownChecklistQuestion
+from shared.case.case import Case
+from shared.contracts.intake import ChecklistAnswered
+from shared.contracts.personal import Personal
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.checklist import list_checklist_questions
+from shared.texts.commands import get_choice_titles
+from shared.texts.languages import Language
+from shared.texts.paragraphs import format_paragraph_reference
+from shared.web.available_commands.offer import CandidateCommand
+
+
+def record_checklist_answers(work: UnitOfWork, case: Case, command: AnswersChecklist, at: datetime) -> None:
+    """Emit an event with the official's answers to the document checklist, if any were given. Raise UnknownChecklistQuestion."""
+    if not (command.checklist or command.checklist_note):
+        return
+    known = [question.code for question in list_checklist_questions(case.edition)]
+    if not known or command.checklist.keys() - known:
+        raise UnknownChecklistQuestion(known=known or "–")
+    note = Personal(person=case.person, text=command.checklist_note) if command.checklist_note else None
+    work.record_integration_event(case.subject, ChecklistAnswered(happened_at=at, answers=command.checklist, note=note))
+
+
+def add_checklist_to_form(
+    offer: CandidateCommand, case: Case, language: Language, *, is_required: bool
+) -> CandidateCommand:
+    """Return the command to admit or refuse an application, with the procedure's checklist questions added to its form.
+
+    `is_required` makes the answers mandatory in the form only. The API route accepts a request without them.
+    """
+    questions = list_checklist_questions(case.edition)
+    if not questions:
+        return replace(offer, preset_fields={**offer.preset_fields, "checklist": {}, "checklist_note": None})
+    titles = get_choice_titles(["answer-yes", "answer-no"], language)
+    options = [{"const": True, "title": titles["answer-yes"]}, {"const": False, "title": titles["answer-no"]}]
+    fields = {
+        question.code: {
+            "type": "boolean",
+            "title": getattr(question.title, language),
+            **({"description": format_paragraph_reference(question.paragraph, language)} if question.paragraph else {}),
+            "oneOf": options,
+        }
+        for question in questions
+    }
+    group = {"type": "object", "required": [*fields] if is_required else [], "properties": fields}
+    return replace(offer, schema={**offer.schema, "checklist": group})

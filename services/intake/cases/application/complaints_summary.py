@@ -1,0 +1,24 @@
+"""Summarise a case's complaints for the API: how many were filed, and the applicant's deadlines for complaining."""
+
+from datetime import date
+
+from pydantic import BaseModel, Field
+
+from shared.case.case import Case
+from shared.case.disputes.complaints import list_complaints
+from shared.case.disputes.grievances import list_contestable_decisions
+from shared.contracts.complaints import ComplaintSubject
+
+
+class ComplaintsSummaryResponse(BaseModel):
+    registered: int = Field(description="The number of complaints. `GET …/complaints` lists them")
+    last_days: dict[ComplaintSubject, date] = Field(
+        description="The last day to complain about the decision and about a stopped benefit, if known"
+    )
+
+
+def build_complaints_summary(case: Case) -> ComplaintsSummaryResponse | None:
+    """Return the case's number of complaints and the last days to complain, or None if it has neither."""
+    acts, registered = list_contestable_decisions(case), len(list_complaints(case))
+    last_days = {act.about: case.calendar.to_local_date(act.complain_by) for act in acts if act.complain_by}
+    return ComplaintsSummaryResponse(registered=registered, last_days=last_days) if registered or last_days else None

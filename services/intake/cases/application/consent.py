@@ -1,0 +1,31 @@
+"""The form field with which an applicant consents to the processing of personal data (law 94-V, article 8)."""
+
+from typing import Any
+
+from services.intake.cases.application.household import needs_household_data
+from services.intake.identity.account.erasure import get_case_retention_years
+from shared.procedure.act import RegulationEdition
+from shared.procedure.display_names import get_display_names
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+
+
+def build_data_consent_checkbox_schema(
+    edition: RegulationEdition, language: Language, *, at_counter: bool
+) -> dict[str, Any]:
+    """Return the JSON schema of the checkbox with which an applicant consents to the processing of personal data.
+
+    The text says who processes which data, for what purpose, who receives it and how long it is kept. If the procedure
+    asks about the household, the applicant also confirms that its members have agreed.
+    """
+    texts, has_household = load_display_names("consent"), needs_household_data(edition.procedure)
+    params = {
+        "provider": edition.procedure.provider.title,
+        "service": get_display_names(edition).service,
+        "years": get_case_retention_years(),
+    }
+    parts = ("operator", "purpose", "data", *(["household"] if has_household else []), "recipients", "period")
+    schema = {"type": "boolean", "description": "\n\n".join(texts[part].render(language, params) for part in parts)}
+    if has_household:
+        schema["title"] = texts["applicant-and-household" if at_counter else "own-and-household"].render(language, {})
+    return schema

@@ -1,0 +1,155 @@
+"""Build the intake service's printable documents: the online application form and the receipt for submitted
+documents.
+"""
+
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+from services.intake.cases.application.domain import SignedApplication
+from services.intake.cases.application.receipt import OneTimeCodeOnReceipt
+from services.intake.cases.application.registration import APPLICATION_FORM_DOCUMENT_CODE, StoredFormAnswers
+from services.intake.cases.application.submission import PAPER_CHANNEL, PORTAL_CHANNEL
+from shared.case.case import Case
+from shared.case.deadlines.total_deadline import get_overall_case_deadline
+from shared.contracts.intake import Document
+from shared.documents.rendering import PdfDocument
+from shared.documents.values import (
+    build_applicant_template_values,
+    build_signature_line_values,
+    format_amount_in_words,
+    format_date_in_kazakh_and_russian,
+    format_datetime_in_case_time_zone,
+    to_bilingual_text,
+)
+from shared.identity.roles import Role
+from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
+
+
+def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | None, specimen: bool) -> PdfDocument:
+    """Build the receipt document. An online application's receipt names no clerk.
+
+    `code` is the one-time code that activates the applicant's cabinet (personal account page), or None if there is no
+    code to print.
+    """
+    registered, register = case.registered, case.get_current_step("register")
+    at_the_counter = registered.channel == PAPER_CHANNEL
+    values = {
+        "number": registered.number,
+        "service": to_bilingual_text(get_display_names(case.edition).service),
+        "applicant": build_applicant_template_values(case),
+        "received": format_datetime_in_case_time_zone(case, registered.moments["receipt"]),
+        "registered": format_datetime_in_case_time_zone(case, registered.happened_at),
+        "documents": [_build_document_table_row(case, document) for document in registered.documents],
+        "terms": _build_receipt_deadline_rows(case),
+        "cabinet": code and code.code,
+        "cabinet_for": code and code.holder,
+        "clerk": {"name": clerk, "role": to_bilingual_text(get_participant_title(case.edition, register.role))}
+        if at_the_counter
+        else None,
+    }
+    return PdfDocument("receipt", case.edition, _to_local_date(case, registered.happened_at), values, specimen)
+
+
+def build_unsigned_application_pdf(case: Case, specimen: bool) -> PdfDocument:
+    """Build the application form that the applicant signs online, before it has a number.
+
+    Rendering it again for the same case gives identical bytes.
+    """
+    registered, titles = case.registered, get_display_names(case.edition).documents
+    representative = registered.representative
+    values = {
+        "number": None,
+        "application": case.subject,
+        "service": to_bilingual_text(get_display_names(case.edition).service),
+        "procedure": to_bilingual_text(get_display_names(case.edition).short),
+        "applicant": {**build_applicant_template_values(case), "phone": registered.applicant.phone.text},
+        "representative": representative
+        and {
+            "name": representative.name.text,
+            "until": representative.until and format_date_in_kazakh_and_russian(representative.until),
+            "signs": representative.signs,
+        },
+        "answers": _build_form_answer_rows(case),
+        "documents": [
+            to_bilingual_text(titles[d.code].title) | ({"files": len(d.digests)} if d.more_digests else {})
+            for d in registered.documents
+            if d.code != APPLICATION_FORM_DOCUMENT_CODE
+        ],
+    }
+    return PdfDocument("application", case.edition, _to_local_date(case, registered.happened_at), values, specimen)
+
+
+def _build_form_answer_rows(case: Case) -> list[dict[str, Any]]:
+    """Return the rows of the application form: the settlement, the applicant's answers and the household."""
+    registered = case.registered
+    answers = StoredFormAnswers.model_validate(registered.project).as_flat_form_answers()
+    if registered.household:
+        answers["household"] = ", ".join(
+            f"{member.name.text} ({member.number.text})" for member in registered.household
+        )
+    unit = case.edition.act.units.get(registered.unit or "")
+    settlement_answer = (
+        [{"title": to_bilingual_text(get_form_field_title(case.edition, "unit")), "text": to_bilingual_text(unit)}]
+        if unit
+        else []
+    )
+    return [*settlement_answer, *(_build_form_answer_row(case, field, text) for field, text in answers.items())]
+
+
+def has_form_signed_online(case: Case) -> bool:
+    """Return True if the applicant signed this case's form online. A successor inherits the channel, but not the form."""
+    return case.registered.channel == PORTAL_CHANNEL and not case.registered.anew_of
+
+
+def build_signed_application_pdf(case: Case, signed_application: SignedApplication, specimen: bool) -> PdfDocument:
+    """Build the application form of a filed online application, with the applicant's signature."""
+    document, at = build_unsigned_application_pdf(case, specimen), case.registered.moments["receipt"]
+    name, role = (
+        build_applicant_template_values(case)["name"],
+        to_bilingual_text(get_participant_title(case.edition, Role.APPLICANT)),
+    )
+    values = {**document.values, "signed": [build_signature_line_values(case, name, role, at)]}
+    return replace(document, values=values, signed_text=signed_application.text)
+
+
+def _build_form_answer_row(case: Case, field: str, text: str) -> dict[str, Any]:
+    return {
+        "title": to_bilingual_text(get_form_field_title(case.edition, field)),
+        "text": format_amount_in_words(text) if field == "amount" else {"kk": text, "ru": text},
+    }
+
+
+def _build_document_table_row(case: Case, document: Document) -> dict[str, Any]:
+    titles = get_display_names(case.edition).documents
+    return {
+        "title": to_bilingual_text(titles[document.code].title),
+        "sheets": document.sheets,
+        "files": len(document.digests),
+        "compared": document.compared,
+    }
+
+
+def _build_receipt_deadline_rows(case: Case) -> list[dict[str, Any]]:
+    """Return the receipt's rows for the registration deadline and the deadline of the whole service."""
+    registered, total = case.registered, case.procedure.total
+    deadlines: list[tuple[Any, datetime | None, str | None]] = []
+    if registered.step:
+        deadlines.append(
+            (
+                to_bilingual_text(case.get_step_action(registered.step.step).title),
+                registered.step.due,
+                registered.step.paragraph,
+            )
+        )
+    if total:
+        deadlines.append((None, get_overall_case_deadline(case)[0], total.paragraph))
+    return [
+        {"what": title, "due": format_datetime_in_case_time_zone(case, due), "paragraph": paragraph or "–"}
+        for title, due, paragraph in deadlines
+        if due
+    ]
+
+
+def _to_local_date(case: Case, at: datetime) -> Any:
+    return at.astimezone(case.calendar.zone).date()

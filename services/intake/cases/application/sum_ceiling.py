@@ -1,0 +1,63 @@
+"""Enforces the maximum sum that an applicant may request (`asks` in the procedure), and shows it in the form.
+
+The maximum may depend on the year's monthly calculation index (MCI). If the operator has not entered that index yet,
+any sum is accepted, so that people can still apply. The maximum is checked again when the commission votes.
+"""
+
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from datetime import datetime
+from decimal import Decimal
+
+from shared.case.money.sum_ceiling import load_max_requestable_sum, require_sum_within_ceiling
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.act import RegulationEdition
+from shared.procedure.asks import RequestedSumCeiling
+from shared.procedure.figures import ReferenceAmountNotSet
+from shared.texts.amounts import InvalidAmount, format_money, parse_tenge
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+from shared.web.available_commands.offer import CandidateCommand
+
+
+async def require_requested_sum_within_ceiling(
+    work: UnitOfWork, edition: RegulationEdition, answers: Mapping[str, str], receipt: datetime
+) -> None:
+    """Raise SumAboveCeiling if the application requests more money than the procedure allows.
+
+    An unreadable amount is left to the form's own check.
+    """
+    if edition.procedure.asks and answers.get("amount"):
+        with suppress(InvalidAmount, ReferenceAmountNotSet):
+            await require_sum_within_ceiling(work, edition, receipt, parse_tenge(answers["amount"]), "/project/amount")
+
+
+async def add_maximum_sum_hint_to_forms(
+    work: UnitOfWork, edition: RegulationEdition, at: datetime, offers: Iterable[CandidateCommand], language: Language
+) -> list[CandidateCommand]:
+    """Return the commands, with the maximum allowed sum added to the hint of each form's field for the requested sum."""
+    if (asks := edition.procedure.asks) is None:
+        return list(offers)
+    try:
+        most = await load_max_requestable_sum(work, edition, at)
+    except ReferenceAmountNotSet:
+        most = None
+    hint = _describe_maximum_requested_sum(asks, most, language)
+    return [_add_hint_to_amount_field(offer, hint) if "project" in offer.schema else offer for offer in offers]
+
+
+def _describe_maximum_requested_sum(asks: RequestedSumCeiling, most: Decimal | None, language: Language) -> str:
+    code = "ceiling-mci" if most is None else "ceiling-both" if asks.mci else "ceiling-tenge"
+    params = {"count": f"{(asks.mci or Decimal()).normalize():f}", "most": format_money(str(most or 0))}
+    if language != "en":
+        params["count"] = params["count"].replace(".", ",")
+    return load_display_names("giving")[code].render(language, params)
+
+
+def _add_hint_to_amount_field(offer: CandidateCommand, hint: str) -> CandidateCommand:
+    project = offer.schema["project"]
+    amount = project["properties"]["amount"]
+    description = f"{hint} {amount.get('description', '')}".strip()
+    properties = {**project["properties"], "amount": {**amount, "description": description}}
+    return replace(offer, schema={**offer.schema, "project": {**project, "properties": properties}})

@@ -1,0 +1,110 @@
+"""REST routes for a case's conversation: messages, documents sent again, and the officials' notes."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Request
+
+from services.intake.access import INTAKE_API_PREFIX, OfficialCommandRequest
+from services.intake.cases.application.api import ApplicantOrChancelleryCommandRequest
+from services.intake.cases.application.queries_api import load_case_without_access_check
+from services.intake.cases.conversation import commands, handlers
+from services.intake.cases.conversation.domain import Conversation
+from services.intake.cases.conversation.schemas import (
+    CaseNoteResponse,
+    CaseNotesResponse,
+    ConversationPresenter,
+    ConversationResponse,
+)
+from shared.case.people.officials import load_names_of_officials
+from shared.case.people.parties import CallerIdentity, require_caller_not_party_to_case
+from shared.case.people.read_access import (
+    READER_ROLES_BY_CASE_PART,
+    CaseAccessScope,
+    CasePart,
+    require_may_read_case_part,
+)
+from shared.case.people.representation import can_act_for_applicant
+from shared.contracts.conversation import DocumentRemoved, DocumentReplaced, MessagePosted
+from shared.identity.roles import OFFICIAL_ROLES, Role
+from shared.identity.tokens import Caller
+from shared.web.access import allow_roles
+from shared.web.command_execution import CommandAcceptedResponse
+from shared.web.command_request import (
+    CommandRequest,
+    begin_unit_of_work_for_reading,
+    command_request_for_roles,
+    log_data_access,
+)
+from shared.web.language import RequestLanguage
+
+ApplicantOrOfficialCommandRequest = Annotated[
+    CommandRequest, command_request_for_roles(*OFFICIAL_ROLES, Role.APPLICANT)
+]
+CallerAllowedToReadMessages = Annotated[
+    Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))
+]
+CallerAllowedToReadNotes = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))]
+CONVERSATION_EVENT_TYPES = (MessagePosted, DocumentReplaced, DocumentRemoved)
+
+router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["conversation"])
+
+
+@router.post("/{application}/messages", summary="Write to the office or to the applicant")
+async def post_message(
+    application: UUID, by: ApplicantOrOfficialCommandRequest, command: commands.PostMessage
+) -> CommandAcceptedResponse:
+    """Add a message to the case, even after it has ended. A message that asks for a document pauses no time limit."""
+    return await by.execute(handlers.post_message, application, command)
+
+
+@router.post("/{application}/replacements", summary="Send again the documents that the office has asked for")
+async def replace_documents(
+    application: UUID, by: ApplicantOrChancelleryCommandRequest, command: commands.ReplaceDocuments
+) -> CommandAcceptedResponse:
+    return await by.execute(handlers.replace_documents, application, command)
+
+
+@router.post("/{application}/notes", summary="Leave a note that only officials can read")
+async def add_note(application: UUID, by: OfficialCommandRequest, command: commands.AddNote) -> CommandAcceptedResponse:
+    return await by.execute(handlers.add_note, application, command)
+
+
+@router.get("/{application}/messages", summary="List the messages between the applicant and the office")
+async def list_case_messages(
+    request: Request, application: UUID, caller: CallerAllowedToReadMessages, language: RequestLanguage
+) -> ConversationResponse:
+    case, work = (
+        await load_case_without_access_check(request, application),
+        await begin_unit_of_work_for_reading(request, caller),
+    )
+    if can_act_for_applicant(case, caller, work.now):
+        return ConversationPresenter(case, None, language).build_response()
+    require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
+    entries = [event for event in case.events.values() if isinstance(event.body, CONVERSATION_EVENT_TYPES)]
+    if entries:
+        await log_data_access(request, caller, [application])
+    officials = await load_names_of_officials(work, {event.author for event in entries if event.author})
+    return ConversationPresenter(case, {a: o.name for a, o in officials.items()}, language).build_response()
+
+
+@router.get("/{application}/notes", summary="List the officials' notes on the case")
+async def list_case_notes(request: Request, application: UUID, caller: CallerAllowedToReadNotes) -> CaseNotesResponse:
+    """List the officials' private notes on a case. An official who is a party to the case is refused."""
+    case, work = (
+        await load_case_without_access_check(request, application),
+        await begin_unit_of_work_for_reading(request, caller),
+    )
+    require_may_read_case_part(caller, CasePart.CONVERSATION, CaseAccessScope.from_case(case))
+    await require_caller_not_party_to_case(work, CallerIdentity(caller, request.app.state.secret), case)
+    conversation = await work.find_aggregate(Conversation, Conversation.create_id(application))
+    notes = conversation.notes if conversation else []
+    if notes:
+        await log_data_access(request, caller, [application])
+    authors, zone = await load_names_of_officials(work, {note.author for note in notes}), case.calendar.zone
+    return CaseNotesResponse(
+        items=[
+            CaseNoteResponse(id=n.id, author=authors[n.author].name, text=n.text.text, at=n.at.astimezone(zone))
+            for n in notes
+        ]
+    )

@@ -1,0 +1,43 @@
+"""The commands that a user may be offered in a case's conversation."""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from services.intake.cases.application.available_commands import build_documents_form_schema
+from services.intake.cases.conversation import api
+from services.intake.cases.conversation.handlers import list_resubmittable_document_codes
+from shared.case.case import Case
+from shared.case.conversation import list_documents_awaited_from_applicant
+from shared.case.people.representation import can_act_for_applicant
+from shared.identity.tokens import Caller
+from shared.procedure.display_names import get_display_names
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import CandidateCommand
+
+
+def list_conversation_commands(
+    case: Case, caller: Caller, now: datetime, language: Language
+) -> Iterator[CandidateCommand]:
+    path_params, is_applicant = {"application": case.application}, can_act_for_applicant(case, caller, now)
+    if is_applicant:
+        yield CandidateCommand("write-to-office", api.post_message, path_params, {"document": None})
+    else:
+        names = get_display_names(case.edition).documents
+        titles = {code: getattr(names[code].title, language) for code in list_resubmittable_document_codes(case)}
+        yield CandidateCommand("write-to-applicant", api.post_message, path_params, {"document": None})
+        if titles:
+            schema = {"document": {"type": "string"}}
+            yield CandidateCommand(
+                "request-document", api.post_message, path_params, {}, {"document": titles}, schema=schema
+            )
+        yield CandidateCommand("add-note", api.add_note, path_params)
+    if requested := list_documents_awaited_from_applicant(case):
+        documents = build_documents_form_schema(case.edition, language, requested, requested, case)
+        at_counter = {"compared": bool(case.procedure.originals)}
+        yield CandidateCommand(
+            "replace-documents",
+            api.replace_documents,
+            path_params,
+            schema={"documents": documents | ({"paper": False} if is_applicant else at_counter)},
+            example={"documents": [{"code": requested[0], "sheets": 1}]},
+        )

@@ -1,0 +1,171 @@
+"""The commands available for starting and editing a draft application."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from services.intake.access import INTAKE_API_PREFIX
+from services.intake.cases.application.available_commands import (
+    HOUSEHOLD_SCHEMA,
+    POWER_OF_ATTORNEY_DOCUMENT_CODE,
+    build_application_form_schema,
+    build_documents_form_schema,
+    get_settlement_names,
+    select_form_labels_for_applicant_kinds,
+)
+from services.intake.cases.application.consent import build_data_consent_checkbox_schema
+from services.intake.cases.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
+from services.intake.cases.application.household import needs_household_data
+from services.intake.cases.application.submission import PORTAL_CHANNEL
+from services.intake.cases.draft import api
+from services.intake.cases.draft.content import list_documents_to_upload
+from services.intake.cases.draft.handlers import LoadedDraftApplication
+from services.intake.identity.account.api import issue_code_to_new_applicant
+from shared.case.money.payment_details import pays_money_to_applicant
+from shared.case.people.address import does_procedure_include_home_visit
+from shared.identity.tokens import Caller
+from shared.procedure.act import RegulationEdition
+from shared.procedure.display_names import get_display_names
+from shared.texts.commands import get_choice_titles
+from shared.texts.languages import Language
+from shared.web.available_commands.form import get_request_body_schema, prefill_schema_defaults
+from shared.web.available_commands.offer import CandidateCommand
+
+
+def list_start_application_commands(edition: RegulationEdition) -> Iterator[CandidateCommand]:
+    """Yield the two commands with which an online application can begin, if the procedure accepts online filing.
+
+    With the first, the applicant starts a draft. With the second, a clerk issues a one-time password code to an
+    applicant who has no digital signature. A dry run checks whether the second command is available; the dry run uses
+    example data, not a real account.
+    """
+    if PORTAL_CHANNEL in edition.procedure.channels:
+        yield CandidateCommand("begin-application", api.start_draft_application, {}, {"procedure": edition.code})
+        yield CandidateCommand("give-first-code", issue_code_to_new_applicant, {}, example={"identity_seen": False})
+
+
+def list_available_commands(
+    draft: LoadedDraftApplication, caller: Caller, language: Language
+) -> Iterator[CandidateCommand]:
+    """Yield a command for each section of the draft, prefilled with its answers, then the commands to file or discard
+    it.
+    """
+    path_params, content, edition = {"draft": draft.id}, draft.content, draft.edition
+    yield _build_applicant_details_command(draft, caller, language)
+    project = prefill_schema_defaults(build_application_form_schema(edition, language), content.project)
+    yield CandidateCommand(
+        "give-project",
+        api.set_draft_form_answers,
+        path_params,
+        {"digest": content.compute_content_digest("project")},
+        schema={"project": project},
+    )
+    yield _build_attach_documents_command(draft, language)
+    if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in edition.procedure.documents]:
+        yield _build_set_representative_command(draft)
+    if not content.find_incomplete_sections(edition.procedure):
+        preset, previews = (
+            {"digest": content.compute_content_digest()},
+            [("application", f"{INTAKE_API_PREFIX}/drafts/{draft.id}/paper")],
+        )
+        yield CandidateCommand(
+            "file-application",
+            api.sign_and_file_application,
+            path_params,
+            preset,
+            example={"consent": True},
+            schema={"consent": build_data_consent_checkbox_schema(edition, language, at_counter=False)},
+            documents_to_sign=previews,
+            explain_any_refusal=True,
+        )
+    yield CandidateCommand("discard-draft", api.discard_draft, path_params)
+
+
+def _build_set_representative_command(draft: LoadedDraftApplication) -> CandidateCommand:
+    path_params, content = {"draft": draft.id}, draft.content
+    preset = {
+        "digest": content.compute_content_digest("representative"),
+        "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE,
+    }
+    field_schemas = get_request_body_schema(api.set_draft_representative)["properties"]["representative"]
+    representative_schema = {**prefill_schema_defaults(field_schemas, content.representative), "required": []}
+    return CandidateCommand(
+        "give-draft-representative",
+        api.set_draft_representative,
+        path_params,
+        preset,
+        schema={"representative": representative_schema},
+    )
+
+
+def _build_applicant_details_command(
+    draft: LoadedDraftApplication, caller: Caller, language: Language
+) -> CandidateCommand:
+    edition, entered = draft.edition, draft.content.applicant
+    account = draft.account
+    email = None if caller.portal else account.get_visible_email(account.counter_scope)
+    defaults = {
+        "name": account.name and account.name.text,
+        "email": email and email.text,
+        "language": language,
+    }
+    field_schemas = get_request_body_schema(api.set_draft_applicant_details)["properties"]
+    schema = {
+        name: prefill_schema_defaults(field_schemas[name], (entered or defaults).get(name))
+        for name in ("kind", "name", "phone", "email", "language")
+    }
+    units, household = get_settlement_names(edition, language), needs_household_data(edition.procedure)
+    if units:
+        schema["unit"] = prefill_schema_defaults({"type": "string"}, (entered or {}).get("unit"))
+    address = ADDRESS_FORM_SCHEMA | ({} if does_procedure_include_home_visit(edition) else {"required": []})
+    schema["address"] = prefill_schema_defaults(address, (entered or {}).get("address"))
+    if household:
+        schema["household"] = prefill_schema_defaults(HOUSEHOLD_SCHEMA, (entered or {}).get("household"))
+    if pays := pays_money_to_applicant(edition.procedure):
+        schema["payment"] = prefill_schema_defaults(PAYMENT_FORM_SCHEMA, (entered or {}).get("payment"))
+    return CandidateCommand(
+        "give-own-data",
+        api.set_draft_applicant_details,
+        {"draft": draft.id},
+        {
+            "digest": draft.content.compute_content_digest("applicant"),
+            **({} if units else {"unit": None}),
+            **({} if household else {"household": []}),
+            **({} if pays else {"payment": None}),
+        },
+        choices={"kind": get_choice_titles(edition.procedure.applicants, language), "unit": units},
+        schema=schema,
+        example=({"unit": next(iter(units))} if units else {}) | (EXAMPLE_PAYMENT if pays else {}),
+        field_texts=select_form_labels_for_applicant_kinds(edition.procedure),
+    )
+
+
+def _build_attach_documents_command(draft: LoadedDraftApplication, language: Language) -> CandidateCommand:
+    """Build the command that attaches documents. Documents already attached need not be sent again."""
+    edition, attached = draft.edition, draft.content.files
+    codes = [document.code for document in list_documents_to_upload(edition.procedure)]
+    missing = draft.content.find_incomplete_sections(edition.procedure).get("documents", [])
+    field_schemas = build_documents_form_schema(edition, language, codes, missing)
+    options = [
+        {**item, "there": item["const"] in attached, "files": attached.get(item["const"], ())}
+        for item in field_schemas["items"]["oneOf"]
+    ]
+    form = field_schemas | {
+        "items": {"oneOf": options},
+        "paper": False,
+        "appends": True,
+        "upload": f"{INTAKE_API_PREFIX}/drafts/{draft.id}/documents",
+    }
+    titles = get_display_names(edition).documents
+    removable = {code: getattr(titles[code].title, language) for code in attached}
+    preset: dict[str, Any] = {} if removable else {"removed": []}
+    removed_files = get_request_body_schema(api.update_draft_documents)["properties"]["removed_files"]
+    path_params, choices = {"draft": draft.id}, {"removed": removable}
+    return CandidateCommand(
+        "give-documents",
+        api.update_draft_documents,
+        path_params,
+        preset,
+        choices,
+        schema={"documents": form, "removed_files": {**removed_files, "part_of": "documents", "required": []}},
+        example={"documents": []},
+    )

@@ -1,1 +1,0 @@
-"""A person's earlier applications to one provider, and the benefits that the provider has granted them."""

@@ -1,0 +1,16 @@
+"""The REST route that tells when the installation was last backed up."""
+
+from fastapi import APIRouter, Request
+
+from services.intake.access import INTAKE_API_PREFIX
+from services.intake.offices.backup.queries import find_last_backup
+from services.intake.offices.backup.schemas import BackupStatusResponse
+from shared.web.command_execution import get_service_node
+from shared.web.operations.access import OperatorOrAuditorCaller
+
+router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["operations"])
+
+
+@router.get("/backups", summary="Show when the last backup was taken")
+async def get_backup_status(request: Request, _: OperatorOrAuditorCaller) -> BackupStatusResponse:
+    return BackupStatusResponse(last=await find_last_backup(get_service_node(request).store))

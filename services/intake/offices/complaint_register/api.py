@@ -1,0 +1,40 @@
+"""The REST route of the register of complaints."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Query, Request
+
+from services.intake.access import INTAKE_API_PREFIX
+from services.intake.offices.complaint_register.commands import ComplaintRegisterParameters
+from services.intake.offices.complaint_register.projections import COMPLAINTS_PROJECTION, fetch_complaints
+from services.intake.offices.complaint_register.schemas import ComplaintRegisterPage, build_complaint_register_row
+from services.intake.offices.register.filters import CallerAllowedToReadRegister
+from shared.case.loading import load_regulation_editions
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.language import RequestLanguage
+from shared.web.read_your_writes import ReadYourWrites
+
+router = APIRouter(
+    prefix=f"{INTAKE_API_PREFIX}/register",
+    tags=["register"],
+    dependencies=[Depends(ReadYourWrites(COMPLAINTS_PROJECTION.name))],
+)
+
+
+@router.get("/complaints", summary="List the complaints in the cases of the caller's offices, newest first")
+async def list_register_of_complaints(
+    request: Request,
+    caller: CallerAllowedToReadRegister,
+    language: RequestLanguage,
+    asked: Annotated[ComplaintRegisterParameters, Query()],
+) -> ComplaintRegisterPage:
+    """List one page of complaints. Each applicant whose name is returned is recorded in the access log."""
+    work = await begin_unit_of_work_for_reading(request, caller)
+    found = await fetch_complaints(work, caller, asked)
+    editions = await load_regulation_editions(work.store, {row["edition"] for row in found.rows})
+    items = [
+        build_complaint_register_row(row, editions[row["edition"]].edition, caller, work.now, language)
+        for row in found.rows
+    ]
+    await log_data_access(request, caller, {item.application for item in items if item.applicant})
+    return ComplaintRegisterPage(items=items, next=found.next, total=found.total)

@@ -1,0 +1,125 @@
+"""Collects a person's other cases at a provider: their own applications, and the lists of recipients that name them."""
+
+from decimal import Decimal
+from typing import Any
+from uuid import UUID
+
+from services.intake.identity.account.accounts import load_account_by_current_or_former_id
+from services.intake.offices.history.schemas import EarlierCaseResponse, PersonHistoryResponse
+from services.intake.offices.register.rows import get_case_status_for_register, get_granted_sum
+from shared.case.annulment import is_annulment_pending_or_done
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.money.benefit_texts import get_benefit_definition
+from shared.case.money.payment_status import get_latest_payment_change_per_recipient
+from shared.case.successors import (
+    calculate_increase_over_earlier_grants,
+    find_decision_cancelled_event,
+    get_year_that_grant_counts_for,
+)
+from shared.contracts.commission import ApplicationDetermined, Giving
+from shared.contracts.people import PeopleGranted, part_of
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.display_names import get_display_names
+from shared.texts.languages import Language
+
+
+async def load_applicant_case_history(work: UnitOfWork, case: Case, language: Language) -> PersonHistoryResponse:
+    """Return the applicant's other cases at this case's provider.
+
+    The history is empty if the applicant's data was erased. It is also empty if the case was registered under the wrong
+    IIN, because it would be a stranger's history. The cases are found through the applicant's account, so the history
+    is complete even while the register's read model is being rebuilt.
+    """
+    items = (
+        []
+        if case.is_erased or is_annulment_pending_or_done(case)
+        else await _list_other_cases_of_applicant(work, case, language)
+    )
+    this_year = [item for item in items if item.this_year]
+    return PersonHistoryResponse(
+        items=sorted(items, key=lambda item: (item.received_at, item.number), reverse=True),
+        helped_this_year=bool(this_year),
+        sum_this_year=f"{sum(Decimal(item.sum or 0) for item in this_year):.2f}",
+    )
+
+
+async def _list_other_cases_of_applicant(work: UnitOfWork, case: Case, language: Language) -> list[EarlierCaseResponse]:
+    account = await load_account_by_current_or_former_id(work, case.person)
+    ids = [key for key in (*account.applications, *account.list_part_by_application) if key != case.application]
+    await work.prefetch_events(map(str, ids))
+    year, items = case.calendar.to_local_date(work.now).year, []
+    for other in [await load_case(work, key) for key in dict.fromkeys(ids)]:
+        if other.registered.provider != case.registered.provider or is_annulment_pending_or_done(other):
+            continue
+        if part := account.list_part_by_application.get(other.application):
+            if grant := await _find_benefit_granted_to_listed_person(work, other, part, case.person):
+                items.append(_build_history_entry_for_listed_recipient(other, grant, year, language))
+        elif other.person == case.person and not other.procedure.people:
+            items.append(_build_history_entry_for_application(other, year, language))
+    return items
+
+
+async def _find_benefit_granted_to_listed_person(
+    work: UnitOfWork, case: Case, part: int, person: UUID
+) -> PeopleGranted | None:
+    """Return the event that granted a benefit to this person as a member of a list of recipients.
+
+    Return None if the person was granted nothing, or if the benefit is now stopped.
+    """
+    rows = await work.store.read_streams([f"commission:{part_of(case.application, part)}"])
+    change = get_latest_payment_change_per_recipient(rows, work.key_ring).get(person)
+    if change and change.standing.ground:
+        return None
+    grants = (work.parse_event(PeopleGranted, row) for row in rows if row.type == PeopleGranted.name())
+    return next((grant for grant in grants if person in grant.granted), None)
+
+
+def _build_history_entry_for_application(case: Case, year: int, language: Language) -> EarlierCaseResponse:
+    outcome, ended = get_case_status_for_register(case), case.progress.ended
+    is_granted = outcome == "granted"
+    determination = case.get_latest_event(ApplicationDetermined) if is_granted else None
+    decided_at = determination.happened_at if determination else ended.at if ended and is_granted else None
+    return EarlierCaseResponse(
+        **_build_common_earlier_case_fields(case, language),
+        about=case.corrected_fields.get("project.title") or case.registered.project.title,
+        by_list=False,
+        outcome=outcome,
+        benefit=_get_benefit_title(case, determination.gives, language) if determination else None,
+        sum=calculate_increase_over_earlier_grants(case, granted)
+        if is_granted and (granted := get_granted_sum(case))
+        else None,
+        this_year=decided_at is not None and get_year_that_grant_counts_for(case, decided_at) == year,
+        anew_of=case.registered.predecessors[-1].number if case.registered.predecessors else None,
+        successor=cancellation.number if (cancellation := find_decision_cancelled_event(case)) else None,
+    )
+
+
+def _build_history_entry_for_listed_recipient(
+    case: Case, grant: PeopleGranted, year: int, language: Language
+) -> EarlierCaseResponse:
+    return EarlierCaseResponse(
+        **_build_common_earlier_case_fields(case, language),
+        about=None,
+        by_list=True,
+        outcome="granted",
+        benefit=_get_benefit_title(case, grant.gives, language),
+        sum=f"{Decimal(grant.gives.sum) * grant.gives.payments:.2f}",
+        this_year=grant.day.year == year,
+    )
+
+
+def _build_common_earlier_case_fields(case: Case, language: Language) -> dict[str, Any]:
+    ended = case.progress.ended
+    return {
+        "id": case.application,
+        "number": case.registered.number,
+        "procedure": case.registered.procedure,
+        "service": getattr(get_display_names(case.edition).short, language),
+        "received_at": case.format_local_time(case.registered.moments["receipt"]),
+        "ended_at": case.format_local_time(ended.at) if ended else None,
+    }
+
+
+def _get_benefit_title(case: Case, gives: Giving | None, language: Language) -> str | None:
+    return getattr(get_benefit_definition(case.procedure, gives).title, language) if gives else None

@@ -1,0 +1,40 @@
+"""Response schemas for a person's earlier applications and the benefits granted to them."""
+
+from uuid import UUID
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from services.intake.offices.register.filters import RegisterOutcome
+
+
+class EarlierCaseResponse(BaseModel):
+    """One case in a person's history: their own application, or a list of benefit recipients that includes them."""
+
+    id: UUID
+    number: str = Field(examples=["SZK/2015/000001"])
+    procedure: str = Field(examples=["sozak-2015/hardship"])
+    service: str = Field(description="Short name of the procedure")
+    about: str | None = Field(description="The application's subject; null for a list")
+    by_list: bool = Field(description="Whether the person did not apply, but is on this list of recipients")
+    received_at: AwareDatetime
+    outcome: RegisterOutcome
+    ended_at: AwareDatetime | None
+    benefit: str | None = Field(description="The title of the benefit that was granted")
+    sum: str | None = Field(
+        description="Tenge granted to this person in all. For a successor, only what it added", examples=["29730.00"]
+    )
+    this_year: bool = Field(description="Whether it was granted in the current year")
+    anew_of: str | None = Field(
+        None, description="The number of the case whose cancelled decision this one makes again"
+    )
+    successor: str | None = Field(
+        None, description="The number of the new case that was opened when this case's decision was cancelled"
+    )
+
+
+class PersonHistoryResponse(BaseModel):
+    """An applicant's other cases at the same service provider, and the total granted in those cases this year."""
+
+    items: list[EarlierCaseResponse] = Field(description="Newest first")
+    helped_this_year: bool
+    sum_this_year: str = Field(description="Tenge granted in the current year", examples=["29730.00"])

@@ -1,0 +1,158 @@
+"""REST routes to list, search, count and export the register, which is the table of all cases of an office."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi.responses import StreamingResponse
+
+from services.intake.access import INTAKE_API_PREFIX
+from services.intake.offices.register import projections
+from services.intake.offices.register.choices import build_register_filter_choices
+from services.intake.offices.register.commands import (
+    RegisterPageParameters,
+    RegisterSort,
+    SearchRegister,
+    SortedRegisterFilters,
+)
+from services.intake.offices.register.export import MAX_EXPORTED_ROWS, stream_case_register_as_xlsx
+from services.intake.offices.register.filters import (
+    CallerAllowedToReadRegister,
+    RegisterFilters,
+    RegisterSqlCondition,
+    build_case_register_sql_condition,
+    format_readable_cases_sql,
+)
+from services.intake.offices.register.refusals import TooManyToExport
+from services.intake.offices.register.rows import SORT_KEY_FOR_ERASED_NAME
+from services.intake.offices.register.schemas import (
+    RegisterChoices,
+    RegisterCounts,
+    RegisterPage,
+    build_counts_response,
+    build_register_row_responses,
+)
+from services.intake.offices.search.conditions import build_search_condition
+from shared.case.people.read_access import (
+    CasePart,
+    list_offices_where_caller_reads_all_cases,
+    list_roles_reading_all_office_cases,
+)
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.tables.xlsx import XLSX_MEDIA_TYPE
+from shared.texts.languages import Language
+from shared.web.access import allow_roles
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.idempotency import allow_without_idempotency_key
+from shared.web.language import RequestLanguage
+from shared.web.openapi import describe_file_response
+from shared.web.read_your_writes import ReadYourWrites
+
+router = APIRouter(
+    prefix=f"{INTAKE_API_PREFIX}/register", tags=["register"], dependencies=[Depends(ReadYourWrites("register"))]
+)
+
+
+@router.get("", summary="List the cases of the caller's offices, with the person first")
+async def list_register(
+    request: Request,
+    caller: CallerAllowedToReadRegister,
+    language: RequestLanguage,
+    asked: Annotated[RegisterPageParameters, Query()],
+) -> RegisterPage:
+    """Return one page of cases. Each applicant whose name is returned is recorded in the access log."""
+    work = await begin_unit_of_work_for_reading(request, caller)
+    return await _build_register_page(
+        request, work, caller, await build_case_register_sql_condition(work, caller, asked), asked, language
+    )
+
+
+@router.post(
+    "/searches",
+    summary="Search the register by number, applicant or subject",
+    dependencies=[Depends(allow_without_idempotency_key)],
+)
+async def search_register(
+    request: Request,
+    caller: Annotated[Caller, Depends(allow_roles(*list_roles_reading_all_office_cases(CasePart.SUMMARY)))],
+    language: RequestLanguage,
+    asked: SearchRegister,
+) -> RegisterPage:
+    """Return one page of cases. Each applicant whose name is returned is recorded in the access log."""
+    work = await begin_unit_of_work_for_reading(request, caller)
+    predicate = await build_case_register_sql_condition(work, caller, asked, CasePart.SUMMARY)
+    projections.add_search_condition(predicate, await build_search_condition(request, work, asked.sought))
+    return await _build_register_page(request, work, caller, predicate, asked, language)
+
+
+@router.get("/counts", summary="Count the matching cases by outcome and by lateness")
+async def count_register(
+    request: Request, caller: CallerAllowedToReadRegister, filters: Annotated[RegisterFilters, Query()]
+) -> RegisterCounts:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    predicate = await build_case_register_sql_condition(work, caller, filters)
+    return build_counts_response(await projections.count_cases_by_status(work.store, predicate, work.now))
+
+
+@router.get("/choices", summary="List the values of the register's filters, with their titles")
+async def list_register_choices(
+    request: Request, caller: CallerAllowedToReadRegister, language: RequestLanguage
+) -> RegisterChoices:
+    return await build_register_filter_choices(await begin_unit_of_work_for_reading(request, caller), caller, language)
+
+
+@router.get(
+    "/export",
+    summary=f"Download all matching cases, at most {MAX_EXPORTED_ROWS}, as a table",
+    response_class=Response,
+    responses=describe_file_response(XLSX_MEDIA_TYPE),
+)
+async def export_register(
+    request: Request,
+    caller: CallerAllowedToReadRegister,
+    language: RequestLanguage,
+    asked: Annotated[SortedRegisterFilters, Query()],
+) -> Response:
+    """Download the matching cases as XLSX. Each named applicant is recorded in the access log before the download starts."""
+    work = await begin_unit_of_work_for_reading(request, caller)
+    predicate = await build_case_register_sql_condition(work, caller, asked)
+    if (found := await projections.count_cases_matching_filters(work.store, predicate)) > MAX_EXPORTED_ROWS:
+        raise TooManyToExport(found=found, most=MAX_EXPORTED_ROWS)
+    readable_sql = await format_readable_cases_sql(work, caller, CasePart.SUMMARY, predicate)
+    named_sql = f"{readable_sql} and name_key <> {predicate.bind(SORT_KEY_FOR_ERASED_NAME)}"
+    matched, named = await projections.fetch_ids_of_matching_cases(
+        work.store, predicate, _choose_permitted_sort_order(caller, asked), named_sql
+    )
+    await log_data_access(request, caller, named)
+    return StreamingResponse(
+        stream_case_register_as_xlsx(work, caller, matched, language),
+        media_type=XLSX_MEDIA_TYPE,
+        headers={"Content-Disposition": "attachment; filename=register.xlsx"},
+    )
+
+
+async def _build_register_page(
+    request: Request,
+    work: UnitOfWork,
+    caller: Caller,
+    predicate: RegisterSqlCondition,
+    asked: RegisterPageParameters,
+    language: Language,
+) -> RegisterPage:
+    found = await projections.fetch_register_page(
+        work.store, predicate, _choose_permitted_sort_order(caller, asked), asked.cursor, asked.limit
+    )
+    items = await build_register_row_responses(work, caller, found.rows, language)
+    await log_data_access(request, caller, [item.id for item in items if item.applicant])
+    return RegisterPage(items=items, next=found.next, total=found.total)
+
+
+def _choose_permitted_sort_order(caller: Caller, asked: SortedRegisterFilters) -> RegisterSort:
+    """Return the requested sort order, but replace sorting by name with sorting by date if the caller may not read all names.
+
+    The order of the rows would otherwise reveal something about the hidden names.
+    """
+    reads_all_names = list_offices_where_caller_reads_all_cases(
+        caller, CasePart.SUMMARY
+    ) == list_offices_where_caller_reads_all_cases(caller, CasePart.PROGRESS)
+    return "received" if asked.sort == "applicant" and not reads_all_names else asked.sort

@@ -1,0 +1,33 @@
+"""Turns a search text into a condition on the search index: by number, by IIN or BIN, or else by words."""
+
+from fastapi import Request
+
+from services.intake.identity.account import accounts
+from services.intake.identity.account.login import get_installation_secret
+from services.intake.numbers import normalize_application_number
+from services.intake.offices.search.normalization import build_tsquery, extract_application_number, extract_iin_or_bin
+from services.intake.offices.search.projections import SearchCondition
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+ID_IN_LIST_SQL = "subject = any({}::text[])"
+
+
+def build_application_number_condition(text: str) -> SearchCondition:
+    return SearchCondition("number = {}", normalize_application_number(extract_application_number(text) or text))
+
+
+async def build_search_condition(request: Request, work: UnitOfWork, text: str) -> SearchCondition:
+    """Return the condition for a search text. Each word must be the beginning of a word of the name or the title."""
+    if extract_application_number(text):
+        return build_application_number_condition(text)
+    if person := extract_iin_or_bin(text):
+        account = await accounts.find_account_by_iin_or_bin(work, get_installation_secret(request), person)
+        applications = (
+            (*account.applications, *account.represented_applications, *account.list_part_by_application)
+            if account and not account.erased
+            else ()
+        )
+        return SearchCondition(ID_IN_LIST_SQL, [str(application) for application in applications])
+    if tsquery := build_tsquery(text):
+        return SearchCondition("array_to_tsvector(words) @@ {}::text::tsquery", tsquery)
+    return SearchCondition(ID_IN_LIST_SQL, [])

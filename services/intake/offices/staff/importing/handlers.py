@@ -1,0 +1,134 @@
+"""Open the accounts in a staff spreadsheet and grant their roles, all in one transaction.
+
+An import produces the same security log entries and notices as the commands for a single account. It only adds: it
+never removes a role, changes a name or sets a password.
+"""
+
+import json
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Literal, NamedTuple
+from uuid import uuid4
+
+from services.intake.identity.account import accounts
+from services.intake.identity.account.domain import Account
+from services.intake.identity.account.grants import require_no_self_grant
+from services.intake.identity.account.handlers import emit_official_named_event_if_changed
+from services.intake.identity.account.notices import save_account
+from services.intake.identity.account.password_codes import PASSWORD_CODE_LIFETIME
+from services.intake.offices.staff.importing.table import StaffRow
+from services.intake.offices.staff.lookup import must_hide_name_and_email_of_account
+from shared.case.policies import SelfGrantForbidden
+from shared.contracts.personal import Personal
+from shared.identity.names import can_be_same_person
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows, TableValidationResult
+from shared.tables.people import NameDiffersFromKnown
+from shared.web.commands import ActorContext
+
+
+@dataclass(frozen=True)
+class StaffImport:
+    """A validated staff spreadsheet, with the options that the operator chose for importing it.
+
+    - `rows_by_iin`: each person's rows, in the spreadsheet's order.
+    - `confirmed_iins`: the IINs that the operator confirmed as correct, although their accounts have a different name.
+    - `new_codes`: whether to replace one-time codes that are still valid, for example because their printout was lost.
+    """
+
+    rows_by_iin: dict[str, list[StaffRow]]
+    confirmed_iins: set[str]
+    new_codes: bool
+
+
+class PersonImportResult(NamedTuple):
+    """What a staff import did for one person. It is stored as the command's result, so it must contain no personal data.
+
+    `code` is the id from which the person's new one-time code is derived, if one was issued.
+    """
+
+    change: Literal["created", "updated", "unchanged"]
+    code: str | None
+    name_differs: bool
+
+
+def parse_import_results(result: str) -> list[PersonImportResult]:
+    return [PersonImportResult(*outcome) for outcome in json.loads(result)]
+
+
+async def import_staff(work: UnitOfWork, acting: ActorContext, table: StaffImport) -> str:
+    """Open the accounts and grant the roles in a staff spreadsheet. Return a JSON list with each person's `PersonImportResult`.
+
+    Raise TableHasInvalidRows if any cells conflict with existing accounts.
+    """
+    await work.prefetch_events((), [accounts.account_stream_id(acting.secret, iin) for iin in table.rows_by_iin])
+    problems = [
+        problem
+        for rows in table.rows_by_iin.values()
+        for problem in await _find_conflicts_with_account(work, acting, table, rows)
+    ]
+    if problems:
+        raise TableHasInvalidRows(TableValidationResult(0, tuple(problems)))
+    opened = await accounts.get_or_open_accounts(work, acting.secret, list(table.rows_by_iin))
+    await work.prefetch_events([str(account.account) for account in opened])
+    outcomes = []
+    for account, (iin, rows) in zip(opened, table.rows_by_iin.items(), strict=True):
+        outcomes.append(
+            _grant_roles_and_issue_one_time_code(work, account, rows, iin in table.confirmed_iins, table.new_codes)
+        )
+        if not outcomes[-1].name_differs:
+            await emit_official_named_event_if_changed(work, account)
+            await save_account(work, account)
+    return json.dumps(outcomes)
+
+
+async def _find_conflicts_with_account(
+    work: UnitOfWork, acting: ActorContext, table: StaffImport, rows: Sequence[StaffRow]
+) -> list[TableErrorWithLocation]:
+    """Compare one person's spreadsheet rows with their existing account, and return the errors.
+
+    The errors are a role that the operator may not grant to themselves, and a name that differs from the account's.
+
+    A citizen's name is not compared here. A refused import is not logged, so the operator could otherwise use it to
+    guess a name that they may not read.
+    """
+    first, problems = rows[0], []
+    if (account := await accounts.find_account_by_iin_or_bin(work, acting.secret, first.iin)) is None:
+        return []
+    for row in rows:
+        try:
+            await require_no_self_grant(work, acting.caller, account, row.grants)
+        except SelfGrantForbidden as refused:
+            problems.append((row.role_at, refused.code()))
+    is_doubtful = first.iin not in table.confirmed_iins and _does_account_have_different_name(account, first.name)
+    if is_doubtful and not await must_hide_name_and_email_of_account(work, acting.caller, account):
+        problems.append((first.name_at, NameDiffersFromKnown.code()))
+    return [TableErrorWithLocation(at.sheet, at.cell, code, {}, at.heading) for at, code in problems]
+
+
+def _does_account_have_different_name(account: Account, name: str) -> bool:
+    return not can_be_same_person((account.name.text if account.name else None) or "", name)
+
+
+def _grant_roles_and_issue_one_time_code(
+    work: UnitOfWork, account: Account, rows: Sequence[StaffRow], is_confirmed: bool, new_codes: bool
+) -> PersonImportResult:
+    """Grant one person the roles in their spreadsheet rows, and issue a one-time code if they have no password.
+
+    Change nothing if the account has a wholly different name that the operator has not confirmed. The IIN may be
+    mistyped, and the roles would then go to an unrelated citizen.
+    """
+    if not is_confirmed and _does_account_have_different_name(account, rows[0].name):
+        return PersonImportResult("unchanged", None, name_differs=True)
+    is_new, held = bool(account.pending_events), account.grants
+    if account.name is None:
+        account.set_name(Personal(person=account.account, text=rows[0].name), account.language)
+    for grant in (grant for row in rows for grant in row.grants):
+        account.grant_role(grant)
+    code, has_valid_code = None, account.password_code is not None and work.now <= account.password_code.until
+    if account.credential is None and (new_codes or not has_valid_code):
+        account.issue_password_code(code := uuid4(), work.now + PASSWORD_CODE_LIFETIME)
+    change: Literal["created", "updated", "unchanged"] = (
+        "created" if is_new else "unchanged" if account.grants == held else "updated"
+    )
+    return PersonImportResult(change, str(code) if code else None, name_differs=False)

@@ -1,0 +1,209 @@
+"""Write a region's own amounts, time limits and required documents into a procedure's YAML data. No I/O.
+
+Only changed values are written, so submitting the current values again does not change the edition's digest.
+"""
+
+from collections.abc import Iterator, Mapping
+from functools import reduce
+from operator import getitem
+from typing import Any
+
+from pydantic import ValidationError
+
+from services.intake.regulations.act.values import refusals
+from services.intake.regulations.act.values.commands import ProcedureValues
+from services.intake.regulations.act.values.current import Values, dump_editable_settings, list_time_limits
+from shared.calendar.term import Term
+from shared.procedure.basics import StepPrecondition
+from shared.procedure.benefit_checks import check_benefit_definitions
+from shared.procedure.checks import check_procedure_consistency
+from shared.procedure.display_names import format_time_limit
+from shared.procedure.format import Procedure
+from shared.procedure.validation_messages import describe_regulation_error
+from shared.refusal import Refused, raise_combined_request_errors
+from shared.texts.strict_yaml import YamlKeyPath
+from shared.validation_messages import describe_validation_errors
+
+AMOUNT_FIELDS = ("mci", "tenge", "valid")
+DEFAULT_VALUE_BY_YAML_FIELD = {"up_to": False, "family": False, "required": True}
+"""The default of each YAML field whose default is not null. A field that has its default is left out of the file."""
+
+
+def drop_keys_specific_to_original_act(data: Values) -> None:
+    """Remove from a copied procedure the keys that describe only the legal text of the original act.
+
+    These keys list the original's contradictions, and the other places in its text that describe the same actions.
+    """
+    for key in ("contradictions", "participants"):
+        data.pop(key, None)
+    for action in data["actions"]:
+        for key in ("also", "result"):
+            action.pop(key, None)
+
+
+def apply_requested_values_to_procedure(data: Values, values: ProcedureValues, pointer: str = "/values") -> Procedure:
+    """Write the requested settings, such as amounts, into a procedure's YAML data. Return the changed procedure.
+
+    `data` is changed in place. `values.requisites` is not written, because organisations' details are in another file.
+    All errors are raised together, each attached to its request field under the JSON pointer `pointer`.
+    """
+    procedure, given = Procedure.model_validate(data), values.model_dump(mode="json", exclude_unset=True)
+    current = dump_editable_settings(procedure, {})
+    _raise_field_errors_with_path_prefix(pointer, _iter_errors_for_unknown_settings(current, given))
+    if "gives" in current:
+        _update_list_entries_by_code(data["gives"]["what"], current["gives"], given.get("gives", {}))
+    _update_list_entries_by_code(data["documents"], current["documents"], given.get("documents", {}))
+    for key, start in (("asks", {}), ("total", {"from": {"moment": "receipt"}})):
+        if given.get(key) is not None:
+            data[key] = data.get(key) or start
+            _write_changed_fields_into_rule(data[key], current[key], given[key])
+        elif key in given and current.get(key):
+            del data[key]
+    if means := {name: value for name, value in (given.get("means") or {}).items() if value or name == "paragraph"}:
+        data["means"]["at_most"]["percent"] = means.pop("percent", current["means"]["percent"])
+        _write_changed_fields_into_rule(data["means"], current["means"], means)
+    _update_time_limits(data, procedure, current["terms"], given.get("terms", {}))
+    _raise_field_errors_with_path_prefix(
+        pointer, _iter_errors_for_missing_or_conflicting_settings(data, procedure, given)
+    )
+    return _validate_procedure(data, pointer)
+
+
+def merge_organisation_details(current: Values, values: ProcedureValues) -> dict[str, Values]:
+    """Merge the requested changes into the organisations' official details, such as address and bank account.
+
+    `current` has the present details by organisation. Return the full details of only those organisations that change.
+    """
+    given = {party: value.model_dump(exclude_unset=True) for party, value in values.requisites.items()}
+    return {
+        party: {name: value for name, value in (current[party] | fields).items() if value is not None}
+        for party, fields in given.items()
+        if current[party] | fields != current[party]
+    }
+
+
+def _raise_field_errors_with_path_prefix(pointer: str, errors: Iterator[tuple[str, Refused]]) -> None:
+    raise_combined_request_errors(error.attach_to_field(pointer + field) for field, error in errors)
+
+
+def _iter_errors_for_unknown_settings(current: Values, given: Values) -> Iterator[tuple[str, Refused]]:
+    for part in ("gives", "asks", "means"):
+        if given.get(part) and part not in current:
+            yield f"/{part}", refusals.ValueNotInProcedure()
+    for part in ("gives", "documents"):  # A mistyped code must not pass for a removal.
+        removed = {code for code, fields in given.get(part, {}).items() if fields is None}
+        for code in sorted(removed - current.get(part, {}).keys()):
+            yield f"/{part}/{code}", refusals.ValueNotInProcedure()
+    for part in ("terms", "requisites"):
+        for key in sorted(given.get(part, {}).keys() - current[part].keys()):
+            yield f"/{part}/{key.replace('~', '~0').replace('/', '~1')}", refusals.ValueNotInProcedure()
+    for party, details in given.get("requisites", {}).items():
+        for name in details:
+            if details[name] and name not in current["requisites"].get(party, details):
+                yield f"/requisites/{party}/{name}", refusals.ValueNotInProcedure()
+    for key, limit in given.get("terms", {}).items():
+        if limit.get("paragraph") and "paragraph" not in current["terms"].get(key, limit):
+            yield f"/terms/{key}/paragraph", refusals.ValueNotInProcedure()
+
+
+def _update_list_entries_by_code(entries: list[Values], current: Values, given: Values) -> None:
+    """Change, add and remove entries of a list, such as benefits, by their codes."""
+    entries[:] = [entry for entry in entries if given.get(entry["code"], entry) is not None]
+    entries += [{"code": code} for code, fields in given.items() if fields is not None and code not in current]
+    for entry in entries:
+        if entry["code"] in given:
+            _write_changed_fields_into_rule(entry, current.get(entry["code"]), given[entry["code"]])
+
+
+def _write_changed_fields_into_rule(rule: Values, current: Mapping[str, Any] | None, given: Values) -> None:
+    """Write the changed fields into one rule of a procedure's YAML data, such as a benefit or a time limit.
+
+    `current` has the rule's present values, or is None for a new rule. A rule that cites no paragraph of the act is
+    marked as `assumed`.
+    """
+    if any(map(given.get, AMOUNT_FIELDS)):
+        given = dict.fromkeys(AMOUNT_FIELDS) | given
+    for name, value in given.items():
+        if value == (current or DEFAULT_VALUE_BY_YAML_FIELD).get(name):
+            continue
+        if value == DEFAULT_VALUE_BY_YAML_FIELD.get(name):
+            rule.pop(name, None)
+        else:
+            rule[name] = value
+    if current is None or given.get("paragraph", current.get("paragraph")) != current.get("paragraph"):
+        rule.pop("assumed", None)
+        rule.update({} if rule.get("paragraph") else {"assumed": True})
+
+
+def _update_time_limits(data: Values, procedure: Procedure, current: Values, given: Values) -> None:
+    """Write changed time limits into a procedure's YAML data.
+
+    If the data repeats the old limit for another paragraph of the act, that copy changes too, so the two still agree.
+    """
+    limits = list_time_limits(procedure)
+    for key, fields in given.items():
+        limit = limits[key]
+        _write_changed_fields_into_rule(reduce(getitem, limit.path, data), current[key], fields)  # type: ignore[arg-type]
+        places = data["actions"][limit.path[1]].get("also", ()) if limit.action else ()
+        if limit.rule is None:
+            others = (other for place in places for other in place.get("other_terms", ()))
+            places = [other for other in others if StepPrecondition.model_validate(other["for"]) == limit.outcome]
+        for place in places:
+            if place.get("term") == current[key]["term"]:
+                place["term"] = dict(fields["term"])
+
+
+def _iter_errors_for_missing_or_conflicting_settings(
+    data: Values, before: Procedure, given: Values
+) -> Iterator[tuple[str, Refused]]:
+    """Yield the JSON pointer and the error for each value that is missing or conflicts with the rest of the procedure.
+
+    These errors replace the YAML loader's messages, because a person who fills in the form never sees the files.
+    """
+    benefits = data["gives"]["what"] if before.gives else []
+    if before.gives and not benefits:
+        yield "/gives", refusals.LastBenefitRemoved()
+    for part, entries in (("gives", benefits), ("documents", data["documents"])):
+        yield from ((f"/{part}/{e['code']}/title", refusals.ValueNeedsTitle()) for e in entries if "title" not in e)
+    amounts = {f"/gives/{entry['code']}": entry for entry in benefits} | {"/asks": data.get("asks")}
+    for field, entry in amounts.items():
+        if entry and sum(entry.get(name) is not None for name in AMOUNT_FIELDS) != 1:
+            yield field, refusals.ValueNeedsOneAmount()
+    if before.people:
+        yield from ((f"/gives/{e['code']}/day", refusals.BenefitNeedsDay()) for e in benefits if not e.get("day"))
+    for code in {code: None for _, step in before.steps.values() for code in step.documents}:
+        if given.get("documents", {}).get(code, True) is None:
+            yield f"/documents/{code}", refusals.DocumentNeededByStep()
+    for code, longest in (before.extension.actions if before.extension else {}).items():
+        term = Term(**limit["term"]) if (limit := given.get("terms", {}).get(code)) else None
+        if term and (term.unit != longest.unit or term.count >= longest.count):
+            yield f"/terms/{code}", refusals.TimeLimitLeavesNoRoomForExtension(longest=format_time_limit(longest))
+
+
+def _validate_procedure(data: Values, pointer: str) -> Procedure:
+    faults: list[tuple[YamlKeyPath, str]]
+    try:
+        procedure = Procedure.model_validate(data)
+    except ValidationError as error:
+        faults = list(describe_validation_errors(error, describe_regulation_error))
+    else:
+        found = (*check_procedure_consistency(procedure), *check_benefit_definitions(procedure))
+        faults = [(fault.loc, fault.message) for fault in found]
+    errors = (
+        (_yaml_path_to_request_json_pointer(data, loc), refusals.ValueContradictsProcedure(what=message))
+        for loc, message in faults
+    )
+    _raise_field_errors_with_path_prefix(pointer, errors)
+    return procedure
+
+
+def _yaml_path_to_request_json_pointer(data: Values, loc: YamlKeyPath) -> str:
+    """Return the JSON pointer of the request field that matches a place in the procedure's YAML data, or "" if none does."""
+    match tuple(loc):
+        case ("gives", "what", int(index), *_):
+            return f"/gives/{data['gives']['what'][index]['code']}"
+        case ("documents" | "actions" as part, int(index), *_):
+            return f"/{'terms' if part == 'actions' else part}/{data[part][index]['code']}"
+        case ("gives" | "asks" | "means" | "total" | "documents" as part, *_):
+            return f"/{part}"
+    return ""

@@ -1,0 +1,195 @@
+"""Request bodies that change a procedure's amounts, income threshold, time limits, required documents and official details.
+
+The field names are those of the regulation's YAML format. An omitted field keeps its value, and null removes the value.
+"""
+
+import re
+from decimal import Decimal
+from typing import Annotated, Literal
+
+from pydantic import AfterValidator, BeforeValidator, Field, PlainSerializer, StringConstraints
+
+from services.intake.regulations.act.values.refusals import AmbiguousMultiple, InvalidMultiple, InvalidParagraph
+from shared.calendar.term import Term
+from shared.identity.number import parse_bin
+from shared.procedure.basics import MONTH_DAY_PATTERN, PARAGRAPH_REFERENCE_PATTERN, Code
+from shared.texts.pasted import normalize_pasted_text
+from shared.web.commands import PARSE_TENGE, STORABLE_TEXT_PATTERN, Command, PlausibleDate
+from shared.web.printed_text import PRINTABLE_TEXT_VALIDATOR
+
+MAX_ENTRIES_PER_FIELD = 100
+_MCI_UNIT_PATTERN = re.compile(r"(мрп|аек|mci)$", re.IGNORECASE)
+_NUMBER_PATTERN = re.compile(r"-?[0-9]*\.?[0-9]+")
+_AMBIGUOUS_MCI_AMOUNT_PATTERN = re.compile(r"[1-9][0-9]*\.[0-9]{2}0")
+_PARAGRAPH_REFERENCE_PATTERN = re.compile(
+    r"(?:(?:annex|прил\w*\.?) ?(?P<annex>\d+),? ?|(?P<qosymsha>\d+)-қосымша,? ?)?"
+    r"(?:§|п\.?|пункт)? ?(?P<number>\d[\d.-]*?)\.?(?:-тармақ)?",
+    re.IGNORECASE,
+)
+
+
+def format_plain_number(number: Decimal) -> str:
+    """Format a number without an exponent or trailing zeros, so that equal numbers give the same text."""
+    return f"{number.normalize():f}"
+
+
+def _normalize_amount_in_monthly_calculation_indices(value: object) -> object:
+    """Normalise a typed number of monthly calculation indices (MCI), the unit in which acts state amounts.
+
+    The text may have a decimal comma, spaces between thousands, and the unit's name at the end.
+    """
+    if not isinstance(value, str):
+        return value
+    text = _MCI_UNIT_PATTERN.sub("", normalize_pasted_text(value)).replace(" ", "").replace(",", ".")
+    if not _NUMBER_PATTERN.fullmatch(text):
+        raise InvalidMultiple
+    if _AMBIGUOUS_MCI_AMOUNT_PATTERN.fullmatch(text):
+        raise AmbiguousMultiple
+    return text
+
+
+def _parse_paragraph_reference(text: str) -> str:
+    """Convert a typed paragraph reference, such as `9.6` or «приложение 1, §7», to the form `§9.6` or `annex 1 §7`."""
+    if match := _PARAGRAPH_REFERENCE_PATTERN.fullmatch(normalize_pasted_text(text)):
+        annex = match["annex"] or match["qosymsha"]
+        paragraph = f"{f'annex {annex} ' if annex else ''}§{match['number']}"
+        if re.fullmatch(PARAGRAPH_REFERENCE_PATTERN, paragraph, re.ASCII) and not re.search(r"\d{4}", paragraph):
+            return paragraph
+    raise InvalidParagraph
+
+
+_PLAIN_NUMBER_SERIALIZER = PlainSerializer(format_plain_number, return_type=str)
+CalculationIndexMultiple = Annotated[
+    Decimal,
+    Field(gt=0, lt=10**7, decimal_places=3, examples=["20"]),
+    BeforeValidator(_normalize_amount_in_monthly_calculation_indices),
+    _PLAIN_NUMBER_SERIALIZER,
+]
+Tenge = Annotated[
+    Decimal, Field(gt=0, lt=10**12, decimal_places=2, examples=["150000"]), PARSE_TENGE, _PLAIN_NUMBER_SERIALIZER
+]
+_PrintedText = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1, pattern=STORABLE_TEXT_PATTERN)]
+TitleText = Annotated[_PrintedText, Field(max_length=1000), PRINTABLE_TEXT_VALIDATOR]
+OrganisationDetailText = Annotated[_PrintedText, Field(max_length=200), PRINTABLE_TEXT_VALIDATOR]
+TimeLimitKey = Annotated[str, StringConstraints(max_length=200)]
+
+
+class ValueTitle(Command):
+    """The name of a benefit, a document or an organisation, in Kazakh, Russian and English."""
+
+    kk: TitleText
+    ru: TitleText
+    en: TitleText
+
+
+class SourcedValue(Command):
+    """A setting of a procedure, with the paragraph of the legal act that defines it."""
+
+    paragraph: Annotated[str, Field(max_length=40), AfterValidator(_parse_paragraph_reference)] | None = Field(
+        None, description="The paragraph that sets the value. Null marks the value as assumed", examples=["§9.6"]
+    )
+
+
+class AmountValue(SourcedValue):
+    """An amount, either in tenge or in monthly calculation indices (`mci`), a unit whose value the state sets every year.
+
+    Setting one of the two fields removes the other.
+    """
+
+    mci: CalculationIndexMultiple | None = None
+    tenge: Tenge | None = None
+
+
+class BenefitValue(AmountValue):
+    """A benefit that a procedure grants. The fields are those of `gives.what` in the regulation's YAML format.
+
+    A new benefit needs a title and an amount.
+    """
+
+    title: ValueTitle | None = None
+    valid: Term | None = None
+    up_to: bool = False
+    every: Literal["month", "quarter", "half-year"] | None = None
+    times: int | None = Field(None, ge=1, le=60)
+    family: bool = False
+    within: Term | None = None
+    day: str | None = Field(None, pattern=MONTH_DAY_PATTERN, max_length=5)
+
+
+class IncomeThresholdValue(SourcedValue):
+    """The highest income per person, as a percentage of the subsistence minimum, averaged over `months`."""
+
+    percent: int | None = Field(None, ge=1, le=1000)
+    months: int | None = Field(None, ge=1, le=12)
+
+
+class TimeLimitValue(SourcedValue):
+    """A time limit of a procedure, with the paragraph of the legal act that defines it."""
+
+    term: Term
+
+
+class DocumentValue(SourcedValue):
+    """A document that applicants submit with an application. A newly added document needs a title."""
+
+    title: ValueTitle | None = None
+    required: bool = True
+
+
+class RequisitesValue(Command):
+    """The official details of an organisation that signs documents, or of the higher body that hears complaints."""
+
+    name: ValueTitle | None = None
+    bin: Annotated[str, Field(max_length=40), AfterValidator(parse_bin)] | None = None
+    address: OrganisationDetailText | None = None
+    account: OrganisationDetailText | None = Field(None, description="The bank and the account number")
+    signatory: OrganisationDetailText | None = None
+    to: ValueTitle | None = Field(None, description="The higher body's name. `complaints` has only this and `address`")
+
+
+class ProcedureValues(Command):
+    """The settings of a procedure that differ between regions, such as benefit amounts, time limits and required documents.
+
+    An omitted field keeps its current value.
+    """
+
+    gives: dict[Code, BenefitValue | None] = Field(
+        {},
+        max_length=MAX_ENTRIES_PER_FIELD,
+        description="Benefits by code. Null removes one, and a new code adds one",
+        examples=[{"low-income": {"mci": "20"}}],
+    )
+    asks: AmountValue | None = Field(None, description="The most that an applicant may request. Null removes it")
+    means: IncomeThresholdValue | None = None
+    terms: dict[TimeLimitKey, TimeLimitValue] = Field(
+        {},
+        max_length=MAX_ENTRIES_PER_FIELD,
+        description="Time limits by action, or by `action:step.outcome` for one outcome",
+    )
+    total: TimeLimitValue | None = Field(None, description="The time limit of the whole service. Null removes it")
+    documents: dict[Code, DocumentValue | None] = Field(
+        {}, max_length=MAX_ENTRIES_PER_FIELD, description="Documents by code. Null removes one, and a new code adds one"
+    )
+    requisites: dict[Code, RequisitesValue] = Field(
+        {}, max_length=10, description="By party, such as `provider` or `complaints`"
+    )
+    compared: bool = Field(False, description="Everything else that was copied agrees with the region's own act")
+
+
+class AmendProcedureValues(Command):
+    """Publish a new edition of a procedure with changed amounts, time limits, required documents or official details."""
+
+    values: ProcedureValues
+    since: PlausibleDate | None = Field(
+        None, description="It applies to applications received from this day. By default it replaces the latest edition"
+    )
+
+
+class CheckProcedureValues(Command):
+    """Preview a procedure with changed amounts, time limits or other settings, without publishing anything."""
+
+    values: ProcedureValues = ProcedureValues()
+    takeover: bool = Field(False, description="Show it as another region's copy, without the original's requisites")
+    since: PlausibleDate | None = Field(
+        None, description="If this day is in the future, amounts are converted to tenge at its rates"
+    )

@@ -1,0 +1,173 @@
+# A case's archive.
+case-file-download: {kk: "Бүкіл істі жүктеп алу", ru: "Скачать всё дело", en: "Download the whole file"}
+case-file-how:
+  kk: Барлық құжаттар мен скандар тізімдемесімен бір ZIP мұрағатында.
+  ru: Все документы и сканы с описью в одном архиве ZIP.
+  en: All documents and scans, with an index, in one ZIP archive.
+case-file-index: {kk: "Тізімдеме", ru: "Опись", en: "Index"}
+case-file-title: {kk: "№ {0} істің материалдары", ru: "Материалы дела № {0}", en: "The file of case no. {0}"}
+case-file-unpack:
+  kk: Сілтемелер мұрағатты ашып шығарғаннан кейін жұмыс істейді. Қағаз түрінде ғана тапсырылған құжаттар мекемеде сақталады.
+  ru: Ссылки работают, если распаковать архив. Документы, сданные только на бумаге, хранятся в учреждении.
+  en: The links work once the archive is unpacked. Documents that were handed in only on paper are kept at the office.
+case-file-missing:
+  kk: мұрағатқа кірмеді, мекемеден сұраңыз
+  ru: в архив не вошёл, запросите в учреждении
+  en: is not in the archive; ask the office for it
+case-file-cancelled: {kk: "{0}, күші жойылған", ru: "{0}, решение отменено", en: "{0}, cancelled"}
+case-file-decision-cancelled:
+  kk: "Осы істегі шешімнің күші {0} күні жойылды. Өтінім № {1} істе қайта қаралады, оның мұрағаты бөлек."
+  ru: "Решение по этому делу отменено {0}. Заявка перенесена в дело № {1}, у которого свой архив."
+  en: "The decision in this case was cancelled on {0}. The application went on as case {1}, which has its own archive."
+
+# The answers to the checklist of the document check.
+checklist-heading: {kk: "Тексеру нәтижесі", ru: "Что показала проверка", en: "What the check found"}
+checklist-yes: {kk: "Иә", ru: "Да", en: "Yes"}
+checklist-no: {kk: "Жоқ", ru: "Нет", en: "No"}
+checklist-open: {kk: "Жауап жоқ", ru: "Нет ответа", en: "Not answered"}
+
+# Messages, notes and mistakes.
+thread-with-applicant: {kk: "Өтініш берушімен хат алмасу", ru: "Переписка с заявителем", en: "Messages with the applicant"}
+thread-with-office: {kk: "Мекемемен хат алмасу", ru: "Переписка с учреждением", en: "Messages with the office"}
+thread-awaits-answer: {kk: "Жауап күтуде", ru: "Ждёт ответа", en: "Awaiting an answer"}
+thread-empty:
+  kk: Өтінім бойынша сұрағыңыз болса, осында жазыңыз. Жауап осы бетте шығады.
+  ru: Если у вас есть вопрос по заявке, напишите его здесь. Ответ появится на этой странице.
+  en: If you have a question about your application, write it here. The answer will appear on this page.
+thread-you: {kk: "Сіз", ru: "Вы", en: "You"}
+thread-office: {kk: "Мекеме қызметкері", ru: "Сотрудник учреждения", en: "The office"}
+thread-answer: {kk: "Жауап", ru: "Ответ", en: "Your answer"}
+thread-reads-kk: {kk: "өтініш беруші қазақ тілін таңдаған", ru: "заявитель выбрал казахский язык", en: "the applicant chose Kazakh"}
+thread-reads-ru: {kk: "өтініш беруші орыс тілін таңдаған", ru: "заявитель выбрал русский язык", en: "the applicant chose Russian"}
+thread-reads-en: {kk: "өтініш беруші ағылшын тілін таңдаған", ru: "заявитель выбрал английский язык", en: "the applicant chose English"}
+thread-no-cabinet:
+  kk: Өтініш беруші кабинетін ашпаған, сондықтан хабарламаңызды көрмейді. Оған қоңырау шалыңыз.
+  ru: У заявителя нет кабинета, поэтому ваше сообщение до него не дойдёт. Сообщите по телефону.
+  en: The applicant has not opened a cabinet and will not see your message. Telephone them.
+thread-document-asked: {kk: "Қайта сұралды", ru: "Запрошен заново", en: "Asked for again"}
+thread-document-replaced: {kk: "Құжат ауыстырылды", ru: "Документ заменён", en: "Document replaced"}
+thread-earlier-file: {kk: "Бұрынғы файл", ru: "Прежний файл", en: "Earlier file"}
+thread-file-removed: {kk: "Қате файл алынды", ru: "Убран ошибочный файл", en: "Wrong file removed"}
+thread-erased: {kk: "Мәтін жойылған.", ru: "Текст удалён.", en: "The text was erased."}
+thread-take-at-counter: {kk: "Сұралған құжатты кеңседе қабылдау", ru: "Принять запрошенный документ в канцелярии", en: "Take the requested document at the counter"}
+thread-document-needed: {kk: "Құжаттардың бірін қайта жіберу керек", ru: "Один из документов нужно прислать заново", en: "The office needs one of your documents again"}
+thread-attach: {kk: "Құжатты тіркеу", ru: "Приложить документ", en: "Attach the document"}
+case-notes: {kk: "Қызметтік жазбалар", ru: "Служебные заметки", en: "Internal notes"}
+case-notes-private: {kk: "Өтініш берушінің кабинетінде көрінбейді", ru: "В кабинете заявителя их не видно", en: "Not shown in the applicant's cabinet"}
+case-notes-add: {kk: "Жазба қосу", ru: "Добавить заметку", en: "Add a note"}
+undo-mistake: {kk: "Қатені түзету", ru: "Исправить ошибку", en: "Correct a mistake"}
+undo-details: {kk: "Аты-жөні, байланыс немесе өзге деректер", ru: "Имя, контакты или другие данные", en: "Name, contacts or other details"}
+undo-scan: {kk: "Бөтен құжатты алып тастау", ru: "Убрать чужой документ", en: "Remove a wrong document"}
+undo-number: {kk: "ЖСН немесе БСН қате", ru: "Неверный ИИН или БИН", en: "Wrong IIN or BIN"}
+wrong-number: {kk: "Өтінім бөтен ЖСН-мен тіркелген", ru: "Заявка зарегистрирована на чужой ИИН", en: "Registered under another person's IIN"}
+wrong-number-how:
+  kk: Егер бұл әлі жасалмаса, оны қайта тіркеңіз. Деректер мен қабылдау уақыты сақталады.
+  ru: Зарегистрируйте её заново, если это ещё не сделано. Данные и время приёма сохранятся.
+  en: Register it again, unless that has been done. The details and the time of receipt carry over.
+next-applicant: {kk: "Келесі өтініш беруші", ru: "Следующий заявитель", en: "Next applicant"}
+sent-for-another: {kk: "Бұл пішін бұрын жіберілген", ru: "Эта форма уже была отправлена", en: "This form was already sent"}
+sent-for-another-how:
+  kk: Онда алдыңғы адамның деректері мен құжаттары қалуы мүмкін еді, сондықтан пішін тазартылды. Оны қайта толтырыңыз.
+  ru: В ней могли остаться данные и документы предыдущего человека, поэтому форма очищена. Заполните её заново.
+  en: It could still hold the previous person's details and documents, so it has been cleared. Fill it in again.
+scan-removed: {kk: "Қате файл алынды, дұрысы әлі тіркелмеген", ru: "Ошибочный файл убран, верный ещё не приложен", en: "The wrong file was removed; the right one is still missing"}
+
+# Packages that were turned away as incomplete.
+incomplete-title: {kk: "Толық емес топтамалар", ru: "Неполные пакеты", en: "Incomplete packages"}
+incomplete-about: {kk: "Бұл топтамалар қабылданбаған. Олар өтінімдер журналы мен есептерге кірмейді.", ru: "Эти пакеты не приняты. В журнал заявлений и в отчёты они не входят.", en: "These packages were not accepted. They count in neither the register nor the reports."}
+incomplete-find: {kk: "Өтініш берушінің ЖСН немесе БСН", ru: "ИИН или БИН заявителя", en: "The applicant's IIN or BIN"}
+incomplete-wrong-number: {kk: "Мұндай ЖСН не БСН болмайды. 12 цифрды тексеріңіз.", ru: "Такого ИИН или БИН не бывает. Проверьте все 12 цифр.", en: "This is not a valid IIN or BIN. Check all 12 digits."}
+incomplete-none: {kk: "Жазба жоқ.", ru: "Записей нет.", en: "There are no records."}
+incomplete-one: {kk: "Құжаттар топтамасы толық емес", ru: "Пакет документов неполный", en: "The package is incomplete"}
+incomplete-not-registered: {kk: "Өтінім тіркелген жоқ. Құжаттарды толықтырып, қайта жүгінуге болады.", ru: "Заявка не зарегистрирована. Можно обратиться снова с полным пакетом.", en: "No application was registered. It can be handed in again with all documents."}
+incomplete-missing: {kk: "Жетіспейтін құжаттар", ru: "Чего не хватает", en: "What is missing"}
+incomplete-when: {kk: "Жүгінген уақыты", ru: "Время обращения", en: "Handed in"}
+incomplete-paper: {kk: "кеңседе", ru: "в канцелярии", en: "at the counter"}
+incomplete-portal: {kk: "порталда", ru: "на портале", en: "online"}
+incomplete-print: {kk: "Тізімді басып шығару", ru: "Распечатать перечень", en: "Print the list"}
+incomplete-go-on: {kk: "Өтінімге оралу", ru: "Вернуться к заявке", en: "Return to the application"}
+incomplete-own: {kk: "Жетіспейтін құжаттар тізімдері", ru: "Перечни недостающих документов", en: "Lists of missing documents"}
+incomplete-turn-away: {kk: "Топтама толық емес", ru: "Пакет неполный", en: "The package is incomplete"}
+incomplete-outside-call: {kk: "Жүгінген кезде қабылдау ашық болған жоқ. Өтінімді тек жарияланған қабылдау кезінде тапсыруға болады.", ru: "В момент обращения приём не был открыт. Подать заявку можно только во время объявленного приёма.", en: "No call was open at that time. Applications are accepted only during an announced call."}
+
+# Contacts and earlier help.
+person-address: {kk: "Мекенжайы", ru: "Адрес", en: "Address"}
+person-no-address: {kk: "көрсетілмеген, телефонмен сұраңыз", ru: "не указан, уточните по телефону", en: "not given; ask by telephone"}
+person-telephone: {kk: "Телефон", ru: "Телефон", en: "Telephone"}
+person-iin: {kk: "ЖСН", ru: "ИИН", en: "IIN"}
+person-bin: {kk: "БСН", ru: "БИН", en: "BIN"}
+person-language: {kk: "Тілі", ru: "Язык", en: "Language"}
+person-language-kk: {kk: "қазақша", ru: "казахский", en: "Kazakh"}
+person-language-ru: {kk: "орысша", ru: "русский", en: "Russian"}
+person-language-en: {kk: "ағылшынша", ru: "английский", en: "English"}
+earlier-cases: {kk: "Басқа жүгінулері", ru: "Другие обращения", en: "Other applications"}
+earlier-none: {kk: "Жүйеде бұл мекемеге басқа жүгінуі жоқ.", ru: "Других обращений в это учреждение в системе нет.", en: "The system has no other application to this office."}
+earlier-helped-this-year: {kk: "Биыл көмек тағайындалған", ru: "В этом году помощь уже назначали", en: "Already helped this year"}
+earlier-sum-this-year: {kk: "Биыл {0} тағайындалған", ru: "В этом году уже назначено {0}", en: "{0} already granted this year"}
+earlier-granted-sum: {kk: "{0} тағайындалды", ru: "назначено {0}", en: "{0} granted"}
+earlier-granted: {kk: "қанағаттандырылды", ru: "решено положительно", en: "granted"}
+earlier-refused: {kk: "бас тартылды", ru: "отказано", en: "refused"}
+earlier-withdrawn: {kk: "кері қайтарылды", ru: "отозвано", en: "withdrawn"}
+earlier-running: {kk: "қаралуда", ru: "на рассмотрении", en: "in progress"}
+remedies-complain: {kk: "Қалай шағымдануға болады", ru: "Как обжаловать отказ", en: "How to complain"}
+remedies-last-day: {kk: "Шағым берудің соңғы күні: {0}", ru: "Последний день для жалобы: {0}", en: "The last day to complain is {0}"}
+remedies-again: {kk: "Қайта жүгінуге бола ма", ru: "Можно ли обратиться снова", en: "Whether you can apply again"}
+remedies-how-to-apply: {kk: "Қалай жүгінуге болады", ru: "Как обратиться", en: "How to apply"}
+office-reach: {kk: "Қайда хабарласуға болады", ru: "Куда обращаться", en: "How to reach the office"}
+office-missing:
+  kk: Өтініш беруші мекеменің мекенжайы мен телефонын көрмейді.
+  ru: Заявитель не видит ни адреса, ни телефона учреждения.
+  en: The applicant sees neither the office's address nor its telephone.
+office-enter: {kk: "Байланыс деректерін көрсету", ru: "Указать контакты", en: "Enter the contacts"}
+office-contacts: {kk: "Мекеменің байланыс деректері", ru: "Контакты учреждения", en: "The office's contacts"}
+offices-contacts: {kk: "Мекемелердің байланыс деректері", ru: "Контакты учреждений", en: "Offices' contacts"}
+offices-providers: {kk: "Қызмет көрсететін мекемелер", ru: "Оказывают услуги", en: "Providers of services"}
+offices-others: {kk: "Әкімдіктер, комиссиялар және басқа мекемелер", ru: "Акиматы, комиссии и другие учреждения", en: "Akimats, commissions and other offices"}
+office-not-entered: {kk: "Көрсетілмеген", ru: "Не указаны", en: "Not entered"}
+office-lead:
+  kk: Оларды адамдар қызмет бетінде, жеке кабинетте, хаттарда және жаңа құжаттарда көреді.
+  ru: Люди видят их на странице услуги, в кабинете, в письмах и на новых документах.
+  en: People see them on the page of a service, in the cabinet, in e-mails and on new documents.
+office-languages:
+  kk: Бір тілде толтырсаңыз жеткілікті, қалғандарында сол мәтін шығады.
+  ru: "Достаточно одного языка: на остальных будет тот же текст."
+  en: "One language is enough: the others will show the same text."
+office-address: {kk: "Мекенжайы", ru: "Адрес", en: "Address"}
+office-address-hint: {kk: "Елді мекен, көше, үй және кабинет", ru: "Населённый пункт, улица, дом и кабинет", en: "Town or village, street, house and room"}
+office-hours: {kk: "Қабылдау уақыты", ru: "Часы приёма", en: "Opening hours"}
+office-hours-hint:
+  kk: Мысалы, дүйсенбі–жұма, 09:00–18:30. Істердің мерзіміне әсер етпейді.
+  ru: Например, пн–пт, 09:00–18:30. На сроки по делам не влияют.
+  en: Such as Monday to Friday, 09:00–18:30. They move no deadline.
+office-telephone: {kk: "Телефон", ru: "Телефон", en: "Telephone"}
+office-telephone-hint: {kk: "Қала кодымен бірге, мысалы +7 725 464 12 34", ru: "С кодом города, например +7 725 464 12 34", en: "With the area code, such as +7 725 464 12 34"}
+office-head_post: {kk: "Басшының лауазымы", ru: "Должность руководителя", en: "The head's post"}
+office-head_post-hint:
+  kk: Құжаттарда қолтаңбаның жанында тұрады. Толтырмасаңыз, «Басшы» деп жазылады.
+  ru: Стоит рядом с подписью на документах. Если не заполнить, будет «Руководитель».
+  en: It stands beside the signature on documents. If you leave it empty, they say “Head”.
+office-eligibility: {kk: "Қызметті кім ала алады", ru: "Кто может получить услугу", en: "Who qualifies for a service"}
+office-eligibility-hint:
+  kk: Қарапайым сөзбен жазыңыз, мәтін қызмет бетінде шығады. Толтыру міндетті емес.
+  ru: "Напишите простыми словами: текст появится на странице услуги. Заполнять необязательно."
+  en: "Use plain words: the text appears on the page of the service. You may leave it empty."
+office-saved: {kk: "Байланыс деректері сақталды", ru: "Контакты сохранены", en: "The contacts were saved"}
+receipt-case: {kk: "Іс", ru: "Дело", en: "Case"}
+receipt-print: {kk: "Қолхатты басып шығару", ru: "Напечатать расписку", en: "Print the receipt"}
+receipt-hand-over: {kk: "Құжаттар тіркелді. Қолхатты басып шығарып, қол қойыңыз да, өтініш берушіге беріңіз.", ru: "Документы зарегистрированы. Напечатайте расписку, подпишите и отдайте заявителю.", en: "The documents are registered. Print the receipt, sign it and hand it to the applicant."}
+receipt-has-code: {kk: "Бұл код қолхатта да бар, оны қалай қолдану керегі сонда жазылған.", ru: "Этот код есть и в расписке, вместе с тем, как им воспользоваться.", en: "The receipt has this code too, and says how to use it."}
+open-our-answer: {kk: "Ресми жауапты ашу", ru: "Открыть официальный ответ", en: "Open the official answer"}
+standing-income: {kk: "Отбасыңыздың табысын есептеп жатырмыз", ru: "Мы считаем доход вашей семьи", en: "We are calculating your household's income"}
+standing-sitting: {kk: "Өтінім отырыста қаралады", ru: "Заявку рассмотрят на заседании", en: "The application will be considered at a sitting"}
+standing-protocol: {kk: "Өтінім қаралды, хаттама күтілуде", ru: "Заявка рассмотрена, ждём протокола", en: "The application was considered, and the protocol is awaited"}
+standing-decision: {kk: "Шешім қабылдау ғана қалды", ru: "Осталось принять решение", en: "Only the decision remains"}
+refused-heading: {kk: "Өкінішке қарай, Сізге бас тартылды", ru: "К сожалению, вам отказано", en: "Unfortunately, you were refused"}
+refused-ground: {kk: "Бас тартудың негізі", ru: "Основание отказа", en: "The legal ground"}
+refused-reasons: {kk: "Түсіндірме", ru: "Объяснение", en: "The explanation"}
+receipt-service: {kk: "Қызмет", ru: "Услуга", en: "Service"}
+
+# How far the request for the result by e-mail has come.
+result-mail-asked: {kk: "Іс аяқталғанда нәтиже эл. поштаға жіберіледі.", ru: "Когда дело завершится, результат придёт на эл. почту.", en: "The result will be sent by e-mail when the case ends."}
+result-mail-sending: {kk: "Нәтиже эл. поштаға жіберіліп жатыр.", ru: "Результат отправляется на эл. почту.", en: "The result is being sent by e-mail."}
+result-mail-sent: {kk: "Нәтиже туралы хат эл. поштаға жіберілді.", ru: "Письмо о результате отправлено на эл. почту.", en: "The e-mail about the result has been sent."}
+result-mail-failed: {kk: "Нәтижені эл. поштаға жеткізу мүмкін болмады. Мекенжайды тексеріңіз.", ru: "Результат не удалось доставить на эл. почту. Проверьте адрес.", en: "The result could not be delivered by e-mail. Check the address."}

@@ -1,0 +1,190 @@
+# The hearing before a refusal.
+hearing: {kk: "Бас тарту алдындағы тыңдау", ru: "Заслушивание перед отказом", en: "The hearing before a refusal"}
+hearing-not-final: {kk: "Шешім әлі түпкілікті емес", ru: "Решение ещё не окончательное", en: "Not decided yet"}
+hearing-we-intend: {kk: "Сізге бас тартуды жоспарлап отырмыз", ru: "Мы намерены Вам отказать", en: "We intend to refuse"}
+hearing-listed:
+  kk: "Сізге бас тартылуы мүмкін. Қарсылық білдіру мерзімі: {}"
+  ru: "Вам могут отказать. Возразить можно не позднее: {}"
+  en: "We intend to refuse. You may object until {}"
+hearing-listed-late:
+  kk: Сізге бас тартылуы мүмкін. Шешім шыққанша қарсылық білдіре аласыз.
+  ru: Вам могут отказать. Пока решение не принято, можно возразить.
+  en: We intend to refuse. You may object until the decision is made.
+hearing-objection-received: {kk: "Қарсылығыңызды қарап жатырмыз", ru: "Мы рассматриваем Ваше возражение", en: "We are considering your objection"}
+hearing-you-waived: {kk: "Сіз қарсылығыңыз жоқ екенін хабарладыңыз", ru: "Вы сообщили, что не возражаете", en: "You said that you have no objections"}
+hearing-decision-any-time:
+  kk: Шешім кез келген уақытта қабылдануы мүмкін. Ол туралы Сізге хабарлаймыз.
+  ru: Решение могут принять в любое время. Мы Вам о нём сообщим.
+  en: The decision may be made at any time. We will tell you of it.
+hearing-object-until: {kk: "Келіспесеңіз, осы уақытқа дейін айтыңыз:", ru: "Если Вы не согласны, скажите нам не позднее:", en: "If you disagree, tell us by:"}
+hearing-add-until: {kk: "Қосарыңыз болса, осы уақытқа дейін айтыңыз:", ru: "Если хотите что-то добавить, скажите нам не позднее:", en: "If you have more to say, tell us by:"}
+hearing-time-over:
+  kk: Қарсылық білдіру мерзімі өтті. Бірақ шешім қабылданғанша қарсылықты әлі де қараймыз.
+  ru: Срок для возражения прошёл. Но пока решение не принято, мы его ещё рассмотрим.
+  en: The time to object has passed. We still consider an objection until the decision is made.
+hearing-object-more: {kk: "Тағы қосу", ru: "Добавить ещё", en: "Add something"}
+hearing-at-counter:
+  kk: Құжат тапсырған жерге келіп, жазбаша не ауызша айтуға да болады. Жеке куәлігіңізді ала келіңіз.
+  ru: Можно также прийти туда, где Вы подавали документы, и возразить письменно или устно. Возьмите удостоверение личности.
+  en: You can also come to the counter and object in writing or in person. Bring your identity card.
+hearing-if-silent:
+  kk: Ештеңе істемесеңіз, шешім мерзім өткен соң қабылданады. Оған шағым беруге болады.
+  ru: Если ничего не делать, решение примут, когда пройдёт срок. Его можно будет обжаловать.
+  en: If you do nothing, the decision is made when the time has passed. You can complain of it.
+hearing-open-document: {kk: "Алдын ала шешімді ашу", ru: "Открыть предварительное решение", en: "Open the preliminary decision"}
+hearing-your-objections: {kk: "Сіздің қарсылығыңыз", ru: "Ваши возражения", en: "Your objections"}
+hearing-state-open: {kk: "Бас тарту туралы алдын ала хабарланды.", ru: "Заявитель предупреждён об отказе.", en: "A refusal is announced."}
+hearing-state-waived:
+  kk: Өтініш беруші тыңдаудан бас тартты. Шешімді қазір қабылдауға болады.
+  ru: Заявитель отказался от заслушивания. Решение можно принять сейчас.
+  en: The applicant has waived the hearing. The decision can be made now.
+hearing-state-refused: {kk: "Тыңдау бас тартумен аяқталды.", ru: "Заслушивание закончилось отказом.", en: "The hearing ended in a refusal."}
+hearing-state-granted:
+  kk: Тыңдау өтініш берушінің пайдасына аяқталды.
+  ru: Заслушивание закончилось в пользу заявителя.
+  en: The hearing ended in the applicant's favour.
+hearing-state-lapsed: {kk: "Алдын ала шешім күшін жойды.", ru: "Предварительное решение больше не действует.", en: "The announcement no longer holds."}
+hearing-announced: {kk: "Алдын ала шешім", ru: "Предварительное решение", en: "Announced"}
+hearing-delivered: {kk: "Табыс етілді", ru: "Вручено", en: "Delivered"}
+hearing-objections-until: {kk: "Қарсылық мерзімі", ru: "Срок возражений", en: "Objections until"}
+hearing-waived: {kk: "Тыңдаудан бас тартты", ru: "Отказ от заслушивания", en: "Waived"}
+hearing-refuse-from: {kk: "Бас тартудың ең ерте уақыты", ru: "Отказ возможен не раньше", en: "Refusal possible from"}
+hearing-deliver-on-paper:
+  kk: Өтініш берушінің кабинеті де, электрондық поштасы да жоқ. Алдын ала шешімді басып шығарып, табыс етіңіз де, күнін жазыңыз.
+  ru: У заявителя нет ни кабинета, ни электронной почты. Распечатайте предварительное решение, вручите его и запишите день вручения.
+  en: The applicant has neither a cabinet nor an e-mail address. Print the preliminary decision, deliver it and record the day.
+hearing-objection: {kk: "Қарсылық: {}", ru: "Возражение: {}", en: "Objection: {}"}
+hearing-objection-at-counter: {kk: "Кеңседе берілген қарсылық: {}", ru: "Возражение, поданное в канцелярию: {}", en: "Objection at the counter: {}"}
+hearing-answer: {kk: "Мекеменің жауабы", ru: "Ответ учреждения", en: "The office's answer"}
+hearing-crossed:
+  kk: Бұл қарсылық қызметкерге шешім қабылданғаннан кейін жетті, сондықтан бас тартуда оған жауап жоқ.
+  ru: Это возражение дошло до сотрудника уже после решения, поэтому в отказе на него нет ответа.
+  en: This objection reached the official after the decision, so the refusal does not answer it.
+hearing-crossed-correct:
+  kk: Өтініш берушіге хабарланғанша шешімді түзетуге болады.
+  ru: Пока заявитель не уведомлён, решение можно исправить.
+  en: The decision can be corrected until the applicant is notified.
+
+# The deadlines of a refusal.
+announce-by:
+  kk: "Бас тарту ниетін хабарлаудың соңғы күні: {0}."
+  ru: "Последний день, чтобы объявить о намерении отказать: {0}."
+  en: "Last day to announce a refusal: {0}."
+announce-by-passed:
+  kk: "Бас тарту ниетін хабарлаудың соңғы күні ({0}) өтті: бас тарту енді кешігеді."
+  ru: "Последний день, чтобы объявить о намерении отказать ({0}), прошёл: отказ уже опоздает."
+  en: "The last day to announce a refusal ({0}) has passed: a refusal will now be late."
+announce-by-how:
+  kk: "Бас тарту алдында өтініш берушіні тыңдау қажет, ал шешім мерзімі ({0}) бұл үшін ұзартылмайды. Оң шешімге бұл қатысты емес."
+  ru: "Перед отказом заявителя нужно заслушать, а срок решения ({0}) для этого не продлевается. Положительного решения это не касается."
+  en: "The applicant must be heard before a refusal, and the deadline ({0}) does not move for that. Granting is not affected."
+schedule-announced:
+  kk: "Бас тарту ниеті хабарланды. Қарсылық мерзімі: {0}. Бас тартуға болатын ең ерте уақыт: {1}."
+  ru: "О намерении отказать объявлено. Срок возражений: {0}. Отказ возможен не раньше: {1}."
+  en: "A refusal was announced. Objections until {0}; refusal possible from {1}."
+schedule-objected: {kk: "Өтініш берушіден қарсылық түсті.", ru: "От заявителя поступило возражение.", en: "The applicant has objected."}
+schedule-waived:
+  kk: "Өтініш беруші тыңдаусыз шешуді сұрады: шешімді қазір қабылдауға болады."
+  ru: "Заявитель попросил решить без заслушивания: решение можно принять сейчас."
+  en: "The applicant waived the hearing: the decision can be made now."
+queue-complaint: {kk: "Шағым № {0}", ru: "Жалоба № {0}", en: "Complaint {0}"}
+queue-due-soon: {kk: "мерзімі жақын", ru: "скоро срок", en: "due soon"}
+payment-due-by: {kk: "Төлеу мерзімі: {0}", ru: "Срок выплаты: {0}", en: "To be paid by {0}"}
+goods-due-by: {kk: "Беру мерзімі: {0}", ru: "Срок выдачи: {0}", en: "To be handed over by {0}"}
+payment-waits-for-account:
+  kk: "Төлем алушының шотын күтіп тұр. Шот берілгенде мерзім қайта басталады."
+  ru: "Выплата ждёт счёта получателя. Когда он будет указан, срок начнётся заново."
+  en: "The payment waits for the recipient's account. The time limit starts anew once it is given."
+
+# The complaints on a case's page.
+complaint-number: {kk: "№ {0} шағым", ru: "Жалоба № {0}", en: "Complaint {0}"}
+complaint-late: {kk: "мерзімі өткен соң берілген", ru: "подана после срока", en: "filed late"}
+complaint-was-due: {kk: "шағымданудың соңғы күні: {0}", ru: "последний день для жалобы: {0}", en: "the last day to complain was {0}"}
+complaint-overdue: {kk: "мерзімі өтті", ru: "срок истёк", en: "overdue"}
+complaint-received: {kk: "Шағымыңыз тіркелді", ru: "Ваша жалоба принята", en: "We have your complaint"}
+complaint-listed:
+  kk: "Шағымыңыз қаралып жатыр. Жауап берудің соңғы күні: {0}"
+  ru: "Вашу жалобу рассматривают. Последний день для ответа: {0}"
+  en: "Your complaint is being considered. The answer is due by {0}"
+complaint-listed-late: {kk: "Шағымыңызға жауап кешігіп жатыр", ru: "Ответ на вашу жалобу задерживается", en: "The answer to your complaint is overdue"}
+complaint-to-answer:
+  kk: Шағымды қанағаттандыру немесе жоғары тұрған органға жіберу керек
+  ru: Жалобу нужно удовлетворить или направить в вышестоящий орган
+  en: The complaint must be satisfied or passed to the higher body
+complaint-passed-on: {kk: "Шағым жоғары тұрған органда", ru: "Жалоба в вышестоящем органе", en: "The complaint is with the higher body"}
+complaint-who-has-it: {kk: "Қазір кімде", ru: "У кого сейчас", en: "Who has it"}
+complaint-higher-body: {kk: "Жоғары тұрған орган", ru: "Вышестоящий орган", en: "The higher body"}
+complaint-pass-on-by: {kk: "Шешу не жіберу мерзімі", ru: "Решить или направить до", en: "Satisfy or pass on by"}
+complaint-answer-by: {kk: "Жауап беру мерзімі", ru: "Ответ не позднее", en: "The answer is due by"}
+complaint-extended: {kk: "Мерзім неге ұзартылды", ru: "Почему срок продлён", en: "Why it takes longer"}
+complaint-wait:
+  kk: Сізден ештеңе талап етілмейді. Жауап осы бетте шығады, оны кеңседен де алуға болады.
+  ru: От вас ничего не требуется. Ответ появится на этой странице, его можно получить и в канцелярии.
+  en: You do not have to do anything. The answer will appear on this page, and the counter has it too.
+complaint-no-answer:
+  kk: Жауап кешігіп жатыр. Мекемеге хабарласыңыз немесе әкімшілік сотқа жүгініңіз.
+  ru: Ответ задерживается. Свяжитесь с учреждением или обратитесь в административный суд.
+  en: The answer is late. Contact the office, or go to an administrative court.
+complaint-next: {kk: "Әрі қарай не болады", ru: "Что дальше", en: "What comes next"}
+complaint-content: {kk: "Шағым мәтіні және қолхат", ru: "Текст жалобы и расписка", en: "The complaint and its receipt"}
+complaint-through-cabinet: {kk: "кабинет арқылы", ru: "через кабинет", en: "from the cabinet"}
+complaint-through-chancellery: {kk: "кеңсе арқылы", ru: "через канцелярию", en: "at the counter"}
+complaint-enclosed: {kk: "Қоса берілгені", ru: "Приложено", en: "Enclosed"}
+complaint-scan-of-decision: {kk: "Шешімнің көшірмесі", ru: "Копия решения", en: "A copy of the decision"}
+complaint-scan-of-request: {kk: "Өтініштің көшірмесі", ru: "Копия заявления", en: "A copy of the request"}
+complaint-tell-on-paper:
+  kk: Өтініш берушіде кабинет те, электрондық пошта да жоқ. Қолхат пен нәтиже туралы хабарламаны басып шығарып, қолына беріңіз не поштамен жіберіңіз.
+  ru: У заявителя нет ни кабинета, ни электронной почты. Расписку и уведомление о результате распечатайте и вручите или отправьте почтой.
+  en: The applicant has neither a cabinet nor e-mail. Print the receipt and the notice of the outcome, and hand them over or post them.
+complaint-resumption-awaited:
+  kk: Көмек әлі қайта жалғасқан жоқ. Мұны мекеме жасайды, Сізден ештеңе талап етілмейді.
+  ru: Помощь ещё не возобновлена. Это сделает учреждение, от вас ничего не требуется.
+  en: The benefit has not been resumed yet. The office does that; you do not have to do anything.
+complaint-resume-by-hand:
+  kk: Көмек әлі қайта жалғасқан жоқ. Ол екінші қызметкердің растауын күтпесе, оны орындаушы жалғастырады; кедергі болса, жүйе көрсетеді.
+  ru: Помощь ещё не возобновлена. Если возобновление не ждёт подтверждения второго сотрудника, его проводит исполнитель; система покажет, что мешает.
+  en: The benefit has not been resumed yet. Unless that waits for a second official, an executor resumes it and is told what stands in the way.
+complaint-open-payments: {kk: "Төлемдерді ашу", ru: "Открыть выплаты", en: "Open the payments"}
+complaint-offer-decision: {kk: "Шешіммен келіспейсіз бе?", ru: "Не согласны с решением?", en: "Do you disagree with the decision?"}
+complaint-stop-ground: {kk: "Тоқтатудың негізі", ru: "Основание прекращения", en: "The ground for the stop"}
+complaint-offer-silence: {kk: "Жауап беру мерзімі өтіп кетті", ru: "Срок ответа истёк", en: "Our answer is overdue"}
+complaint-at-counter:
+  kk: Шағымды мекеменің кеңсесіне әкелуге де болады. Шағым бергеннен жағдайыңыз нашарламайды.
+  ru: Жалобу можно и принести в канцелярию учреждения. Из-за жалобы ваше положение не ухудшится.
+  en: You can also bring the complaint to the office's counter. Complaining cannot leave you worse off.
+debt-disputed:
+  kk: "Даулы сома: {0}. Шағым берілгендіктен, оны қайтару талап етілмейді."
+  ru: "Спорная сумма: {0}. Подана жалоба, поэтому возврата не требуют."
+  en: "Disputed: {0}. Because of the complaint, it is not asked for."
+debt-disputed-short: {kk: "Даулы сома: {0}", ru: "Спорная сумма: {0}", en: "Disputed: {0}"}
+debt-disputed-part:
+  kk: "Оның ішінде шағымға байланысты талап етілмейтіні: {0}"
+  ru: "Из них не требуют из-за жалоб: {0}"
+  en: "Of this, not asked for because of complaints: {0}"
+
+# A cancelled decision, and the case in which it is made again.
+cancelled-tag: {kk: "Шешімнің күші жойылды", ru: "Решение отменено", en: "Decision cancelled"}
+cancelled-refusal: {kk: "Бұл бас тартудың күші жойылды", ru: "Этот отказ отменён", en: "This refusal is cancelled"}
+cancelled-grant: {kk: "Бұл шешімнің күші жойылды", ru: "Это решение отменено", en: "This decision is cancelled"}
+cancelled-on-complaint: {kk: "{}, шағым бойынша.", ru: "{}, по жалобе.", en: "{}, after a complaint."}
+cancelled-unasked: {kk: "{}, басшының шешімімен.", ru: "{}, решением руководителя.", en: "{}, by the head of the office."}
+cancelled-goes-on-in: {kk: "Өтінім жаңа іске көшірілді: №\u00a0{}.", ru: "Заявка перенесена в новое дело №\u00a0{}.", en: "The application has moved to a new case, {}."}
+cancelled-no-new-application: {kk: "Қайта өтінім берудің және құжат әкелудің қажеті жоқ.", ru: "Подавать заявку и приносить документы заново не нужно.", en: "You need not apply or bring your documents again."}
+cancelled-grant-goes-on: {kk: "Жаңа шешім шыққанша, бұрын берілгеннің бәрі сақталады.", ru: "До нового решения всё, что было предоставлено, сохраняется.", en: "Everything that was granted goes on until there is a new decision."}
+cancelled-contract-stands: {kk: "Қол қойылған шарт күшінде қалады.", ru: "Подписанный договор остаётся в силе.", en: "The signed contract stays in force."}
+cancelled-grant-replaced: {kk: "Бұдан былай көмек №\u00a0{} іс бойынша беріледі. Бұрын төленгені есепке алынды.", ru: "Дальше помощь идёт по делу №\u00a0{}. Уже выплаченное зачтено.", en: "The benefit now goes on in the case {}. What was paid counts towards it."}
+cancelled-reason: {kk: "Себебі", ru: "Причина", en: "Reason"}
+cancelled-open-successor: {kk: "Жаңа істі ашу", ru: "Открыть новое дело", en: "Open the new case"}
+cancelled-old-decision: {kk: "Күші жойылған шешім", ru: "Отменённое решение", en: "The cancelled decision"}
+cancelled-why-refused: {kk: "Бұрын неге бас тартылған еді", ru: "Почему раньше было отказано", en: "Why it had been refused"}
+cancelled-moved-to: {kk: "жалғасы: №\u00a0{}", ru: "продолжение: №\u00a0{}", en: "continued in {}"}
+anew-of: {kk: "№\u00a0{} істің жалғасы", ru: "продолжение дела №\u00a0{}", en: "continues {}"}
+anew-heading: {kk: "Бұрынғы шешімнің күші жойылған", ru: "Прежнее решение отменено", en: "The earlier decision was cancelled"}
+anew-applied: {kk: "Бұл – сол өтінім. Құқықтар ол берілген күннен есептеледі: {}.", ru: "Это та же заявка. Права считаются со дня её подачи ({}).", en: "This is the same application. Rights count from the day on which it was filed: {}."}
+anew-least: {kk: "Жаңа сома бұрынғыдан ({}) кем болмайды. Төленгені есепке алынады.", ru: "Новая сумма не может быть меньше прежней ({}). Выплаченное будет зачтено.", en: "The new sum cannot be less than the earlier one ({}). What was paid counts towards it."}
+anew-contract-sum: {kk: "Жаңа шарт тек айырмаға жасалады: {}. Бұрынғы шарт күшінде қалады.", ru: "Новый договор заключается только на разницу: {}. Прежний договор остаётся в силе.", en: "The new contract covers only the difference: {}. The earlier contract stays in force."}
+anew-earlier-case: {kk: "Бұрынғы іс: №\u00a0{}", ru: "Прежнее дело №\u00a0{}", en: "Earlier case {}"}
+benefit-replaced: {kk: "Жаңа шешіммен ауыстырылды", ru: "Заменено новым решением", en: "Replaced by a new decision"}
+paper-cancelled: {kk: "Құжат түпнұсқа, бірақ ондағы шешімнің күші жойылған: {}.", ru: "Документ подлинный, но решение в нём отменено ({}).", en: "The document is genuine, but its decision was cancelled on {}."}
+paper-replaced-by: {kk: "Оны №\u00a0{} істегі шешім ауыстырады. Құжаттың өзі өзгертілмейді.", ru: "Его заменяет решение по делу №\u00a0{}. Сам документ не изменяется.", en: "The decision in the case {} replaces it. The document itself does not change."}
+anew-added-sum: {kk: "жаңа шешім {} қосты", ru: "новое решение добавило {}", en: "the new decision added {}"}

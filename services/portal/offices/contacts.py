@@ -1,0 +1,142 @@
+"""The pages on which a head or the operator enters an office's address, hours and telephone."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from starlette.responses import Response
+
+from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.session import render_login
+from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
+from shared.texts.languages import LANGUAGES
+from shared.texts.phones import format_phone
+
+OFFICES_API_PATH = f"{INTAKE_API_PATH}/offices"
+TEXT_FIELDS = ("address", "hours", "head_post")
+ELIGIBILITY_INPUT_NAME_PREFIX = "eligibility."
+OFFICE_CODE_INPUT_NAME = "details-of"
+"""The name of the hidden, signed input that says which office the form edits."""
+
+
+async def office_list_page(visit: PortalRequestContext) -> Response:
+    """List the offices that the user may edit. The head of one office goes straight to its form."""
+    offices = await _fetch_editable_offices(visit)
+    if len(offices) == 1:
+        return visit.redirect(f"/offices/{offices[0]['office']}")
+    return visit.render_page("offices/contacts/offices.html", offices=offices)
+
+
+async def office_page(visit: PortalRequestContext) -> Response:
+    code = visit.request.path_params["office"]
+    if visit.request.method != "POST":
+        office = await _fetch_editable_office(visit, code)
+        return _render_office_form(visit, office, _build_initial_office_form_values(office))
+    form = await visit.read_form()
+    try:
+        return await _save_office_details(visit, await _fetch_editable_office(visit, code), form)
+    except ApiError as error:
+        if error.status != 401:
+            raise
+    return await render_login(visit, 401, to=visit.request.url.path, kept={name: [text] for name, text in form.items()})
+
+
+async def show_office_form_after_login(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
+    """Show the office's form again after a login, with what the user had entered before the session ended.
+
+    Raises ForgedForm if the form belongs to another account.
+    """
+    typed = {name: texts[0] for name, texts in kept.items()}
+    code = visit.signer.verify(visit.account_id, typed[OFFICE_CODE_INPUT_NAME])["office"]
+    return _render_office_form(visit, await _fetch_editable_office(visit, code), typed)
+
+
+async def _save_office_details(
+    visit: PortalRequestContext, office: Mapping[str, Any], form: Mapping[str, str]
+) -> Response:
+    code, body = office["office"], _build_office_request_body(form, office)
+    try:
+        await visit.api.send_command("PUT", f"{OFFICES_API_PATH}/{code}/details", form.get("key", ""), json=body)
+    except ApiError as error:
+        if error.status == 401:
+            raise
+        return _render_office_form(visit, office, form, visit.describe_error(error), error.status)
+    return visit.redirect_with_message(visit.translate("office-saved"), f"/offices/{code}")
+
+
+def _render_office_form(
+    visit: PortalRequestContext,
+    office: Mapping[str, Any],
+    typed: Mapping[str, str],
+    problem: Mapping[str, Any] | None = None,
+    status: int = 200,
+) -> Response:
+    wrong = {
+        _get_input_group_of_error(error["pointer"]): ". ".join(dict.fromkeys((error["what"], error["how"]))).rstrip(
+            ". "
+        )
+        for error in (problem or {}).get("errors") or ()
+    }
+    seal = visit.signer.sign(visit.account_id, {"office": office["office"]})
+    return visit.render_page(
+        "offices/contacts/office.html", status, office=office, typed=typed, problem=problem, wrong=wrong, seal=seal
+    )
+
+
+async def _fetch_editable_office(visit: PortalRequestContext, code: str) -> dict[str, Any]:
+    for office in await _fetch_editable_offices(visit):
+        if office["office"] == code:
+            return office
+    raise ApiError(404, {})
+
+
+async def _fetch_editable_offices(visit: PortalRequestContext) -> list[dict[str, Any]]:
+    """Return the offices that the user may edit: all for an operator, and their own for a head. The API checks this again."""
+    if not visit.roles:
+        raise ApiError(401, {})
+    own = {grant.get("provider") for grant in visit.token_claims["grants"] if grant["role"] == "head"}
+    offices = await visit.api.get(OFFICES_API_PATH)
+    if editable := [office for office in offices if "operator" in visit.roles or office["office"] in own]:
+        return editable
+    raise ApiError(404, {})
+
+
+def _build_initial_office_form_values(office: Mapping[str, Any]) -> dict[str, str]:
+    """Return the office's stored details by input name. A translation that equals the Russian text is left empty."""
+    if not (translations := office["translations"]):
+        return {}
+    texts = {name: translations[name] for name in TEXT_FIELDS if translations[name]}
+    texts |= {ELIGIBILITY_INPUT_NAME_PREFIX + service: text for service, text in translations["eligibility"].items()}
+    values = {
+        f"{name}.{language}": text[language]
+        for name, text in texts.items()
+        for language in LANGUAGES
+        if language == "ru" or text[language] != text["ru"]
+    }
+    return values | {"telephone": format_phone(office["telephone"])}
+
+
+def _build_office_request_body(form: Mapping[str, str], office: Mapping[str, Any]) -> dict[str, Any]:
+    def read_text(name: str) -> dict[str, str]:
+        typed = {language: form.get(f"{name}.{language}", "").replace("\r\n", "\n") for language in LANGUAGES}
+        return {language: text for language, text in typed.items() if text.strip()}
+
+    eligibility = {service: read_text(ELIGIBILITY_INPUT_NAME_PREFIX + service) for service in office["services"]}
+    return {
+        "address": read_text("address"),
+        "hours": read_text("hours"),
+        "telephone": form.get("telephone", ""),
+        "head_post": read_text("head_post") or None,
+        "eligibility": {service: text for service, text in eligibility.items() if text},
+    }
+
+
+def _get_input_group_of_error(pointer: str) -> str:
+    """Return the group of inputs that an error's JSON pointer lies in, such as `address` for `/address/kk`."""
+    parts = [part for part in pointer.strip("/").replace("~1", "/").split("/") if part not in LANGUAGES]
+    return ELIGIBILITY_INPUT_NAME_PREFIX + "/".join(parts[1:]) if parts[:1] == ["eligibility"] else "/".join(parts)
+
+
+ROUTES: tuple[PageRoute, ...] = (
+    ("/offices", office_list_page, ()),
+    ("/offices/{office:path}", office_page, GET_AND_POST),
+)

@@ -1,0 +1,99 @@
+"""The operator's pages for legal acts: publish an act from an archive file, announce calls for applications, and adapt
+an act for a region.
+"""
+
+import asyncio
+import base64
+from typing import Any
+
+from starlette.datastructures import FormData, UploadFile
+from starlette.responses import Response
+
+from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.offices.operator.policies import POLICIES_API_PATH
+from services.portal.regulations.diagrams.changes import render_procedure_previews
+from services.portal.visit import PortalRequestContext
+
+LEGAL_ACTS_API_PATH = f"{INTAKE_API_PATH}/acts"
+MAX_PREVIEWED_ARCHIVE_BYTES = 8_000_000
+"""The size, after Base64 encoding, of the largest archive of a legal act that the API accepts."""
+
+
+async def legal_acts_page(visit: PortalRequestContext) -> Response:
+    """List the legal acts, and handle the form that publishes an act from an uploaded archive file.
+
+    The `check` button only validates the archive, and shows its diagrams.
+    """
+    if visit.request.method != "POST":
+        return await _render_legal_acts_page(visit)
+    async with visit.request.form(max_part_size=MAX_PREVIEWED_ARCHIVE_BYTES) as form:
+        key, only_check = str(form.get("key", "")), "check" in form
+        policies = {"policies": [str(name) for name in form.getlist("policies")]}
+        archive = await _read_archive(form)
+    file = None if archive is None else {"file": ("act.zip", archive, "application/zip")}
+    try:
+        if only_check:
+            checked = await visit.api.send_request("POST", f"{LEGAL_ACTS_API_PATH}/checks", files=file)
+            return await _render_act_preview(visit, checked.json(), archive or b"", policies["policies"])
+        result = await visit.api.send_command("POST", LEGAL_ACTS_API_PATH, key, files=file, data=policies)
+    except ApiError as problem:
+        if problem.status == 401:
+            raise
+        return await _render_legal_acts_page(
+            visit, problem.status, problem=visit.describe_error(problem), chosen=policies["policies"]
+        )
+    return visit.redirect_with_message(visit.translate("act-published"), f"/acts/{result['act']}")
+
+
+async def _read_archive(form: FormData) -> bytes | None:
+    """Return the act's archive: either the uploaded file, or the copy that the preview page sends back in a hidden input."""
+    if isinstance(upload := form.get("file"), UploadFile):
+        return await upload.read()
+    try:
+        return base64.b64decode(str(form["checked"]), validate=True)
+    except (KeyError, ValueError):
+        return None
+
+
+async def _render_act_preview(
+    visit: PortalRequestContext, checked: dict[str, Any], archive: bytes, policies: list[str]
+) -> Response:
+    """Show what publishing an uploaded act would change. The form carries the same archive on to publishing."""
+    return visit.render_page(
+        "offices/operator/checked_act.html",
+        checked=checked,
+        previews=await render_procedure_previews(visit, checked["previews"]),
+        archive=base64.b64encode(archive).decode(),
+        policies=policies,
+    )
+
+
+async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200, **values: Any) -> Response:
+    listed, policies = await asyncio.gather(
+        visit.api.get(LEGAL_ACTS_API_PATH, examples="true"), visit.api.get(POLICIES_API_PATH)
+    )
+    acts, values["examples"] = [act for act in listed if act["published"]], [act for act in listed if act["example"]]
+    policy_titles = {policy["name"]: policy["title"] for policy in policies}
+    return visit.render_page("offices/operator/acts.html", status, acts=acts, policy_titles=policy_titles, **values)
+
+
+async def legal_act_page(visit: PortalRequestContext) -> Response:
+    code = visit.request.path_params["act"]
+    act_data = next(
+        (candidate for candidate in await visit.api.get(LEGAL_ACTS_API_PATH) if candidate["code"] == code), None
+    )
+    if act_data is None:
+        raise ApiError(404, {})
+    paths = [f"{INTAKE_API_PATH}/procedures/{procedure['code']}" for procedure in act_data["procedures"]]
+    commands = await asyncio.gather(*(visit.api.get(f"{path}/commands") for path in paths))
+    values = await asyncio.gather(*(visit.api.get(f"{path}/values") for path in paths if act_data["archive"]))
+    return visit.render_page(
+        "offices/operator/act.html",
+        act=act_data,
+        procedures=list(zip(act_data["procedures"], commands, strict=True)),
+        values_by_procedure={one["procedure"]: one for one in values},
+    )
+
+
+async def download_legal_act_archive(visit: PortalRequestContext) -> Response:
+    return await visit.proxy_file_download(f"{LEGAL_ACTS_API_PATH}/{visit.request.path_params['act']}/archive")

@@ -1,0 +1,39 @@
+"""The page that lists complaints. It accepts the same filters as the register of applications, so reports can link to it."""
+
+import asyncio
+
+from starlette.responses import Response
+
+from services.portal.api_client import INTAKE_API_PATH
+from services.portal.offices.register.filters import describe_filters, is_period_valid
+from services.portal.visit import PortalRequestContext
+
+FILTER_NAMES_SHARED_WITH_CASE_LIST = ("from", "to", "by", "provider", "procedure", "unit")
+FILTER_BY_TAB = {
+    "all": {},
+    **{state: {"state": state} for state in ("open", "satisfied", "dismissed", "unconsidered")},
+    "late": {"late": "true"},
+}
+"""The filter that each tab of the complaints page applies, by tab name."""
+ROWS_PER_PAGE = 30
+
+
+async def complaints_page(visit: PortalRequestContext) -> Response:
+    query, register = visit.request.query_params, f"{INTAKE_API_PATH}/register"
+    shared = {name: query[name] for name in FILTER_NAMES_SHARED_WITH_CASE_LIST if query.get(name)}
+    if not is_period_valid(shared):
+        return visit.render_page("problem.html", 422, problem=visit.build_portal_error("register-wrong-period"))
+    chosen = {name: query[name] for name in ("state", "late") if query.get(name)}
+    found, choices = await asyncio.gather(
+        visit.api.get(f"{register}/complaints", **shared, **chosen, cursor=query.get("cursor"), limit=ROWS_PER_PAGE),
+        visit.api.get(f"{register}/choices"),
+    )
+    return visit.render_page(
+        "offices/register/complaints.html",
+        found=found,
+        tabs=FILTER_BY_TAB,
+        chosen=chosen,
+        asked=shared,
+        choices=choices,
+        describe=lambda say: describe_filters(say, shared, choices, with_tabs=False),
+    )

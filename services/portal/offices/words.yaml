@@ -1,0 +1,453 @@
+# The register of applications.
+register-title: {kk: "Өтінімдер журналы", ru: "Журнал заявок", en: "Register of applications"}
+register-find-how: {kk: "Тегі, ЖСН не нөмір", ru: "Фамилия, ИИН или номер", en: "Name, IIN or number"}
+register-number: {kk: "Өтінім нөмірі", ru: "Номер заявки", en: "Application number"}
+register-none: {kk: "Мұндай өтінім табылмады", ru: "Таких заявок нет", en: "No matching applications"}
+register-refine: {kk: "Кезең, сүзгілер және реті", ru: "Период, фильтры и порядок", en: "Period, filters and order"}
+register-by: {kk: "Қай күні", ru: "По дате", en: "By the date of"}
+register-by-received: {kk: "қабылданған", ru: "приёма", en: "receipt"}
+register-by-ended: {kk: "аяқталған", ru: "завершения", en: "the end"}
+register-from: {kk: "Бастап", ru: "С", en: "From"}
+register-to: {kk: "Дейін", ru: "По", en: "To"}
+register-provider: {kk: "Мекеме", ru: "Учреждение", en: "Office"}
+register-unit: {kk: "Елді мекен", ru: "Населённый пункт", en: "Settlement"}
+register-step: {kk: "Сатысы", ru: "Этап", en: "Step"}
+register-by-name: {kk: "Әліпби бойынша", ru: "По алфавиту", en: "By name"}
+register-no-unit: {kk: "Елді мекені көрсетілмеген", ru: "Без населённого пункта", en: "No settlement"}
+register-no-step: {kk: "Ашық сатысы жоқ", ru: "Без открытого этапа", en: "No open step"}
+register-no-executor: {kk: "Орындаушысы жоқ", ru: "Без исполнителя", en: "No executor"}
+register-received-from-to: {kk: "{0} – {1} аралығында қабылданған", ru: "Приняты с {0} по {1}", en: "Received from {0} to {1}"}
+register-received-from: {kk: "{0} күнінен бастап қабылданған", ru: "Приняты с {0}", en: "Received since {0}"}
+register-received-to: {kk: "{0} күніне дейін қабылданған", ru: "Приняты по {0}", en: "Received until {0}"}
+register-ended-from-to: {kk: "{0} – {1} аралығында аяқталған", ru: "Завершены с {0} по {1}", en: "Ended from {0} to {1}"}
+register-ended-from: {kk: "{0} күнінен бастап аяқталған", ru: "Завершены с {0}", en: "Ended since {0}"}
+register-ended-to: {kk: "{0} күніне дейін аяқталған", ru: "Завершены по {0}", en: "Ended until {0}"}
+register-remove-filter: {kk: "сүзгіні алып тастау", ru: "убрать фильтр", en: "remove this filter"}
+register-sought: {kk: "Іздеу: «{0}»", ru: "Поиск: «{0}»", en: "Search for “{0}”"}
+register-all: {kk: "Барлығы", ru: "Все", en: "All"}
+register-running: {kk: "Жұмыста", ru: "В работе", en: "In progress"}
+register-overdue: {kk: "Мерзімі өтті", ru: "Просрочено", en: "Overdue"}
+register-unanswered: {kk: "Жауап күтуде", ru: "Ждут ответа", en: "Awaiting a reply"}
+register-granted: {kk: "Мақұлданды", ru: "Одобрено", en: "Granted"}
+register-refused: {kk: "Бас тартылды", ru: "Отказано", en: "Refused"}
+register-withdrawn: {kk: "Кері қайтарылды", ru: "Отозвано", en: "Withdrawn"}
+register-late: {kk: "Мерзімі бұзылды", ru: "Срок нарушен", en: "Missed a deadline"}
+register-in_hearing: {kk: "Тыңдауда", ru: "На заслушивании", en: "In a hearing"}
+register-hearing-ever: {kk: "Бас тарту алдын ала хабарланған", ru: "Отказ объявлялся заранее", en: "A refusal was announced"}
+register-anew-true: {kk: "Шешімінің күші жойылған", ru: "Решение отменялось", en: "A decision was cancelled"}
+register-channel-paper: {kk: "Қағаз түрінде", ru: "На бумаге", en: "On paper"}
+register-channel-portal: {kk: "Портал арқылы", ru: "Через портал", en: "Through the portal"}
+register-open-complaint: {kk: "Шағым бар", ru: "Есть жалоба", en: "Has a complaint"}
+register-refuse-from: {kk: "Тыңдау: {0} күнінен бастап бас тартуға болады", ru: "Заслушивание: отказ возможен с {0}", en: "Hearing: a refusal is possible from {0}"}
+register-anew-of: {kk: "{0} ісінің орнына", ru: "Взамен дела {0}", en: "In place of {0}"}
+register-print: {kk: "Басып шығару", ru: "Печать", en: "Print"}
+register-download: {kk: "Excel-ге жүктеу", ru: "Скачать в Excel", en: "Download for Excel"}
+register-choose: {kk: "Таңдау", ru: "Выбор", en: "Selection"}
+register-position: {kk: "№", ru: "№", en: "No."}
+register-received: {kk: "Қабылданды", ru: "Принято", en: "Received"}
+register-step-or-outcome: {kk: "Сатысы немесе нәтижесі", ru: "Этап или итог", en: "Step or outcome"}
+register-due: {kk: "Мерзімі", ru: "Срок", en: "Deadline"}
+register-sum: {kk: "Сомасы", ru: "Сумма", en: "Sum"}
+register-question: {kk: "Сұрағы бар", ru: "Есть вопрос", en: "Has a question"}
+register-due-on: {kk: "{0} дейін", ru: "До {0}", en: "By {0}"}
+register-due-today: {kk: "Бүгін, {0} дейін", ru: "Сегодня до {0}", en: "Today by {0}"}
+register-overdue-since: {kk: "Мерзімі {0} өтті", ru: "Срок истёк {0}", en: "Overdue since {0}"}
+register-on-time: {kk: "мерзімінде", ru: "в срок", en: "on time"}
+register-missed: {kk: "{0} мерзім бұзылды", ru: "Нарушен {0} срок|Нарушено {0} срока|Нарушено {0} сроков", en: "{0} deadline missed|{0} deadlines missed"}
+register-erased: {kk: "Деректері жойылған", ru: "Данные удалены", en: "Data erased"}
+register-range: {kk: "{0}–{1}, барлығы {2}", ru: "{0}–{1} из {2}", en: "{0}–{1} of {2}"}
+register-count: {kk: "Барлығы {0} өтінім", ru: "Всего {0} заявка|Всего {0} заявки|Всего {0} заявок", en: "{0} application in all|{0} applications in all"}
+register-granted-in-all: {kk: "Барлығы тағайындалды", ru: "Всего назначено", en: "Granted in all"}
+register-as-of: {kk: "{0} жағдайы бойынша", ru: "По состоянию на {0}", en: "As of {0}"}
+register-print-how: {kk: "Басып шығару үшін Ctrl+P басыңыз.", ru: "Чтобы напечатать, нажмите Ctrl+P.", en: "Press Ctrl+P to print."}
+register-wrong-period: {kk: "Кезең дұрыс көрсетілмеген", ru: "Период указан неверно", en: "The period is not valid"}
+register-wrong-period-how:
+  kk: Екі күнді де тексеріңіз. Кезеңнің басы оның соңынан кеш болмауы керек.
+  ru: Проверьте обе даты. Начало периода не может быть позже его конца.
+  en: Check both dates. A period cannot begin after it ends.
+register-too-long: {kk: "Басып шығару үшін тым ұзын", ru: "Слишком много строк для печати", en: "Too many rows to print"}
+register-too-long-how:
+  kk: Бір жолы 5 000 өтінімге дейін басып шығаруға болады. Қысқарақ кезеңді таңдаңыз немесе журналды Excel-ге жүктеңіз.
+  ru: За один раз можно напечатать до 5 000 заявок. Выберите период короче или скачайте журнал в Excel.
+  en: Up to 5,000 applications can be printed at once. Choose a shorter period, or download the register for Excel.
+
+# The register of complaints.
+complaints-register: {kk: "Шағымдар журналы", ru: "Журнал жалоб", en: "Register of complaints"}
+complaints-none: {kk: "Мұндай шағым жоқ", ru: "Таких жалоб нет", en: "No matching complaints"}
+complaints-heading: {kk: "Шағымдар", ru: "Жалобы", en: "Complaints"}
+complaints-all: {kk: "Барлығы", ru: "Всего", en: "All"}
+complaints-open: {kk: "Қаралып жатыр", ru: "На рассмотрении", en: "Pending"}
+complaints-satisfied: {kk: "Қанағаттандырылды", ru: "Удовлетворено", en: "Satisfied"}
+complaints-dismissed: {kk: "Қанағаттандырылмады", ru: "Отклонено", en: "Dismissed"}
+complaints-unconsidered: {kk: "Қараусыз қалдырылды", ru: "Без рассмотрения", en: "Not considered"}
+complaints-late: {kk: "Мерзімі бұзылды", ru: "Срок нарушен", en: "Missed a deadline"}
+complaints-about: {kk: "Неге шағым", ru: "На что", en: "About"}
+complaints-about-decision: {kk: "Шешімге", ru: "На решение", en: "A decision"}
+complaints-about-stop: {kk: "Көмектің тоқтатылуына", ru: "На прекращение помощи", en: "A stopped benefit"}
+complaints-about-silence: {kk: "Шешімнің кешігуіне", ru: "На отсутствие решения", en: "No decision in time"}
+complaints-filed-late: {kk: "Мерзімнен кейін берілген", ru: "Подана позже срока", en: "Filed late"}
+complaints-passed-on: {kk: "Жоғары тұрған органда", ru: "В вышестоящем органе", en: "With the higher body"}
+complaints-state: {kk: "Жағдайы", ru: "Состояние", en: "State"}
+
+# Work queues, and missed deadlines on the page of a case.
+queue-held-by: {kk: "Кімде: {0}", ru: "У кого: {0}", en: "With: {0}"}
+queue-escalated: {kk: "Басқаларда кешігіп жатқан істер", ru: "Задерживаются у других", en: "Delayed by others"}
+queue-own-cases: {kk: "Маған тапсырылған істер", ru: "Порученные мне дела", en: "Cases assigned to me"}
+queue-own-cases-how:
+  kk: "Қазір басқа адамды күтіп тұрғандары да осында."
+  ru: "В том числе те, где сейчас шаг за другими."
+  en: "Including those that now wait for somebody else."
+case-has-question: {kk: "Өтініш беруші жауап күтіп отыр", ru: "Заявитель ждёт ответа", en: "The applicant awaits an answer"}
+queue-sitting: {kk: "Отырыс, {0}", ru: "Заседание, {0}", en: "Sitting, {0}"}
+deadline-passed: {kk: "{0}: мерзімі {1} өтті.", ru: "{0}: срок истёк {1}.", en: "{0} was due on {1}."}
+deadline-done-late: {kk: "Кешігіп орындалды. Мерзімі {0} еді.", ru: "Выполнено с опозданием. Срок истёк {0}.", en: "Done late. It was due on {0}."}
+deadline-overdue: {kk: "Мерзімі {0} өтті.", ru: "Срок истёк {0}.", en: "Overdue since {0}."}
+deadline-missed-before: {kk: "Бұрынғы мерзімі ({0}) бұзылды.", ru: "Прежний срок ({0}) был нарушен.", en: "An earlier deadline, {0}, was missed."}
+deadlines-overdue: {kk: "Істің мерзімі өтті", ru: "Дело просрочено", en: "This case is overdue"}
+deadlines-missed: {kk: "Іс мерзімі бұзылып аяқталды", ru: "Дело завершено с нарушением срока", en: "This case missed a deadline"}
+decision-by: {kk: "Шешім мерзімі", ru: "Решение до", en: "Decision by"}
+decision-expected: {kk: "Шешім {0} күнінен кешіктірілмей қабылдануы тиіс.", ru: "Решение должно быть принято не позднее {0}.", en: "The decision is due by {0}."}
+
+# Words of the pages that do one action for several cases.
+selection-tick: {kk: "Таңдау: {0}", ru: "Выбрать: {0}", en: "Select: {0}"}
+selection-ticked: {kk: "Таңдалды:", ru: "Выбрано:", en: "Selected:"}
+selection-go: {kk: "Таңдалғандармен әрекет ету", ru: "Действие с выбранными", en: "Act on the selected"}
+selection-all: {kk: "Беттегі барлық істі таңдау ({0})", ru: "Выбрать все на странице ({0})", en: "Select all on this page ({0})"}
+selection-count: {kk: "{0} іс таңдалды", ru: "Выбрано {0} дело|Выбрано {0} дела|Выбрано {0} дел", en: "{0} case selected|{0} cases selected"}
+selection-cases: {kk: "{0} іс", ru: "{0} дело|{0} дела|{0} дел", en: "{0} case|{0} cases"}
+selection-back: {kk: "Тізімге оралу", ru: "Вернуться к списку", en: "Back to the list"}
+selection-same-input: {kk: "Енгізгеніңіз әр іске бірдей жазылады.", ru: "То, что вы укажете, запишется в каждое дело.", en: "What you enter is recorded in every case."}
+selection-choose: {kk: "Бұл істермен не істеу керек?", ru: "Что сделать с этими делами?", en: "What should be done with these cases?"}
+selection-other-actions: {kk: "Басқа әрекеттер", ru: "Другие действия", en: "Other actions"}
+selection-partial: {kk: "Істердің бір бөлігіне ғана", ru: "Только для части дел", en: "For some of the cases only"}
+selection-nothing-shared: {kk: "Бұл істерге ортақ әрекет жоқ", ru: "Для этих дел нет общего действия", en: "These cases have no action in common"}
+selection-nothing-shared-how:
+  kk: Бір қадамда тұрған істерді таңдаңыз. Қорытындылар, сомалар және қол қойылатын құжаттар әр істің өз бетінде ресімделеді.
+  ru: Выберите дела, которые стоят на одном шаге. Заключения, суммы и всё, что нужно подписать, оформляют на странице каждого дела.
+  en: Select cases that are at the same step. Findings, sums and anything that needs a signature are entered on each case's own page.
+selection-ended: {kk: "Аяқталған, сондықтан кірмейді", ru: "Уже завершены и не войдут", en: "Already ended and left out"}
+selection-case-ended: {kk: "Іс аяқталған", ru: "Дело уже завершено", en: "The case has ended"}
+selection-result: {kk: "Орындалды: {0}, орындалмады: {1}", ru: "Выполнено: {0}, не выполнено: {1}", en: "{0} done, {1} failed"}
+selection-all-done: {kk: "{0} іс бойынша орындалды", ru: "Выполнено по {0} делу|Выполнено по {0} делам|Выполнено по {0} делам", en: "Done for {0} case|Done for all {0} cases"}
+selection-failed: {kk: "Орындалмаған істер", ru: "Где не получилось", en: "Where it failed"}
+selection-done: {kk: "Орындалған істер", ru: "Где выполнено", en: "Where it is done"}
+selection-retry: {kk: "Қалғандарын қайталау", ru: "Повторить для оставшихся", en: "Try the rest again"}
+selection-empty: {kk: "Бірде-бір іс таңдалмаған", ru: "Не выбрано ни одного дела", en: "No case is selected"}
+selection-empty-how: {kk: "Тізімде керек істерді белгілеңіз.", ru: "Отметьте нужные дела в списке.", en: "Tick the cases in the list."}
+selection-too-many: {kk: "Тым көп іс таңдалған", ru: "Выбрано слишком много дел", en: "Too many cases are selected"}
+selection-too-many-how: {kk: "Бір ретте ең көбі {0} іс таңдауға болады.", ru: "За один раз можно выбрать не больше {0} дел.", en: "You can select at most {0} cases at a time."}
+selection-unreadable:
+  kk: "Белгіленген {0} іс сізге енді қолжетімсіз, сондықтан тізімге кірмеді."
+  ru: "{0} отмеченное дело вам больше недоступно и в список не вошло.|{0} отмеченных дела вам больше недоступны и в список не вошли.|{0} отмеченных дел вам больше недоступны и в список не вошли."
+  en: "One ticked case is left out, because you can no longer open it.|{0} ticked cases are left out, because you can no longer open them."
+
+# The head's overview and the public statistics.
+overview: {kk: "Шолу", ru: "Обзор", en: "Overview"}
+overview-all-offices: {kk: "Барлық мекеме", ru: "Все учреждения", en: "All offices"}
+overview-download: {kk: "Excel-дегі есеп", ru: "Скачать отчёт в Excel", en: "Download the report for Excel"}
+
+overview-urgent: {kk: "Шұғыл істер", ru: "Срочное", en: "Urgent"}
+overview-none-overdue: {kk: "Мерзімі өткен іс жоқ", ru: "Просроченных дел нет", en: "No case is overdue"}
+overview-most-overdue: {kk: "басым бөлігі – {0}", ru: "больше всего – {0}", en: "most of them in {0}"}
+overview-own-work: {kk: "тапсырма кезегіңізде", ru: "задача в вашей очереди|задачи в вашей очереди|задач в вашей очереди", en: "task in your queue|tasks in your queue"}
+overview-due-today: {kk: "{0} тапсырманың мерзімі бүгін бітеді", ru: "из них {0} нужно выполнить сегодня", en: "{0} is due today|{0} are due today"}
+overview-unanswered:
+  kk: "өтініш беруші жауап күтіп отыр"
+  ru: "заявитель ждёт ответа|заявителя ждут ответа|заявителей ждут ответа"
+  en: "applicant awaits an answer|applicants await an answer"
+overview-overdue: {kk: "істің мерзімі өтті", ru: "дело просрочено|дела просрочены|дел просрочено", en: "case is overdue|cases are overdue"}
+
+overview-period: {kk: "Кезең", ru: "Период", en: "Period"}
+overview-this-month: {kk: "Осы ай", ru: "Этот месяц", en: "This month"}
+overview-last-month: {kk: "Өткен ай", ru: "Прошлый месяц", en: "Last month"}
+overview-quarter: {kk: "Тоқсан", ru: "Квартал", en: "Quarter"}
+overview-year: {kk: "Жыл", ru: "Год", en: "Year"}
+overview-other-period: {kk: "Басқа кезең", ru: "Другой период", en: "Another period"}
+overview-first-day: {kk: "Бірінші күні", ru: "Первый день", en: "First day"}
+overview-last-day: {kk: "Соңғы күні", ru: "Последний день", en: "Last day"}
+overview-count-by: {kk: "Қай істер саналады", ru: "Какие дела считать", en: "Cases to count"}
+overview-by-receipt: {kk: "Осы күндері қабылданған", ru: "Принятые в эти дни", en: "Received on these days"}
+overview-by-end: {kk: "Осы күндері аяқталған", ru: "Завершённые в эти дни", en: "Ended on these days"}
+overview-invalid-period:
+  kk: "Екі күнді көрсетіңіз: соңғысы біріншісінен ерте болмауы керек. Әзірге осы ай көрсетіліп тұр."
+  ru: "Укажите две даты так, чтобы последний день был не раньше первого. Пока показан этот месяц."
+  en: "Enter two dates, with the last day no earlier than the first. This month is shown meanwhile."
+
+overview-results: {kk: "Кезең қорытындысы", ru: "Итоги периода", en: "Results of the period"}
+overview-received-in: {kk: "{0}: қабылданған өтінімдер", ru: "{0}: принятые заявки", en: "{0}: applications received"}
+overview-ended-in: {kk: "{0}: аяқталған істер", ru: "{0}: завершённые дела", en: "{0}: cases ended"}
+overview-none-received: {kk: "Бұл кезеңде өтінім түскен жоқ.", ru: "В этот период заявок не поступало.", en: "No applications were received in this period."}
+overview-none-ended: {kk: "Бұл кезеңде аяқталған іс жоқ.", ru: "В этот период ни одно дело не завершено.", en: "No case ended in this period."}
+overview-all-received: {kk: "Қабылданды", ru: "Принято", en: "Received"}
+overview-all-ended: {kk: "Аяқталды", ru: "Завершено", en: "Ended"}
+overview-granted: {kk: "Мақұлданды", ru: "Одобрено", en: "Granted"}
+overview-refused: {kk: "Бас тартылды", ru: "Отказано", en: "Refused"}
+overview-withdrawn: {kk: "Кері қайтарылды", ru: "Отозвано", en: "Withdrawn"}
+overview-running: {kk: "Жұмыста", ru: "В работе", en: "In progress"}
+overview-late: {kk: "Мерзімі бұзылды", ru: "Срок нарушен", en: "Missed a deadline"}
+overview-sum: {kk: "Сомасы", ru: "Сумма", en: "Sum"}
+overview-total: {kk: "Барлығы", ru: "Всего", en: "Total"}
+overview-for-sum: {kk: "сомасы {0}", ru: "на {0}", en: "worth {0}"}
+overview-of-decisions: {kk: "шешімдердің {0}\u00a0%", ru: "{0}\u00a0% решений", en: "{0}% of decisions"}
+overview-of-cases: {kk: "істердің {0}\u00a0%", ru: "{0}\u00a0% дел", en: "{0}% of cases"}
+overview-ended-meanwhile:
+  kk: "Бұрын қабылданғандарын қоса алғанда, осы кезеңде аяқталған істер:"
+  ru: "Завершено за этот период, считая принятые раньше:"
+  en: "Ended in this period, including those received earlier:"
+
+overview-by-week: {kk: "Апталар бойынша", ru: "По неделям", en: "Week by week"}
+overview-by-month: {kk: "Айлар бойынша", ru: "По месяцам", en: "Month by month"}
+overview-by-year: {kk: "Жылдар бойынша", ru: "По годам", en: "Year by year"}
+overview-by-provider: {kk: "Мекемелер бойынша", ru: "По учреждениям", en: "By office"}
+overview-by-unit: {kk: "Елді мекендер бойынша", ru: "По населённым пунктам", en: "By settlement"}
+overview-by-procedure: {kk: "Қызметтер бойынша", ru: "По услугам", en: "By service"}
+overview-who-has-cases: {kk: "Істер қазір кімде", ru: "У кого дела сейчас", en: "Who has the cases now"}
+overview-where-cases-are: {kk: "Істер қазір қай сатыда", ru: "На каком этапе дела сейчас", en: "Where the cases stand now"}
+overview-where-overdue: {kk: "Мерзімі өткен істер қайда", ru: "Где есть просроченные дела", en: "Where cases are overdue"}
+overview-provider: {kk: "Мекеме", ru: "Учреждение", en: "Office"}
+overview-unit: {kk: "Елді мекен", ru: "Населённый пункт", en: "Settlement"}
+overview-procedure: {kk: "Қызмет", ru: "Услуга", en: "Service"}
+overview-executor: {kk: "Орындаушы", ru: "Исполнитель", en: "Executor"}
+overview-step: {kk: "Саты", ru: "Этап", en: "Step"}
+
+overview-left-of: {kk: "қалды, барлығы {0}", ru: "осталось из {0}", en: "left of {0}"}
+overview-reserved: {kk: "Жыл ішінде тағайындалды", ru: "Назначено за год", en: "Committed this year"}
+overview-proposed: {kk: "Шешім күтіп тұр", ru: "Ждёт решения", en: "Awaiting the decision"}
+overview-will-remain: {kk: "Содан кейін қалады", ru: "После этого останется", en: "Left after that"}
+overview-will-lack: {kk: "Жетпейтін сома", ru: "На это не хватает", en: "Short by"}
+overview-budget-how:
+  kk: "Бюджет бүкіл жылға есептеледі, ал тоқтатылған төлемдер оған қайтады. Сондықтан ол кезең сомасынан өзгеше."
+  ru: "Бюджет считается за весь год, а прекращённые выплаты в него возвращаются. Поэтому он отличается от суммы за период."
+  en: "The budget covers the whole year, and stopped payments return to it. It therefore differs from a period's sum."
+overview-change-budget: {kk: "Бюджетті өзгерту", ru: "Изменить бюджет", en: "Change the budget"}
+overview-set-budget: {kk: "Бюджетті енгізу", ru: "Указать бюджет", en: "Enter the budget"}
+overview-no-budget:
+  kk: "Бюджет әлі енгізілмеген. Онсыз бюджеттен төленетін көмекті тағайындау мүмкін емес."
+  ru: "Бюджет ещё не указан. Без него нельзя назначить помощь, которая из него выплачивается."
+  en: "The budget has not been entered. Until it is, no help that is paid from it can be granted."
+
+statistics: {kk: "Қызметтер статистикасы", ru: "Статистика услуг", en: "Service statistics"}
+statistics-of-year: {kk: "Қызметтер {0} жылы қалай көрсетілді", ru: "Как оказывались услуги в {0} году", en: "How services were provided in {0}"}
+statistics-about:
+  kk: "Қанша өтінім қаралды, қаншасы мақұлданды және адамдар нәтижені қанша күтті."
+  ru: "Сколько заявок рассмотрено, сколько из них одобрено и как долго люди ждали результата."
+  en: "How many applications were decided, how many were granted, and how long people waited for the result."
+statistics-decisions: {kk: "Қаралған өтінім", ru: "Рассмотрено заявок", en: "Applications decided"}
+statistics-grants: {kk: "Оның ішінде мақұлданғаны", ru: "Из них одобрено", en: "Of them granted"}
+statistics-median: {kk: "Әдетте күту, жұмыс күні", ru: "Обычно ждут, рабочих дней", en: "Usual wait, working days"}
+statistics-on-time: {kk: "Мерзімі бұзылмай қаралды", ru: "Без нарушения сроков", en: "Within every deadline"}
+statistics-none:
+  kk: "Бұл жылы әзірге бірде-бір қызмет бойынша он шешім жиналған жоқ."
+  ru: "За этот год пока ни по одной услуге не набралось десяти решений."
+  en: "No service has reached ten decisions in this year."
+statistics-method: {kk: "Қалай есептеледі", ru: "Как это посчитано", en: "How this is counted"}
+statistics-method-cases:
+  kk: "Осы жылы мақұлдаумен немесе бас тартумен аяқталған істер саналады. Кері қайтарылған өтінімдер есепке кірмейді."
+  ru: "Учтены дела, которые в этом году завершились одобрением или отказом. Отозванные заявки не учитываются."
+  en: "The figures cover cases that ended in a grant or a refusal in that year. Withdrawn applications are left out."
+statistics-method-days:
+  kk: "Күту өтінім қабылданғаннан іс аяқталғанға дейін саналады. Медиана көрсетілген: адамдардың кемінде жартысы одан ұзақ күткен жоқ."
+  ru: "Ожидание считается от приёма заявки до завершения дела. Показана медиана: не меньше половины людей ждали не дольше."
+  en: "The wait runs from the receipt of the application to the end of the case. It is the median: at least half waited no longer."
+statistics-method-privacy:
+  kk: "Шешімі оннан аз қызмет көрсетілмейді, өйткені шағын сандардан адамдарды тануға болады."
+  ru: "Услуга, по которой меньше десяти решений, не показывается: по малым числам можно узнать людей."
+  en: "A service with fewer than ten decisions is not shown, because small numbers can identify people."
+statistics-as-of: {kk: "Деректер сағат сайын жаңарады. Соңғы есептеу: {0}.", ru: "Данные обновляются раз в час. Последний подсчёт: {0}.", en: "The figures are updated hourly. Last counted: {0}."}
+
+# Texts of the pages for operators and auditors.
+policies: {kk: "Бақылау ережелері", ru: "Правила контроля", en: "Policies"}
+policies-how:
+  kk: Ереже бірден, соның ішінде жүріп жатқан істерге де қолданылады. Ереже өшірілсе, бұл туралы басшы мен аудиторға хабарланады.
+  ru: Правило действует сразу, в том числе в уже начатых делах. Если правило выключить, об этом узнают руководитель и аудитор.
+  en: A policy applies at once, also to cases in progress. If you switch one off, the provider's head and the auditor are told.
+policies-about:
+  kk: Әр қызмет берушіде қай қатаң ережелер қосылған.
+  ru: Какие строгие правила включены у каждого услугодателя.
+  en: Which stricter rules are on at each service provider.
+policies-off-here: {kk: "Өшірулі: {0}", ru: "Выключено: {0}", en: "Off: {0}"}
+policies-read-only: {kk: "Ережелерді оператор қосады және өшіреді.", ru: "Правила включает и выключает оператор.", en: "The operator switches policies on and off."}
+policies-of-ended-acts: {kk: "Актілерінің күші жойылған қызмет берушілер", ru: "Услугодатели, чьи акты утратили силу", en: "Providers whose acts have expired"}
+policies-for-new-act: {kk: "Акт жаңа болса, мына бақылау ережелерін қосу", ru: "Если акт новый, включить правила контроля", en: "If the act is new, switch on these policies"}
+policies-that-are-off: {kk: "Өшірілген бақылау ережелері", ru: "Выключенные правила контроля", en: "Policies that are off"}
+policies-were-switched-off: {kk: "Бақылау ережесі өшірілген болатын", ru: "Правило контроля было выключено", en: "A policy was switched off"}
+policy-on: {kk: "қосулы", ru: "включено", en: "on"}
+policy-off: {kk: "өшірулі", ru: "выключено", en: "off"}
+policy-on-again: {kk: "қайта қосылды", ru: "снова включено", en: "on again"}
+policy-last-off: {kk: "Соңғы рет өшірілген: {}, {}.", ru: "Последнее выключение: {}, {}.", en: "Last switched off: {}, {}."}
+policy-off-on-server: {kk: "сервердің пәрмен жолынан", ru: "из командной строки сервера", en: "from the server's command line"}
+policy-switched-on: {kk: "ереже қосылды", ru: "правило включено", en: "the policy is on"}
+policy-switched-off: {kk: "ереже өшірілді", ru: "правило выключено", en: "the policy is off"}
+switch-on: {kk: "Қосу", ru: "Включить", en: "Switch on"}
+switch-off: {kk: "Өшіру", ru: "Выключить", en: "Switch off"}
+staff: {kk: "Адамдар", ru: "Люди", en: "People"}
+bodies: {kk: "Комиссиялар", ru: "Комиссии", en: "Commissions"}
+name-or-number: {kk: "Аты-жөні немесе ЖСН", ru: "Имя или ИИН", en: "Name or IIN"}
+citizen-account: {kk: "Азаматтың есептік жазбасы", ru: "Учётная запись гражданина", en: "A citizen's account"}
+citizen-withheld: {kk: "Операторға азаматтың аты-жөні, мекенжайы және өтінімдері көрсетілмейді. Жеке басын куәліктегі ЖСН бойынша тексеріңіз.", ru: "Оператору не показываются имя, адрес и заявки гражданина. Проверяйте личность по ИИН в удостоверении.", en: "An operator is not shown a citizen's name, address or applications. Check who they are by the IIN on their identity card."}
+address-withheld: {kk: "Мекенжай көрсетілмейді", ru: "Адрес не показывается", en: "The address is not shown"}
+case-withheld: {kk: "Оператор істің нөмірін, күйін және мерзімдерін көреді. Адамдар туралы мәліметтер, сомалар мен құжаттар көрсетілмейді.", ru: "Оператор видит номер, состояние и сроки дела. Сведения о людях, суммы и документы не показываются.", en: "An operator sees a case's number, state and deadlines. People, sums and documents are not shown."}
+server-token: {kk: "Сервер токені (пәрмен жолы)", ru: "Токен сервера (командная строка)", en: "The server's token (command line)"}
+nameless: {kk: "Аты жоқ", ru: "Без имени", en: "No name"}
+no-roles: {kk: "Рөлі жоқ", ru: "Ролей нет", en: "No roles"}
+nobody-found: {kk: "Мұндай адам табылмады. Өтініш берушіні толық ЖСН бойынша іздеңіз.", ru: "Никто не найден. Заявителя ищите по полному ИИН.", en: "Nobody was found. To find an applicant, enter the full IIN."}
+nobody-yet: {kk: "Әзірге ешкім жоқ.", ru: "Пока никого нет.", en: "There is nobody yet."}
+everybody: {kk: "Барлық адам", ru: "Все люди", en: "Everybody"}
+who-is-missing: {kk: "Кім жетіспейді", ru: "Кого не хватает", en: "Unfilled roles"}
+who-is-missing-how:
+  kk: Регламенттер бойынша бұл адамдар қажет, бірақ олардың рөлі ешкімде жоқ.
+  ru: По регламентам эти люди нужны, но такой роли пока ни у кого нет.
+  en: The regulations need these roles, and nobody holds them yet.
+cant-log-in-yet:
+  kk: Әлі кіре алмайды, құпиясөзі жоқ. Бір реттік код беріңіз.
+  ru: Войти ещё не может, пароля нет. Выдайте одноразовый код.
+  en: This person has no password and can't log in yet. Give them a one-time code.
+roles: {kk: "Рөлдері", ru: "Роли", en: "Roles"}
+organisation: {kk: "ұйым", ru: "организация", en: "organisation"}
+no-address: {kk: "Мекенжай көрсетілмеген, хат бармайды", ru: "Адрес не указан, письма не приходят", en: "No e-mail address is known, so no e-mails are sent"}
+bodies-how:
+  kk: Алқалы орган шешетін өтінімдер солардың отырысына түседі.
+  ru: На их заседания попадают заявки, которые решаются коллегиально.
+  en: A body decides applications at its sittings.
+to-be-formed: {kk: "Әлі құрылмаған", ru: "Ещё не создано", en: "Not formed yet"}
+members: {kk: "Дауыс беретін {0} мүше", ru: "{0} член с правом голоса|{0} члена с правом голоса|{0} членов с правом голоса", en: "{0} voting member|{0} voting members"}
+seats-free: {kk: "бос орын бар", ru: "есть свободные места", en: "some seats are vacant"}
+no-bodies: {kk: "Қолданыстағы регламенттерге алқалы орган қажет емес.", ru: "Действующим регламентам коллегиальный орган не нужен.", en: "No regulation in force needs a body."}
+since-day: {kk: "{0} күнінен бастап", ru: "с {0}", en: "since {0}"}
+leaves-seat-on: {kk: "{0} күнінен бастап босатылады", ru: "освобождается с {0}", en: "leaves on {0}"}
+successor: {kk: "Орнына келетін адам", ru: "Преемник", en: "Successor"}
+one-more: {kk: "Тағы біреу", ru: "Ещё один", en: "One more"}
+nobody: {kk: "Ешкім жоқ", ru: "Никого нет", en: "Nobody"}
+sat-before: {kk: "Бұрынғы құрамы", ru: "Кто был раньше", en: "Former members"}
+find-trace: {kk: "Істің ізін табу", ru: "Найти след дела", en: "Trace a case"}
+find-trace-how:
+  kk: Өтінімнің нөмірін немесе журналдағы, қате туралы хабардағы із нөмірін жазыңыз.
+  ru: Введите номер заявки или номер следа из журнала либо сообщения об ошибке.
+  en: Enter an application number, or a trace id from a log or an error message.
+number-or-trace: {kk: "Өтінім не із нөмірі", ru: "Номер заявки или следа", en: "Application or trace"}
+several-found: {kk: "Бұл із бірнеше жерде бар", ru: "Этот след есть в нескольких местах", en: "This trace leads to several places"}
+nothing-recorded: {kk: "Ештеңе жазылмаған", ru: "Ничего не записано", en: "Nothing was recorded"}
+nothing-recorded-how:
+  kk: Нөмірін тексеріңіз. Егер бұл қатенің ізі болса, сұрау ештеңені өзгертпеген, себебі журналда.
+  ru: Проверьте номер. Если это след ошибки, запрос ничего не изменил, а причина – в журнале.
+  en: Check the number. If it comes from an error message, the request changed nothing, and the log gives the reason.
+open-viewer: {kk: "Із көру құралында ашу", ru: "Открыть в просмотре следов", en: "Open in the trace viewer"}
+trace: {kk: "Не неден туындады", ru: "Что из чего следовало", en: "Events by cause"}
+trace-well: {kk: "Бәрі жетті және өңделді", ru: "Всё дошло и обработано", en: "All events were delivered and processed"}
+trace-wrong: {kk: "Тоқтап тұр: {0}", ru: "Остановилось: {0}", en: "Stuck: {0}"}
+seconds: {kk: "{0} с кейін", ru: "через {0} с", en: "after {0} s"}
+failed-on-it: {kk: "өңдей алмады ({0})", ru: "не смогла обработать ({0})", en: "failed to process it ({0})"}
+waits-for-others: {kk: "басқа фактілерді күтіп тұр", ru: "ждёт других фактов", en: "waits for other events"}
+hasnt-come: {kk: "Әлі жетпеген: {0}", ru: "Ещё не дошло: {0}", en: "Not delivered to: {0}"}
+backups: {kk: "Сақтық көшірмелер", ru: "Резервные копии", en: "Backups"}
+backup-just-now:
+  kk: Соңғы көшірме жасалғалы бір сағат өткен жоқ
+  ru: Последняя копия сделана меньше часа назад
+  en: The last backup was taken less than an hour ago
+backup-hours-ago:
+  kk: "Соңғы көшірме {0} сағат бұрын жасалды"
+  ru: "Последняя копия сделана {0} час назад|Последняя копия сделана {0} часа назад|Последняя копия сделана {0} часов назад"
+  en: "The last backup was taken {0} hour ago|The last backup was taken {0} hours ago"
+backup-days-ago:
+  kk: "Соңғы көшірме {0} күн бұрын жасалды"
+  ru: "Последняя копия сделана {0} день назад|Последняя копия сделана {0} дня назад|Последняя копия сделана {0} дней назад"
+  en: "The last backup was taken {0} day ago|The last backup was taken {0} days ago"
+backup-overdue:
+  kk: Көшірме күн сайын жасалуы керек. Түнгі көшірмелеудің жұмысын тексеріңіз.
+  ru: Копия нужна каждые сутки. Проверьте, работает ли ночное копирование.
+  en: A backup is needed every day. Check that the nightly backup runs.
+backup-encrypted: {kk: "шифрланған", ru: "зашифрована", en: "encrypted"}
+backup-unencrypted: {kk: "шифрланбаған", ru: "не зашифрована", en: "not encrypted"}
+backup-none: {kk: "Бірде-бір көшірме тіркелмеген", ru: "Нет сведений ни об одной копии", en: "No backup is recorded"}
+backup-none-how:
+  kk: Серверде reglament backup командасын орындаңыз. Басқа құралдармен жасалған көшірмелер мұнда көрінбейді.
+  ru: Выполните на сервере команду reglament backup. Копии, сделанные другими средствами, здесь не видны.
+  en: Run reglament backup on the server. Backups taken with other tools do not show here.
+services-run: {kk: "Қызметтердің жұмысы", ru: "Как работают службы", en: "Service status"}
+doesnt-work: {kk: "Жұмыс істемейді", ru: "Не работает", en: "Not working"}
+none-in-force: {kk: "Әзірге жоқ", ru: "Пока нет", en: "None yet"}
+before-work: {kk: "Жұмысты бастау үшін не керек", ru: "Чего не хватает для работы", en: "What to set up before work can begin"}
+people-missing: {kk: "Рөлдерге адам қажет: {0}", ru: "Нужны люди на роли: {0}", en: "Roles that nobody holds: {0}"}
+still-record: {kk: "Жазба қабылданбады", ru: "Запись не принята", en: "A record was rejected"}
+still-source: {kk: "Хабар жоқ", ru: "Нет вестей", en: "A source is silent"}
+still-reader: {kk: "Өңдеу кешігіп жатыр", ru: "Обработка отстаёт", en: "A subscriber is lagging"}
+still-gap: {kk: "Факт жетпеді", ru: "Факт не дошёл", en: "An event is missing"}
+still-log: {kk: "Командалар қабылданбайды", ru: "Команды не принимаются", en: "Commands are refused"}
+still-waiting: {kk: "Күтіп тұр", ru: "Ждёт", en: "Waits"}
+still-parked: {kk: "Тоқтап тұр", ru: "Остановилось", en: "Processing failed"}
+cant-enter: {kk: "журналға енгізілмеді ({0})", ru: "не записать в журнал ({0})", en: "it can't be saved to the event store ({0})"}
+silent-source: {kk: "мына қызметтен хабар келмей тұр: {0}", ru: "нет вестей от службы «{0}»", en: "nothing was received from “{0}”"}
+behind-reader: {kk: "өз журналынан қалып қойды ({0})", ru: "не успевает за своим журналом ({0})", en: "behind its own event store ({0})"}
+missing-fact: {kk: "келмеген факт: {0}", ru: "не хватает факта {0}", en: "{0} has not arrived"}
+missing-own:
+  kk: "көшірмеден қалпына келтірілген журналда {0} факт жоқ. Жаңарақ көшірмеден қалпына келтіріңіз"
+  ru: "в журнале, восстановленном из копии, не хватает фактов: {0}. Восстановите его из более новой"
+  en: "its event store was restored from an older backup and is missing events: {0}. Restore it from a newer backup"
+audit: {kk: "Тексеру", ru: "Проверка", en: "Audit"}
+audit-how:
+  kk: Шешімнің себебін де, деректерді кім ашқанын да істің немесе адамның бетінен көресіз.
+  ru: Почему решено так и кто открывал данные, видно на странице дела или человека.
+  en: The page of a case or a person shows how the decision was reached and who opened the data.
+find-person: {kk: "Адамды табу", ru: "Найти человека", en: "Find a person"}
+find-person-how: {kk: "ЖСН; лауазымды адамды аты-жөні бойынша да", ru: "ИИН; должностное лицо можно и по имени", en: "By IIN. Officials can also be found by name"}
+applications: {kk: "Өтінімдері", ru: "Заявки", en: "Applications"}
+looked-into: {kk: "Тексеруге", ru: "Для проверки", en: "For auditing"}
+why-so: {kk: "Неге осылай шешілді", ru: "Почему решено так", en: "How the decision was reached"}
+how-voted: {kk: "Комиссия қалай дауыс берді", ru: "Как голосовала комиссия", en: "How the commission voted"}
+what-was-done: {kk: "Не істелді", ru: "Что было сделано", en: "What was done"}
+done-in-time: {kk: "мерзімінде орындалды", ru: "сделано вовремя", en: "done in time"}
+done-late: {kk: "кешігіп орындалды", ru: "сделано с опозданием", en: "done late"}
+counts-no-more: {kk: "Енді есепке алынбайды", ru: "Больше не учитывается", en: "No longer counts"}
+who-opened: {kk: "Деректерді кім ашты", ru: "Кто открывал данные", en: "Who opened the data"}
+who-opened-how:
+  kk: Мұнда лауазымды адамдар мен сыртқы ұйымдардың әр ашқаны жазылады. Адамның өз деректерін қарағаны жазылмайды.
+  ru: Записано каждое открытие должностными лицами и внешними организациями. Когда человек смотрит своё, это не записывается.
+  en: Every access by an official or another agency is recorded. Access to one's own data is not.
+opened-last: {kk: "Соңғы рет: {0}", ru: "В последний раз: {0}", en: "Last: {0}"}
+opened-times: {kk: "Барлығы {0} рет", ru: "Всего {0} раз|Всего {0} раза|Всего {0} раз", en: "Once|{0} times"}
+nobody-opened: {kk: "Ешкім ашқан жоқ.", ru: "Никто не открывал.", en: "Nobody has opened this data."}
+regulations: {kk: "Регламенттер", ru: "Регламенты", en: "Regulations"}
+begin-here:
+  kk: "Қазір бірде-бір регламент күшінде емес. Өзіңіздікін жариялаңыз немесе дайынының бірін ашып, өз өңіріңізге енгізіңіз."
+  ru: "Сейчас не действует ни один регламент. Опубликуйте свой или откройте один из готовых и введите его в своём регионе."
+  en: "No regulation is in force now. Publish your own, or open an included one and introduce it in your region."
+of-day: {kk: "№ {0}, {1}", ru: "№ {0}, {1}", en: "No. {0}, {1}"}
+in-force: {kk: "Күшінде", ru: "Действует", en: "In force"}
+comes-into-force: {kk: "Қолданысқа енеді", ru: "Вступит в силу", en: "Comes into force"}
+no-more-from: {kk: "{0} дейін", ru: "до {0}", en: "until {0}"}
+act-published: {kk: "Регламент жарияланды", ru: "Регламент опубликован", en: "The regulation is published"}
+publish-act: {kk: "Регламентті жариялау", ru: "Опубликовать регламент", en: "Publish a regulation"}
+publish-act-how:
+  kk: "Файлдары жатқан қалтаны ZIP етіп салыңыз. Қате болса, ештеңе жарияланбайды."
+  ru: "Упакуйте папку с его файлами в ZIP. Если в них есть ошибка, ничего опубликовано не будет."
+  en: "Pack the regulation's folder as a ZIP archive. If a file has a mistake, nothing is published."
+act-archive: {kk: "Регламенттің мұрағаты", ru: "Архив регламента", en: "Archive of the regulation"}
+act-files: {kk: "Файлдарын жүктеп алу (ZIP)", ru: "Скачать его файлы (ZIP)", en: "Download its files (ZIP)"}
+publish: {kk: "Жариялау", ru: "Опубликовать", en: "Publish"}
+check-and-preview: {kk: "Тексеріп, сызбаларын қарау", ru: "Проверить и посмотреть схемы", en: "Check and see the diagrams"}
+can-run: {kk: "Қате жоқ, жариялауға болады: {0}", ru: "Ошибок нет, можно публиковать: {0}", en: "No mistakes, it can be published: {0}"}
+undecided: {kk: "Шешілмегені: {0}", ru: "Осталось решить: {0}", en: "Still to be decided: {0}"}
+where: {kk: "Қай жерлерде", ru: "В каких местах", en: "Where"}
+undecided-how:
+  kk: "Регламент онсыз да жұмыс істейді. Файлдарындағы мына жерлерді актінің мәтінімен салыстырып, белгілерін алып тастаңыз да, қайта жариялаңыз."
+  ru: "Регламент работает и так. Сверьте эти места в его файлах с текстом акта, уберите пометки и опубликуйте снова."
+  en: "The regulation works as it is. Compare these places in its files with the text of the act, delete the notes, and publish it again."
+to-set-up: {kk: "Баптау аяқталған жоқ", ru: "Настройка не закончена", en: "There is more to set up"}
+choose-act: {kk: "Регламентті таңдау", ru: "Выбрать регламент", en: "Choose a regulation"}
+figure-missing: {kk: "{0} жылға көрсеткіш енгізілмеген", ru: "Не внесён показатель на {0} год", en: "A figure for {0} is missing"}
+figure-missing-how: {kk: "Онсыз сол жылы есеп жүргізілмейді.", ru: "Без него расчёты за этот год невозможны.", en: "Without it, no amounts can be calculated for that year."}
+call-missing: {kk: "Өтінім қабылдау жарияланбаған", ru: "Приём заявок не объявлен", en: "No call is announced"}
+people-missing-elsewhere: {kk: "Адам қажет басқа орындар: {0}", ru: "Других мест, где нужны люди: {0}", en: "Other offices with unfilled roles: {0}"}
+and-so-many: {kk: "Тағы: {0}", ru: "И ещё: {0}", en: "And {0} more"}
+silent-services: {kk: "Жауап бермейді: {0}", ru: "Не отвечает: {0}", en: "No answer from: {0}"}
+without-account: {kk: "есептік жазбасы жоқ", ru: "без учётной записи", en: "no account"}
+without-account-how:
+  kk: Хаттамаға қағазда қол қойылса, есептік жазба тек хатшыға керек. Қалғандарын аты-жөнімен тағайындауға болады.
+  ru: Если протокол подписывают на бумаге, учётная запись нужна только секретарю. Остальных можно назначить по имени.
+  en: If the protocol is signed on paper, only the secretary needs an account. The others can be appointed by name.
+signed-on-paper-entered-by: {kk: "қағазда қол қойылды, енгізген: {0}", ru: "подписано на бумаге, внёс(ла): {0}", en: "signed on paper, entered by {0}"}
+role-first:
+  kk: Алдымен адамға төраға, хатшы немесе мүше рөлін беріңіз, содан кейін осында тағайындаңыз. Орынбасарға төраға рөлі керек.
+  ru: Сначала дайте человеку роль председателя, секретаря или члена органа, затем назначьте его здесь. Заместителю нужна роль председателя.
+  en: First give somebody the role of chair, secretary or member, then appoint them here. A deputy needs the chair's role.
+not-over: {kk: "Іс әлі аяқталған жоқ.", ru: "Дело ещё не закончено.", en: "The case has not ended yet."}

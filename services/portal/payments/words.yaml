@@ -1,0 +1,147 @@
+# Payments.
+payments: {kk: "Төлемдер", ru: "Выплаты", en: "Payments"}
+to-be-paid: {kk: "Төленуге тиіс: {0}", ru: "К выплате: {0}", en: "To be paid: {0}"}
+recipients: {kk: "{0} алушы", ru: "{0} получатель|{0} получателя|{0} получателей", en: "{0} recipient|{0} recipients"}
+applicant-erased: {kk: "Бұл адамның деректері жойылған", ru: "Данные этого человека удалены", en: "This person's data was erased"}
+all-is-paid: {kk: "Бүгін төленетін ештеңе жоқ", ru: "На сегодня выплачивать нечего", en: "No payments are due today"}
+payments-being-counted: {kk: "Сомалар қайта есептеліп жатыр", ru: "Суммы пересчитываются", en: "The sums are being recalculated"}
+payments-due: {kk: "Төленуге тиіс", ru: "К выплате", en: "Due"}
+payments-unbanked: {kk: "Шоты жоқ", ru: "Без счёта", en: "Without a bank account"}
+payments-goods: {kk: "Заттай беріледі", ru: "В натуральной форме", en: "In kind"}
+payments-running: {kk: "Қазіргі алушылар", ru: "Текущие получатели", en: "Current recipients"}
+payments-stopped: {kk: "Тоқтатылған", ru: "Прекращено", en: "Stopped"}
+payments-owing: {kk: "Қайтаруға тиіс", ru: "Должны вернуть", en: "Must repay"}
+pay-lists: {kk: "Банкке арналған кестелер", ru: "Таблицы для банка", en: "Tables for the bank"}
+pay-list-number: {kk: "№ {0} төлем тізімі", ru: "Платёжный список № {0}", en: "Pay list no. {0}"}
+budget-of: {kk: "{0} жылғы бюджет", ru: "Бюджет {0} года", en: "Budget of {0}"}
+budget-left: {kk: "Қалғаны: {0}. Барлығы: {1}", ru: "Осталось {0} из {1}", en: "{0} left of {1}"}
+bank-account: {kk: "Банк шоты", ru: "Счёт в банке", en: "Bank account"}
+no-bank-account: {kk: "Шоты көрсетілмеген", ru: "Счёт не указан", en: "No account"}
+account-withheld: {kk: "Көрсетілген, бірақ сіздің рөліңізге көрінбейді", ru: "Указан, но вашей роли не показывается", en: "Given, but not shown to your role"}
+paid-months: {kk: "Ақшасы жіберілген айлар", ru: "Отправлено за", en: "Sent for"}
+table-taken: {kk: "Кесте қабылданды", ru: "Таблица принята", en: "The table was accepted"}
+table-stopped: {kk: "Кестедегі адам саны: {0}. Төлемі осы кесте бойынша тоқтатылғаны: {1}.", ru: "Людей в таблице: {0}. Из них выплаты прекращены по этой таблице: {1}.", en: "People in the table: {0}. People whose payments it has stopped: {1}."}
+table-stopped-people: {kk: "Төлемі тоқтатылғандар", ru: "Кому прекращены выплаты", en: "Whose payments were stopped"}
+table-first-only: {kk: "Алғашқы {0} адам көрсетілген. Қалғандары «Төлемдер» бетінде.", ru: "Показаны первые {0}. Остальные – на странице «Выплаты».", en: "The first {0} are shown. The others are on the page “Payments”."}
+table-remarks: {kk: "Ескертулер", ru: "Замечания", en: "Remarks"}
+table-onward: {kk: "Жалғастыру", ru: "Продолжить", en: "Continue"}
+next-payment: {kk: "Келесі төлем: {0}", ru: "Следующая выплата – за {0}", en: "The next payment is for {0}"}
+not-paid-yet: {kk: "Тағайындалды, әлі берілген жоқ", ru: "Назначено, ещё не выдано", en: "Granted, not paid yet"}
+in-place-of-money: {kk: "Ақшаның орнына: {0}", ru: "Вместо денег: {0}", en: "Instead of money: {0}"}
+handed-over: {kk: "Заттай берілді: {0}", ru: "Выдано: {0}", en: "Handed over: {0}"}
+came-back:
+  kk: "Ақша сізге жетпеді: банк оны қайтарды. Ол қайта жіберіледі."
+  ru: "Деньги до вас не дошли: банк их вернул. Их отправят снова."
+  en: "The money did not reach you because the bank returned it. It will be sent again."
+held-no-account:
+  kk: "Ақша жіберілген жоқ: шот көрсетілмеген. Бөлімге банк шотын хабарлау немесе қолма-қол төлеуді сұрау қажет. Ақша сақталады."
+  ru: "Деньги не отправлены: счёт не указан. Нужно сообщить в отдел счёт в банке или попросить выплату наличными. Деньги сохраняются."
+  en: "The money cannot be sent, because there is no account. The department needs a bank account or a request for cash. The money stays due."
+held-returned:
+  kk: "Банк төлемді қайтарды. Ақша қайта жіберілуі үшін бөлімде шотты растау немесе жаңасын беру қажет."
+  ru: "Банк вернул выплату. Чтобы деньги отправили снова, нужно подтвердить в отделе счёт или указать новый."
+  en: "The bank returned a payment. It is sent again once the account is confirmed with the department or a new one is given."
+way-of-payment: {kk: "Төлем тәсілі", ru: "Способ выплаты", en: "Way of payment"}
+in-cash: {kk: "Қолма-қол ақшамен", ru: "Наличными", en: "In cash"}
+account-ending: {kk: "Шот …{0}", ru: "Счёт …{0}", en: "Account …{0}"}
+details-changed: {kk: "Өзгертілді ({0}): {1}", ru: "Изменено ({0}): {1}", en: "Changed ({0}): {1}"}
+sent-to-bank: {kk: "Банкке жіберілді: {0}", ru: "Отправлено в банк: {0}", en: "Sent to the bank: {0}"}
+released-in-cash: {kk: "Қолма-қол беруге жіберілді: {0}", ru: "Направлено на выдачу наличными: {0}", en: "Released for payment in cash: {0}"}
+sent-somehow: {kk: "Төлеуге берілді: {0}", ru: "Передано к выплате: {0}", en: "Sent for payment: {0}"}
+people-held: {kk: "Жарамды шоты болмағандықтан тізімге кірмеді: {0} адам", ru: "Не вошли из-за отсутствия годного счёта: {0} чел.", en: "Left off for lack of a usable account: {0}"}
+of-it-held: {kk: "Деректемелерді күтіп тұрған алушылар: {0}. Қазір жіберуге болатыны: {1}.", ru: "Ждут реквизитов: {0} чел. Сейчас можно отправить {1}.", en: "Recipients who wait for payment details: {0}. {1} can be sent now."}
+payments-returned: {kk: "Банк қайтарған", ru: "Банк вернул", en: "Returned by the bank"}
+struck-ones: {kk: "Сызылғандар", ru: "Вычеркнуты", en: "Struck"}
+repeated-ones: {kk: "Қайталанғандар", ru: "Повторы", en: "Doubles"}
+repeated-why: {kk: "Бұл адамдар кестеде бірнеше рет жазылған. Бірінші жолы есептеледі, қалғандары сызылды.", ru: "Эти люди указаны в таблице несколько раз. Учтена первая строка, остальные вычеркнуты.", en: "These people appear in the table more than once. Only the first row counts."}
+no-unit: {kk: "Көрсетілмеген", ru: "Не указано", en: "Not stated"}
+why-so-much: {kk: "Есебі: {0}.", ru: "Расчёт: {0}.", en: "Calculation: {0}."}
+why-not-more: {kk: "Неге бұдан көп емес: {0}.", ru: "Почему не больше: {0}.", en: "Why not more: {0}."}
+for-months: {kk: "Кезеңі: {0}", ru: "За {0}", en: "For {0}"}
+to-each: {kk: "Әр адамға: {0}", ru: "Каждому: {0}", en: "Per person: {0}"}
+overpaid: {kk: "Артық төленді: {0}. Қайтарылды: {1}.", ru: "Выплачено лишнего: {0}. Возвращено: {1}.", en: "Overpaid: {0}. Repaid: {1}."}
+lives-in: {kk: "Тұратын жері", ru: "Где живёт", en: "Lives in"}
+lives-with: {kk: "Отбасы", ru: "Семья", en: "Household"}
+original-returned: {kk: "Түпнұсқамен салыстырылды, түпнұсқа қайтарылды", ru: "Сверено с оригиналом, оригинал возвращён", en: "Compared with the original, which was returned"}
+income-positive: {kk: "табыс шектен аспайды", ru: "доход не выше порога", en: "the income is within the threshold"}
+income-negative: {kk: "табыс шектен асады", ru: "доход выше порога", en: "the income is above the threshold"}
+can-be-given: {kk: "Не берілуі мүмкін", ru: "Что можно получить", en: "Available benefits"}
+unconfirmed-count: {kk: "Растауды күтіп тұр: {0}", ru: "Ждут подтверждения: {0}", en: "Waiting for confirmation: {0}"}
+passed-for-confirmation: {kk: "растауға жіберілді, әзірге күшіне енген жоқ", ru: "передано на подтверждение, пока не действует", en: "passed on for confirmation; it does not count yet"}
+recently-rejected: {kk: "Жақында расталмағандар", ru: "Недавно отклонено", en: "Recently rejected"}
+request-waiting: {kk: "Екінші қызметкердің растауын күтіп тұр", ru: "Ждёт подтверждения вторым сотрудником", en: "Waiting for a second official"}
+request-confirmed: {kk: "Расталды", ru: "Подтверждено", en: "Confirmed"}
+request-rejected: {kk: "Расталмады", ru: "Отклонено", en: "Rejected"}
+request-replaced: {kk: "Жаңа жазбамен ауыстырылды", ru: "Заменено новой записью", en: "Replaced by a newer entry"}
+open-the-case: {kk: "Істі ашу", ru: "Открыть дело", en: "Open the case"}
+recipient: {kk: "Алушы", ru: "Получатель", en: "Recipient"}
+sum-to-send: {kk: "Сомасы", ru: "Сумма", en: "Sum"}
+line-account-changed: {kk: "Шоты өзгертілген", ru: "Счёт изменён", en: "Account changed"}
+line-repeated: {kk: "Қайта жіберіледі", ru: "Повторная выплата", en: "Sent again"}
+line-left-off: {kk: "Кірмейді: кейін өзгерген", ru: "Не войдёт: есть изменения", en: "Left off: changed since"}
+payment-review: {kk: "Төлемдерді бақылау", ru: "Контроль выплат", en: "Review of payments"}
+payment-review-how: {kk: "Өзгертілген және ортақ шоттар, қайталанған төлемдер.", ru: "Изменённые и общие счета, повторные выплаты.", en: "Changed and shared accounts, and repeated payments."}
+payment-review-lead:
+  kk: "Бұлардың әрқайсысының заңды себебі болуы мүмкін, бірақ ақша осылай бөтен қолға да кетеді. Банк құжаттарымен және алушының өзімен тексеріңіз."
+  ru: "У каждого такого случая может быть законная причина, но так бывает и при хищении денег. Сверьте с документами банка и спросите самого получателя."
+  en: "Each of these can have an honest reason, but this is also how money is diverted. Check the bank's papers, and ask the recipient."
+review-repeated-payments: {kk: "Бір ай үшін бірнеше рет жіберілген", ru: "Отправлено несколько раз за один месяц", en: "Sent more than once for one month"}
+review-shared-accounts: {kk: "Бірнеше алушыға ортақ шоттар", ru: "Один счёт у нескольких получателей", en: "Accounts shared by several recipients"}
+review-changed-accounts: {kk: "Өзгертілген шоттар", ru: "Изменённые счета", en: "Changed accounts"}
+confirmed-by: {kk: "растаған: {0}", ru: "подтверждение: {0}", en: "confirmed by {0}"}
+not-confirmed: {kk: "екінші қызметкерсіз", ru: "без второго сотрудника", en: "without a second official"}
+nothing-found-here: {kk: "Ондай жағдай жоқ.", ru: "Таких случаев нет.", en: "There are none."}
+treasury-paid: {kk: "Төленді: {0}", ru: "Выплачено: {0}", en: "Paid: {0}"}
+treasury-returned: {kk: "Банк қайтарды: {0}", ru: "Банк вернул: {0}", en: "Returned by the bank: {0}"}
+treasury-reference: {kk: "аударым нөмірі:", ru: "номер перевода:", en: "reference:"}
+treasury-reason: {kk: "себебі:", ru: "причина:", en: "reason:"}
+treasury-reports: {kk: "Қазынашылық хабарламалары", ru: "Сообщения казначейства", en: "The treasury's reports"}
+grant-payment: {kk: "Грантты төлеу", ru: "Выплата гранта", en: "Payment of the grant"}
+grant-stays-due: {kk: "Грант әлі төленуге тиіс. Шотты алушыдан нақтылап, қазынашылыққа хабарлаңыз.", ru: "Грант остаётся к выплате. Уточните счёт у получателя и сообщите его казначейству.", en: "The grant stays due. Check the account with the recipient, and tell the treasury."}
+order-of-list: {kk: "Тізім бойынша төлемдер", ru: "Выплаты по списку", en: "Payments to the list"}
+order-state: {kk: "Төлемдердің жағдайы", ru: "Состояние выплат", en: "State of the payments"}
+order-payee: {kk: "Алушы", ru: "Получатель", en: "Payee"}
+order-sum: {kk: "Сома", ru: "Сумма", en: "Sum"}
+order-outcome: {kk: "Жағдайы", ru: "Состояние", en: "State"}
+order-unreported-lines: {kk: "Әлі хабар жоқ: {0}", ru: "Пока без ответа: {0}", en: "Not reported yet: {0}"}
+line-paid: {kk: "Төленді", ru: "Выплачено", en: "Paid"}
+line-returned: {kk: "Банк қайтарды", ru: "Банк вернул", en: "Returned by the bank"}
+line-sent: {kk: "Төлеуге берілді", ru: "Передано к выплате", en: "Sent for payment"}
+order-unreported: {kk: "Қазынашылық бұл төлемдер туралы ештеңе хабарлаған жоқ, сондықтан ақшаның жеткені белгісіз.", ru: "Казначейство ничего не сообщало об этих выплатах, поэтому неизвестно, дошли ли деньги.", en: "No treasury has reported on these payments, so it is not known whether the money arrived."}
+line-sent-back: {kk: "Орындаушы ақшаның қайтарылғанын жазды", ru: "Исполнитель записал возврат денег", en: "An executor recorded a return"}
+line-unreported: {kk: "Қазынашылықтан әлі хабар жоқ", ru: "Казначейство пока не ответило", en: "Not reported yet"}
+
+# Words about a commission's verdict and a provider's budgets.
+verdict-granted: {kk: "{0} өтінімді қолдады", ru: "{0}: заявка поддержана", en: "{0}: in favour"}
+verdict-refused: {kk: "{0} өтінімді қолдамады", ru: "{0}: заявка не поддержана", en: "{0}: against"}
+verdict-of-requested: {kk: "сұралғаны – {0}", ru: "из запрошенных {0}", en: "of the {0} requested"}
+verdict-tally: {kk: "Жақтап – {0}, қарсы – {1}, қалыс қалды – {2}", ru: "За – {0}, против – {1}, воздержались – {2}", en: "{0} for, {1} against, {2} abstained"}
+verdict-points: {kk: "Балы: {0}", ru: "Баллы: {0}", en: "{0} points"}
+standing: {kk: "Конкурстағы нәтиже", ru: "Результат в конкурсе", en: "Result in the competition"}
+standing-preliminary: {kk: "Конкурстағы алдын ала нәтиже", ru: "Предварительный результат в конкурсе", en: "Preliminary result in the competition"}
+standing-points: {kk: "Балы: {0} (ең көбі – {1})", ru: "Баллы: {0} из {1}", en: "{0} of {1} points"}
+standing-place: {kk: "{0}-орын", ru: "{0}-е место", en: "place {0}"}
+standing-pass-mark: {kk: "Өту балы – {0}.", ru: "Проходной балл – {0}.", en: "The pass mark is {0}."}
+verdict-not-final: {kk: "Хаттамаға әлі толық қол қойылмаған.", ru: "Протокол ещё не подписан до конца.", en: "The protocol is not final yet."}
+awarded-sum: {kk: "Бөлінген сома", ru: "Выделенная сумма", en: "Sum granted"}
+budgets: {kk: "Бюджет", ru: "Бюджет", en: "Budget"}
+budgets-none: {kk: "Мекемеңіздің қызметтері бюджеттен ақша бөлмейді.", ru: "По услугам вашего учреждения деньги из бюджета не выделяются.", en: "None of your office's services grants money from a budget."}
+budget-free: {kk: "бос қалғаны", ru: "свободно", en: "free"}
+budget-approved: {kk: "Жылға бекітілгені", ru: "Утверждено на год", en: "Approved for the year"}
+budget-reserved: {kk: "Бөлініп қойғаны", ru: "Уже выделено", en: "Already granted"}
+budget-earmarked: {kk: "Дауыс берілген, хаттаманы күтуде", ru: "Проголосовано, ждёт протокола", en: "Voted for, awaiting the protocol"}
+budget-change: {kk: "Соманы өзгерту", ru: "Изменить сумму", en: "Change the amount"}
+budget-unset-required: {kk: "Бюджет енгізілмеген. Онсыз көмек тағайындалмайды.", ru: "Бюджет не внесён. Без него помощь назначить нельзя.", en: "No budget is set. Without one, no assistance can be granted."}
+budget-unset-optional:
+  kk: Бюджет енгізілмеген. Ол енгізілгенше комиссия бөлетін сомалардың жиыны шектелмейді. Оған дейін бекітілген хаттамалардағы гранттар бюджеттен шегерілмейді, сондықтан жыл ақшасының қалғанын енгізіңіз.
+  ru: Бюджет не внесён. Пока его нет, общая сумма грантов ничем не ограничена. Гранты по уже утверждённым протоколам из бюджета не вычитаются, поэтому внесите остаток средств года.
+  en: No budget is set. Until it is, nothing limits the total that the commission grants. Grants whose protocol is already final are not deducted from it, so enter what is left of the year's money.
+budget-missing: {kk: "{0} жылға бюджет енгізілмеген", ru: "Не внесён бюджет на {0} год", en: "No budget is set for {0}"}
+budget-missing-how: {kk: "Оны мекеме басшысы өзінің «Шолу» бетінен енгізеді.", ru: "Его вносит руководитель учреждения со страницы «Обзор».", en: "The office's head enters it from the Overview page."}
+budgets-missing: {kk: "Бюджеті жоқ гранттар", ru: "Гранты без бюджета", en: "Grants without a budget"}
+budget-is-set: {kk: "Бюджет енгізілген.", ru: "Бюджет внесён.", en: "The budget is set."}
+budget-of-grants-how:
+  kk: Бюджет бүкіл жылға арналған. Жасалмай қалған шарттың сомасы оған қайтады.
+  ru: Бюджет рассчитан на весь год. Сумма несостоявшегося договора возвращается в него.
+  en: The budget covers the whole year. The sum of a contract that is not concluded returns to it.
+requested-sum: {kk: "Сұралғаны", ru: "Запрошено", en: "Requested"}

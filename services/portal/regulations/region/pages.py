@@ -1,0 +1,252 @@
+"""The page on which an operator edits a procedure's regional values, such as amounts, time limits and documents.
+
+It is used to introduce an act in a region, and to amend the act later. A submitted form is first checked and shown
+again with the changes and their amounts in tenge. Only exactly the checked values can then be published.
+"""
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from hashlib import sha256
+from typing import Any
+from uuid import uuid4
+
+from starlette.responses import Response
+
+from services.portal import session
+from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_segment
+from services.portal.command import command_form_page, render_command_form
+from services.portal.forms import build_form_fields, build_request_body
+from services.portal.regulations.region import value_form
+from services.portal.regulations.region.value_form import Inputs, Values, select_inputs_by_name_prefix
+from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
+
+SIGNED_FORM_STATE_INPUT_NAME = "values-of"
+"""The name of the hidden, signed input that carries the form's state between requests.
+
+The state names the act and the procedures being edited, and holds the input from the form's first page.
+"""
+EXPAND_BUTTON_NAME = "open"
+"""The name of the buttons that expand a row or add a new one. A button's value is the id of the row or list."""
+SAVED_FORM_INPUTS_KEY = "kept_values"
+"""The key under which the inputs of the form's second page are saved in the signed form data.
+
+They are saved when the operator goes back to the first page, so that they are not lost.
+"""
+MAX_FORM_FIELDS = 10_000
+Submitted = Mapping[str, list[Any]]
+
+
+@dataclass
+class RegionalValuesForm:
+    """The form in which an operator edits one procedure's regional values, such as amounts and time limits.
+
+    - `inputs`: what the operator typed.
+    - `before`: the API's response with the values before editing. For a new act, they are those of the copied act.
+    - `after`: the API's response with the edited values. It equals `before` until they are valid.
+    - `errors`: an error message for each invalid row of the form.
+    """
+
+    code: str
+    before: dict[str, Any]
+    after: dict[str, Any]
+    inputs: Inputs
+    errors: dict[str, str] = field(default_factory=dict)
+
+    def list_rows(self, part: str) -> list[str]:
+        return value_form.list_rows(self.inputs, part)
+
+    def get_line(self, key: str) -> dict[str, Any] | None:
+        line: dict[str, Any] | None = self.after["lines"].get(key) or self.before["lines"].get(key)
+        return line
+
+    def list_changed_regional_values(self) -> list[tuple[str, Any, Any]]:
+        """Return each regional value that the operator changed, as (key, old description or None, new description or None)."""
+        old, new = self.before["lines"], self.after["lines"]
+        changed = (
+            key for key in old | new if _find_regional_value(self.before, key) != _find_regional_value(self.after, key)
+        )
+        return [(key, old.get(key), new.get(key)) for key in changed]
+
+
+def _find_regional_value(shown: Mapping[str, Any], key: str) -> Any:
+    part, _, code = key.partition("/")
+    return shown["values"][part].get(code) if code else shown["values"][part]
+
+
+async def show_second_page_of_copy_legal_act_form(visit: PortalRequestContext) -> Response:
+    """Validate the first page of the form that copies a legal act for another region, and show the second page.
+
+    On the second page, the operator edits the act's amounts, time limits and documents. Nothing is published yet.
+    """
+    if "check" in visit.request.query_params or visit.api.token is None:
+        return await command_form_page(visit)
+    form, params = await visit.request.form(), visit.request.path_params
+    submitted = {name: [str(value) for value in form.getlist(name)] for name in form}
+    offer = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0])
+    fields = await build_form_fields(offer["form"], visit.api.get)
+    body = build_request_body(offer["form"], fields, submitted, offer["zone"])
+    back = visit.request.url.path.rpartition("/")[0]
+    try:
+        await visit.api.send_command("POST", offer["href"], uuid4().hex, "1", json=body)
+    except ApiError as problem:
+        if problem.status == 401:
+            return await session.render_login(visit, 401, to=back, kept=submitted)
+        return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), problem.status)
+    codes = list(dict.fromkeys([params["procedure"], *body.get("also", ())]))
+    answers = {name: texts for name, texts in submitted.items() if name != "command"}
+    subject = {"act": params["act"], "codes": codes, "takeover": body, "first_page": answers}
+    return await _render_regional_values_page(visit, subject, offer.get(SAVED_FORM_INPUTS_KEY, {}))
+
+
+async def regional_values_page(visit: PortalRequestContext) -> Response:
+    params = visit.request.path_params
+    if visit.request.method != "POST":
+        return await _render_regional_values_page(visit, {"act": params["act"], "codes": [params["procedure"]]}, {})
+    form = await visit.request.form(max_fields=MAX_FORM_FIELDS)
+    submitted = {name: form.getlist(name) for name in form}
+    try:
+        if visit.api.token is not None:
+            return await _handle_regional_values_form(visit, submitted)
+    except ApiError as problem:
+        if problem.status != 401:
+            raise
+    return await session.render_login(visit, 401, to=visit.request.url.path, kept=submitted)
+
+
+async def restore_regional_values_form_after_login(visit: PortalRequestContext, submitted: Submitted) -> Response:
+    """Show the form that the operator was filling in when the session ended. Raises ForgedForm."""
+    return await _render_regional_values_page(visit, *_read_regional_values_form(visit, submitted))
+
+
+def _read_regional_values_form(visit: PortalRequestContext, submitted: Submitted) -> tuple[dict[str, Any], Inputs]:
+    typed = {name: str(values[-1]).strip() for name, values in submitted.items()}
+    return visit.signer.verify(visit.account_id, typed.get(SIGNED_FORM_STATE_INPUT_NAME, "")), typed
+
+
+async def _handle_regional_values_form(visit: PortalRequestContext, submitted: Submitted) -> Response:
+    subject, typed = _read_regional_values_form(visit, submitted)
+    if "first-page" in typed and "first_page" in subject:
+        return await _render_form_to_copy_act_for_region(visit, subject, typed)
+    if "publish" not in typed or subject.get("checked") != _compute_values_digest(subject, typed):
+        return await _render_regional_values_page(visit, subject, typed)
+    try:
+        result = await _publish_regional_values(visit, subject, typed)
+    except ApiError as problem:
+        if problem.status == 401:
+            raise
+        return await _render_regional_values_page(visit, subject, typed, problem)
+    message = visit.translate("act-introduced" if "takeover" in subject else "values-amended")
+    return visit.redirect_with_message(message, f"/acts/{result['id'].partition('/')[0]}", after=result["after"])
+
+
+async def _render_form_to_copy_act_for_region(
+    visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs
+) -> Response:
+    code = subject["codes"][0]
+    offers = await visit.api.get(f"{_build_procedure_api_path(subject, code)}/commands")
+    if (offer := next((offer for offer in offers if offer["name"] == "take-over-act"), None)) is None:
+        raise ApiError(404, {})
+    offer[SAVED_FORM_INPUTS_KEY] = {name: text for name, text in typed.items() if "/" in name or name == "compared"}
+    return await render_command_form(visit, offer, subject["first_page"], f"/services/{subject['act']}/{code}")
+
+
+async def _publish_regional_values(visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs) -> Any:
+    (code, values), *others = _parse_regional_values_by_procedure(subject, typed).items()
+    headers = {"Idempotency-Key": subject["key"]}
+    body: dict[str, Any] = {"values": values}
+    if "takeover" in subject:
+        command, body = "takeover", subject["takeover"] | body | {"also_values": dict(others)}
+    else:
+        command, body = "amendments", body | {"since": typed.get("since") or None}
+        headers["If-Match"] = f'"{subject["version"]}"'
+    return (
+        await visit.api.send_request(
+            "POST", f"{_build_procedure_api_path(subject, code)}/{command}", headers, json=body
+        )
+    ).json()
+
+
+async def _render_regional_values_page(
+    visit: PortalRequestContext, subject: Mapping[str, Any], typed: Inputs, problem: ApiError | None = None
+) -> Response:
+    """Render the page of a procedure's values, after checking any inputs in `typed`. `problem` says why publishing failed."""
+    forms = [await _fetch_regional_values_form(visit, subject, code, typed) for code in subject["codes"]]
+    if "takeover" not in subject and not forms[0].before["amendable"]:
+        return visit.redirect(f"/acts/{subject['act']}")
+    is_wrong = any(form.errors for form in forms)
+    is_complete = EXPAND_BUTTON_NAME not in typed and all(
+        select_inputs_by_name_prefix(typed, code) for code in subject["codes"]
+    )
+    checked = _compute_values_digest(subject, typed) if is_complete and not is_wrong else None
+    signed = {**subject, "checked": checked, "version": forms[0].before["version"], "key": uuid4().hex}
+    return visit.render_page(
+        "regulations/region/values.html",
+        problem.status if problem else 422 if is_wrong else 200,
+        forms=forms,
+        act=subject["act"],
+        takeover=subject.get("takeover"),
+        subject=visit.signer.sign(visit.account_id, signed),
+        is_checked=checked is not None,
+        since=typed.get("since", ""),
+        opened=typed.get(EXPAND_BUTTON_NAME),
+        new_code=f"own-{uuid4().hex[:6]}",
+        problem=problem and visit.describe_error(problem),
+    )
+
+
+async def _fetch_regional_values_form(
+    visit: PortalRequestContext, subject: Mapping[str, Any], code: str, typed: Inputs
+) -> RegionalValuesForm:
+    path, takeover = f"{_build_procedure_api_path(subject, code)}/values/checks", subject.get("takeover")
+    request = {"takeover": True, "since": takeover["since"]} if takeover else {}
+    before = (await visit.api.send_request("POST", path, json=request)).json()
+    original = value_form.convert_regional_values_to_form_inputs(before["values"], visit.language)
+    if not select_inputs_by_name_prefix(typed, code):
+        return RegionalValuesForm(code, before, before, value_form.collapse_rows(original))
+    opened = typed.get(EXPAND_BUTTON_NAME, "").removeprefix(f"{code}/")
+    form = RegionalValuesForm(
+        code, before, before, value_form.expand_row(_select_inputs_of_procedure(typed, code), original, opened)
+    )
+    request = {
+        "since": typed.get("since") or None,
+        **request,
+        "values": value_form.convert_form_inputs_to_regional_values(form.inputs),
+    }
+    try:
+        form.after = (await visit.api.send_request("POST", path, json=request)).json()
+    except ApiError as problem:
+        if problem.status != 422:
+            raise
+        first = next(iter(problem.details.get("errors") or ()), None)
+        general = {"since": f"{first['what']}. {first['how']}" if first else problem.details["title"]}
+        form.errors = value_form.group_errors_by_row(problem.details, form.inputs) or general
+    return form
+
+
+def _select_inputs_of_procedure(typed: Inputs, code: str) -> Inputs:
+    """Return one procedure's form inputs, plus the checkbox that confirms that the values were compared with the act."""
+    return select_inputs_by_name_prefix(typed, code) | ({"compared": "yes"} if "compared" in typed else {})
+
+
+def _parse_regional_values_by_procedure(subject: Mapping[str, Any], typed: Inputs) -> dict[str, Values]:
+    return {
+        code: value_form.convert_form_inputs_to_regional_values(_select_inputs_of_procedure(typed, code))
+        for code in subject["codes"]
+    }
+
+
+def _compute_values_digest(subject: Mapping[str, Any], typed: Inputs) -> str:
+    """Return a digest of the form's values, to detect an edit that the operator made after reviewing them."""
+    values = [{**values, "compared": None} for values in _parse_regional_values_by_procedure(subject, typed).values()]
+    return sha256(json.dumps([values, typed.get("since", "")], sort_keys=True).encode()).hexdigest()
+
+
+def _build_procedure_api_path(subject: Mapping[str, Any], code: str) -> str:
+    return f"{INTAKE_API_PATH}/procedures/{encode_path_segment(subject['act'])}/{encode_path_segment(code)}"
+
+
+ROUTES: tuple[PageRoute, ...] = (
+    ("/services/{act}/{procedure}/take-over-act", show_second_page_of_copy_legal_act_form, ("POST",)),
+    ("/acts/{act}/{procedure}/values", regional_values_page, GET_AND_POST),
+)

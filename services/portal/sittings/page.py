@@ -1,0 +1,106 @@
+"""The page of a commission sitting: a results form for the secretary, a voting form for members, and a record for others."""
+
+import asyncio
+from collections.abc import Mapping
+from typing import Any
+
+from starlette.responses import Response
+
+from services.portal.api_client import none_if_forbidden_or_not_found
+from services.portal.command import prepare_command_form
+from services.portal.sittings.table_form import (
+    SittingResultsInput,
+    group_errors_by_application,
+    summarize_form_errors,
+)
+from services.portal.visit import PortalRequestContext
+
+SITTINGS_API_PATH = "/api/commission/v1/sittings"
+Json = dict[str, Any]
+
+
+async def commission_sitting_page(visit: PortalRequestContext) -> Response:
+    return await render_sitting(visit, str(visit.request.path_params["sitting"]))
+
+
+def _select_commands_for_page(
+    commands: list[dict[str, Any]], current_item: dict[str, Any] | None
+) -> list[dict[str, Any]]:
+    """Keep the commands for the whole sitting and for its current item. Closing a ranking has a page of its own."""
+    application = current_item["application"] if current_item else None
+    return [c for c in commands if c["name"] != "close-ranking" and c["item"] in (None, application)]
+
+
+async def render_sitting(
+    visit: PortalRequestContext,
+    sitting_id: str,
+    typed: SittingResultsInput | None = None,
+    problem: Mapping[str, Any] | None = None,
+    status: int = 200,
+) -> Response:
+    """Render a sitting's page. `typed` is the secretary's input in the results table, and `problem` says why it was rejected."""
+    path = f"{SITTINGS_API_PATH}/{sitting_id}"
+    table, commands = await asyncio.gather(
+        _fetch_sitting_with_voting_results(visit, path), visit.api.get(f"{path}/commands")
+    )
+    sitting = table["sitting"]
+    items = [item for item in sitting["items"] if not item["off"]]
+    current_item = None if sitting["call"] else next((item for item in items if not item["count"]), None)
+    commands = _select_commands_for_page(commands, current_item)
+    vote = next((c for c in commands if c["name"] == "vote" and not c["blocked"]), None)
+    barred = [c for c in commands if c["blocked"] and c["blocked"].get("barred")]
+    has_begun = sitting["state"] == "begun" or any(c["name"] == "call-roll" and not c["blocked"] for c in commands)
+    is_printed = "print" in visit.request.query_params
+    is_editable = bool("rows" in table and current_item and has_begun and not is_printed)
+    typed, row_errors = typed or SittingResultsInput.for_new_form(sitting), group_errors_by_application(problem or {})
+    values = {
+        "sitting": sitting,
+        "table": table,
+        "sitting_url": f"/sittings/{sitting_id}",
+        "items": items,
+        "now": current_item,
+        "conclusions": await _fetch_expert_conclusions(visit, path, current_item),
+        "refused": {row["application"]: row for row in await _fetch_refused_agenda_items(visit, path, sitting)},
+        "commands": [c for c in commands if c is not vote and c not in barred],
+        "barred": barred,
+        "vote": vote,
+        "is_printed": is_printed,
+        "is_editable": is_editable,
+        "table_seal": visit.signer.sign(visit.account_id, {"sitting": sitting_id}),
+    }
+    errors = {"problem": problem, "row_errors": row_errors, "summary": summarize_form_errors(problem or {}, sitting)}
+    form = await prepare_command_form(visit, vote) if vote else {}
+    return visit.render_page("sittings/sitting.html", status, typed=typed, **values, **errors, **form)
+
+
+async def _fetch_sitting_with_voting_results(visit: PortalRequestContext, path: str) -> Json:
+    """Fetch the sitting's results table if the user is its secretary. For other users, return only the `sitting` entry."""
+    is_secretary = "secretary" in visit.roles
+    table = await none_if_forbidden_or_not_found(visit.api.get(f"{path}/results")) if is_secretary else None
+    return table or {"sitting": await visit.api.get(path)}
+
+
+async def _fetch_refused_agenda_items(visit: PortalRequestContext, path: str, sitting: Json) -> Any:
+    """Fetch the grounds for refusal and the hearings of the applications that the commission refused at this sitting."""
+    is_any_refused = any(item["state"] == "refused" for item in sitting["items"])
+    return await visit.api.get(f"{path}/refused-items") if is_any_refused else []
+
+
+async def _fetch_expert_conclusions(visit: PortalRequestContext, path: str, item: Json | None) -> Any:
+    """Fetch the experts' conclusions on an item of the agenda.
+
+    Return an empty list when the page refreshes itself in the background. Otherwise every refresh would add an entry to
+    the access log.
+    """
+    if item is None or visit.request.headers.get("sec-fetch-dest") == "empty":
+        return []
+    return await visit.api.get(f"{path}/items/{item['application']}/conclusions")
+
+
+async def download_protocol(visit: PortalRequestContext) -> Response:
+    return await visit.proxy_file_download(f"{SITTINGS_API_PATH}/{visit.request.path_params['sitting']}/protocol/paper")
+
+
+async def download_signatures_scan(visit: PortalRequestContext) -> Response:
+    params = visit.request.path_params
+    return await visit.proxy_file_download(f"{SITTINGS_API_PATH}/{params['sitting']}/protocol/scans/{params['digest']}")

@@ -1,0 +1,133 @@
+"""Records the results of a commission sitting in two steps: a preview with each decision's amount, and then a confirmation."""
+
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+from uuid import uuid4
+
+from starlette.responses import Response
+
+from services.portal.api_client import ApiError
+from services.portal.session import render_login
+from services.portal.sittings.page import SITTINGS_API_PATH, render_sitting
+from services.portal.sittings.table_form import (
+    Json,
+    SittingResultsInput,
+    expand_to_individual_member_votes,
+    list_applications_refused_without_ground,
+    replace_row_numbers_in_errors,
+)
+from services.portal.visit import PortalRequestContext
+
+MAX_RESULTS_FORM_FIELDS = 10_000
+"""The most inputs that a sitting's results form may have. It is enough for 200 agenda items with 40 votes each."""
+
+
+async def submit_sitting_results(visit: PortalRequestContext) -> Response:
+    sitting_id = str(visit.request.path_params["sitting"])
+    submitted = await visit.request.form(max_fields=MAX_RESULTS_FORM_FIELDS)
+    typed, button, seal = (
+        SittingResultsInput.from_submitted(submitted),
+        submitted.get("do"),
+        str(submitted.get("table", "")),
+    )
+    try:
+        if button == "edit":
+            return await render_sitting(visit, sitting_id, typed)
+        if button in ("record", "record-and-draw") and visit.api.token:
+            return await _record_results(visit, sitting_id, typed, submitted)
+        return await _render_results_preview(visit, sitting_id, typed, seal)
+    except ApiError as problem:
+        if problem.status != 401:
+            raise
+        kept = {name: [value] for name, value in {**typed.values, "table": seal}.items()}
+        return await render_login(visit, 401, to=f"/sittings/{sitting_id}", kept=kept)
+
+
+async def restore_results_form_after_login(visit: PortalRequestContext, kept: Mapping[str, list[Any]]) -> Response:
+    """Show a sitting's results form again after a login, with what the secretary had entered before the session ended.
+
+    Raises ForgedForm if the form belongs to another account.
+    """
+    sitting_id = visit.signer.verify(visit.account_id, kept["table"][0])["sitting"]
+    return await render_sitting(
+        visit, sitting_id, SittingResultsInput.from_submitted({n: v[0] for n, v in kept.items()})
+    )
+
+
+async def _render_results_preview(
+    visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, seal: str
+) -> Response:
+    path = f"{SITTINGS_API_PATH}/{sitting_id}/results"
+    table = await visit.api.get(path)
+    request = typed.build_request(table)
+    errors = [
+        _build_row_error(visit, row, "votes", "vote-not-chosen")
+        for row in typed.list_rows_without_vote(table["sitting"])
+    ]
+    if not request["items"]:
+        problem = {**visit.build_portal_error("table-is-empty"), "errors": errors}
+        return await render_sitting(visit, sitting_id, typed, problem, 422)
+    try:
+        preview = (await visit.api.send_request("POST", f"{path}/preview", json=request)).json()
+    except ApiError as refused:
+        return await _render_results_table_with_errors(visit, sitting_id, typed, request, refused, errors)
+    errors += [
+        _build_row_error(visit, row, "ground", "ground-not-chosen")
+        for row in list_applications_refused_without_ground(request, preview)
+    ]
+    if errors:
+        return await render_sitting(visit, sitting_id, typed, {"errors": errors}, 422)
+    return visit.render_page(
+        "sittings/confirmation.html",
+        table=preview,
+        sitting=preview["sitting"],
+        sitting_url=f"/sittings/{sitting_id}",
+        submitted=[row["application"] for row in request["items"]],
+        is_attendance_new="present" in request,
+        held_at=request.get("at"),
+        typed=typed,
+        table_seal=seal,
+        sealed_request=visit.signer.sign(
+            visit.account_id, expand_to_individual_member_votes(request, preview["sitting"])
+        ),
+        key=uuid4().hex,
+    )
+
+
+def _build_row_error(visit: PortalRequestContext, application: str, field: str, name: str) -> Json:
+    error = visit.build_portal_error(name)
+    return {"pointer": f"/items/{application}/{field}", "what": error["title"], "how": error["detail"]}
+
+
+async def _record_results(
+    visit: PortalRequestContext, sitting_id: str, typed: SittingResultsInput, submitted: Mapping[str, Any]
+) -> Response:
+    """Send the results that the secretary confirmed in the preview. An idempotency key makes resubmitting the page harmless."""
+    path, key = f"{SITTINGS_API_PATH}/{sitting_id}", str(submitted.get("key", ""))
+    request = visit.signer.verify(visit.account_id, str(submitted.get("request", "")))
+    try:
+        await visit.api.send_command("POST", f"{path}/results", key, json=request)
+    except ApiError as refused:
+        return await _render_results_table_with_errors(visit, sitting_id, typed, request, refused, [])
+    message = visit.translate("results-recorded")
+    if submitted["do"] == "record-and-draw":
+        with suppress(ApiError):  # The results stand, and the sitting's page offers the protocol again.
+            await visit.api.send_command("POST", f"{path}/protocol", f"{key}-protocol", json={})
+            message = visit.translate("results-and-protocol-recorded")
+    return visit.redirect_with_message(message, f"/sittings/{sitting_id}")
+
+
+async def _render_results_table_with_errors(
+    visit: PortalRequestContext,
+    sitting_id: str,
+    typed: SittingResultsInput,
+    request: Json,
+    refused: ApiError,
+    more_errors: list[Json],
+) -> Response:
+    if refused.status == 401:
+        raise refused
+    problem = replace_row_numbers_in_errors(visit.describe_error(refused), request)
+    problem["errors"] += more_errors
+    return await render_sitting(visit, sitting_id, typed, problem, refused.status)

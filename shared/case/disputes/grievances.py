@@ -1,0 +1,49 @@
+"""Lists the decisions in a case against which the applicant can file a complaint, each with the filing deadline."""
+
+from datetime import datetime
+from typing import NamedTuple
+from uuid import UUID
+
+from shared.case.annulment import is_annulment_pending_or_done
+from shared.case.case import Case
+from shared.case.disputes.complaint_period import (
+    calculate_complaint_deadline,
+    find_contestable_decision,
+    find_contestable_decision_to_stop_benefit,
+    find_decision_event,
+)
+from shared.case.disputes.complaints import find_active_decision_to_stop_benefit
+from shared.case.successors import find_decision_cancelled_event, find_grant_replaced_event
+from shared.contracts.complaints import ComplaintSubject
+
+
+class Grievance(NamedTuple):
+    """A decision or other matter in a case about which the applicant could file a complaint.
+
+    `contested` is the id of its event, and `complain_by` the deadline, if known.
+    """
+
+    about: ComplaintSubject
+    contested: UUID | None = None
+    complain_by: datetime | None = None
+
+
+def list_contestable_decisions(case: Case) -> list[Grievance]:
+    """Return the decisions that the applicant can complain against now: stopping the benefit, and deciding the application.
+
+    Each is included only if it is in force and the applicant has been told of it.
+    """
+    if case.is_erased or is_annulment_pending_or_done(case):
+        return []
+    acts = []
+    if (
+        (stopped := find_active_decision_to_stop_benefit(case))
+        and (stop := find_contestable_decision_to_stop_benefit(case))
+        and not find_grant_replaced_event(case)
+    ):
+        acts.append(Grievance("stop", stopped.id, calculate_complaint_deadline(case, stop)))
+    is_withdrawn = case.progress.ended is not None and case.progress.ended.outcome == "withdrawn"
+    decided, decision = find_decision_event(case), find_contestable_decision(case)
+    if decided and decision and decision.told_at and not (is_withdrawn or find_decision_cancelled_event(case)):
+        acts.append(Grievance("decision", decided.id, calculate_complaint_deadline(case, decision)))
+    return acts

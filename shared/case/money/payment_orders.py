@@ -1,0 +1,38 @@
+"""Derives a case's payment order from its integration events."""
+
+from typing import NamedTuple
+
+from shared.case.case import Case
+from shared.case.money.payment_status import ZERO_TENGE, is_granted_in_kind
+from shared.case.successors import get_contract_sum
+from shared.contracts.commission import ContractSigned
+from shared.contracts.payment_orders import build_contract_order_path, build_recipient_list_order_path
+from shared.contracts.people import ListPaid
+
+
+class CasePaymentOrder(NamedTuple):
+    """The payment order for one case: its URL path, its number of lines and their total in tenge."""
+
+    path: str
+    lines: int
+    sum: str | None
+
+
+def find_payment_order_of_case(case: Case) -> CasePaymentOrder | None:
+    """Return the payment order for the case's signed contract or for its paid list of recipients.
+
+    Return None if no money is to be paid: the grant is in goods, the contract has no sum, or earlier contracts cover
+    the whole sum.
+
+    The order's `sum` is None if the applicant's data was erased. The registered sum cannot be used then, because an
+    erased correction may have changed it.
+    """
+    if case.get_latest_event(ContractSigned) and case.procedure.asks_for_amount:
+        amount = None if case.is_erased else get_contract_sum(case)
+        return (
+            None if amount == ZERO_TENGE else CasePaymentOrder(build_contract_order_path(case.application), 1, amount)
+        )
+    paid = case.get_latest_event(ListPaid)
+    if paid is None or not paid.people or is_granted_in_kind(case):
+        return None
+    return CasePaymentOrder(build_recipient_list_order_path(case.application), paid.people, paid.sum)

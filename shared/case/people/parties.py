@@ -1,0 +1,118 @@
+"""Finds out whether an official is a party to a case, and therefore must take no official step in it.
+
+The parties are the applicant, the members of the household, every current or former representative, and the people on
+the case's list of benefit recipients. A person who was struck from the list remains a party.
+"""
+
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from uuid import UUID
+
+from shared.case.case import Case
+from shared.case.people.officials import load_iins_of_officials
+from shared.case.people.representation import list_representatives
+from shared.case.refusals import OfficialIsPartyToCase
+from shared.contracts.intake import ApplicationAdmitted
+from shared.contracts.people import PeopleProposed, part_of
+from shared.identity.digests import compute_iin_or_bin_digest
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
+
+RECIPIENT_LISTS_NAMING_PERSON_SQL = (
+    "select distinct split_part(subject, ':', 1) as application from events where type = 'PeopleListed'"
+    " and jsonb_path_query_array(data::jsonb, '$.people[*].person') @> to_jsonb($1::text)"
+)
+COUNT_BATCHES_OF_RECIPIENTS_SQL = (
+    "select count(*) from events where subject = any($1::text[]) and type = 'PeopleListed'"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class CallerIdentity:
+    """The logged-in user, with the secret needed to check whether an IIN (identification number) is theirs.
+
+    It uses the digest in their access token, not a query.
+    """
+
+    caller: Caller
+    secret: bytes = field(repr=False)
+
+    def has_iin(self, number: str) -> bool:
+        return compute_iin_or_bin_digest(self.secret, number) == self.caller.holder
+
+
+def get_applicant_and_representative_accounts(case: Case) -> set[UUID]:
+    """Return the account ids of the case's applicant and representatives.
+
+    A representative is included only if they already had an account when they were appointed.
+    """
+    return {case.registered.applicant.account, *(r.account for r in list_representatives(case) if r and r.account)}
+
+
+def get_iins_of_parties_without_linked_account(case: Case) -> set[str]:
+    """Return the IINs of the parties whose accounts the case does not name, such as the members of the household."""
+    numbers = {member.number.text for member in case.registered.household}
+    numbers |= {r.number.text for r in list_representatives(case) if r and not r.account}
+    return {number for number in numbers if number}
+
+
+async def is_caller_party_to_case(work: UnitOfWork, identity: CallerIdentity, case: Case) -> bool:
+    """Return whether the caller is personally involved in the case, for example as the applicant or a household member.
+
+    Only a case with a list of recipients costs queries.
+    """
+    account = identity.caller.account
+    return (
+        account in get_applicant_and_representative_accounts(case)
+        or any(map(identity.has_iin, get_iins_of_parties_without_linked_account(case)))
+        or bool(await _select_accounts_on_recipient_list(work, case, [account]))
+    )
+
+
+async def require_caller_not_party_to_case(work: UnitOfWork, identity: CallerIdentity, case: Case) -> None:
+    """Raise OfficialIsPartyToCase if the caller is personally involved in the case, for example as the applicant."""
+    if await is_caller_party_to_case(work, identity, case):
+        raise OfficialIsPartyToCase
+
+
+async def select_officials_who_are_parties(work: UnitOfWork, case: Case, officials: Collection[UUID]) -> set[UUID]:
+    """Return the officials who are personally involved in the case, such as the applicant or a household member."""
+    parties = get_applicant_and_representative_accounts(case).intersection(
+        officials
+    ) | await _select_accounts_on_recipient_list(work, case, officials)
+    if party_numbers := get_iins_of_parties_without_linked_account(case):
+        numbers = await load_iins_of_officials(work, officials)
+        parties |= {account for account, number in numbers.items() if number in party_numbers}
+    return parties
+
+
+async def find_cases_listing_person_as_recipient(store: EventStore, account: UUID) -> set[str]:
+    """Return the ids of the applications whose list of benefit recipients names this person."""
+    return {row["application"] for row in await store.pool.fetch(RECIPIENT_LISTS_NAMING_PERSON_SQL, str(account))}
+
+
+async def _select_accounts_on_recipient_list(work: UnitOfWork, case: Case, accounts: Collection[UUID]) -> set[UUID]:
+    if case.procedure.people is None:
+        return set()
+    await _require_whole_recipient_list_received(work, case)
+    return {
+        account
+        for account in accounts
+        if case.subject in await find_cases_listing_person_as_recipient(work.store, account)
+    }
+
+
+async def _require_whole_recipient_list_received(work: UnitOfWork, case: Case) -> None:
+    """Raise EventDependencyMissing until this service has received every batch of the case's list of benefit recipients.
+
+    The admission can arrive before the batches, and a missing batch may be the one that names the official.
+    """
+    if case.get_latest_event(ApplicationAdmitted) is None:
+        return
+    if (listed := case.get_latest_event(PeopleProposed)) is None:
+        raise EventDependencyMissing(case.subject)
+    batches = [part_of(case.application, part) for part in range(1, listed.parts + 1)]
+    if await work.store.pool.fetchval(COUNT_BATCHES_OF_RECIPIENTS_SQL, batches) < listed.parts:
+        raise EventDependencyMissing(case.subject)

@@ -1,0 +1,364 @@
+"""Where a body has the last word, its vote against is the preliminary decision, and the protocol waits for the hearing.
+
+All days are in March 2026. The 23rd to the 25th are days off.
+"""
+
+import json
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+
+from shared.case.disputes.hearing import Hearing, find_latest_hearing, list_refusal_announcements
+from shared.case.disputes.hearing_guard import build_intended_refusal_event
+from shared.case.disputes.remedies import describe_remedies_against_refusal, find_refusal
+from shared.case.loading import load_case
+from shared.case.policies import SUBJECT_ID_OF_POLICY_EVENTS
+from shared.contracts.hearing import ApplicantObjected, HearingWaived
+from shared.contracts.intake import PolicySet
+from shared.contracts.personal import Personal
+from shared.documents.decisions import build_refusal_document
+from shared.documents.sample_scan import make_sample_scan_pdf
+from tests.commission.benefits.test_grant_budget import Region, open_region
+from tests.commission.office import (
+    ASEL,
+    BOLAT,
+    CHINGIZ,
+    DANA,
+    ERLAN,
+    EXECUTOR,
+    FARIDA,
+    HEAD,
+    MEMBERS,
+    CommissionDriver,
+    load_test_edition,
+)
+from tests.support.law_today import local_time
+
+GROUND = "conditions-not-met"
+
+
+@dataclass
+class HeldSitting:
+    """A sitting of 19 March at 12:00, with one application that wins and one that is refused."""
+
+    region: Region
+    office: CommissionDriver
+    id: str
+    winner: UUID
+    loser: UUID
+
+    @property
+    def path(self) -> str:
+        return f"/sittings/{self.id}"
+
+    def move_clock(self, moment: str) -> None:
+        self.office.clock.at = local_time(f"2026-03-{moment}")
+
+    async def switch_policy_on(self) -> None:
+        event = PolicySet(happened_at=self.office.clock.at, provider=self.region.code, policy="hearing", on=True)
+        await self.office.deliver_event("intake", SUBJECT_ID_OF_POLICY_EVENTS, event)
+
+    async def record_votes(self, **refusal: Any) -> None:
+        refusal = {"application": self.loser, "votes": "against", "reasons": "No premises.", "ground": GROUND} | refusal
+        rows = [{"application": self.winner, "votes": "for"}, refusal]
+        await self.office.post_ok(FARIDA, f"{self.path}/results", present=MEMBERS, items=rows)
+
+    async def approve(self, digest: str) -> dict[str, Any]:
+        body: dict[str, Any] = (await self.office.post(ASEL, f"{self.path}/protocol/approval", digest=digest)).json()
+        return body
+
+    async def load_hearing(self) -> Hearing:
+        hearing = find_latest_hearing(await self.office.load_case(self.loser))
+        assert hearing
+        return hearing
+
+    async def reply(self, event_class: type[ApplicantObjected | HearingWaived], **fields: Any) -> None:
+        fields |= {"announcement": (await self.load_hearing()).announcement.id, "handed_in_through": "cabinet"}
+        await self.office.deliver_event(
+            "intake", str(self.loser), event_class(happened_at=self.office.clock.at, **fields)
+        )
+
+    async def object(self) -> UUID:
+        await self.reply(ApplicantObjected, text=Personal(person=self.loser, text="I have rented a workshop."))
+        return (await self.load_hearing()).objections[-1].id
+
+    async def list_commands(self) -> dict[str, Any]:
+        return {c["name"]: c for c in await self.office.get_json(FARIDA, f"{self.path}/commands?item={self.loser}")}
+
+
+async def hold_sitting(office: CommissionDriver, edition: dict[str, Any]) -> HeldSitting:
+    region = await open_region(office, edition)
+    winner, loser = await region.admit("1000000.00"), await region.admit("2000000.00")
+    office.clock.at, starts_at = local_time("2026-03-18 10:00"), local_time("2026-03-19 11:00")
+    sitting = await office.post_ok(
+        EXECUTOR, "/sittings", body=office.body, starts_at=starts_at, place="3", agenda=[winner, loser]
+    )
+    office.clock.at = local_time("2026-03-19 12:00")
+    return HeldSitting(region, office, sitting, winner, loser)
+
+
+@pytest.fixture
+async def sitting(office: CommissionDriver) -> HeldSitting:
+    return await hold_sitting(office, json.loads(load_test_edition().text))
+
+
+async def test_chair_approves_only_after_the_hearing_and_the_answer(sitting: HeldSitting) -> None:
+    """Worked example 5, with an objection."""
+    office = sitting.office
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    hearing = await sitting.load_hearing()
+    assert (hearing.object_until, hearing.refuse_from) == (
+        local_time("2026-03-26 18:30"),
+        local_time("2026-03-27 09:00"),
+    )
+    assert find_latest_hearing(await office.load_case(sitting.winner)) is None
+    digest = await office.draft_and_sign_protocol(sitting.id)
+
+    sitting.move_clock("26 18:00")
+    objection, problem = await sitting.object(), await sitting.approve(digest)
+    assert problem["code"] == "not-heard-yet"
+    assert "KRG/2019/000001" in problem["detail"]
+    assert "27 наурыз, 09:00" in problem["detail"]
+    sitting.move_clock("27 09:00")
+    assert (await sitting.approve(digest))["code"] == "objection-not-answered"
+    [item] = await office.get_json(BOLAT, f"{sitting.path}/refused-items")
+    assert (item["waits_for"], item["hearing"]["objections"][0]["text"]) == ("answer", "I have rented a workshop.")
+
+    answering = (await sitting.list_commands())["answer-objections"]
+    assert answering["form"]["properties"]["answers"]["required"] == [str(objection)]
+    answers = f"{sitting.path}/items/{sitting.loser}/answers"
+    assert await office.post_refused(FARIDA, answers, answers={str(uuid4()): "No."}) == "unknown-objection"
+    await office.post_ok(FARIDA, answers, answers={str(objection): "The lease has expired."})
+    assert "code" not in await sitting.approve(digest)
+    hearing = await sitting.load_hearing()
+    assert (hearing.state, hearing.objections[0].answer_text) == ("refused", "The lease has expired.")
+
+
+@pytest.mark.exhaustive
+async def test_objection_that_is_only_a_scan_can_be_read_and_answered(sitting: HeldSitting) -> None:
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    await sitting.reply(ApplicantObjected, scans=("0" * 64,))
+    [item] = await sitting.office.get_json(BOLAT, f"{sitting.path}/refused-items")
+    [objection] = item["hearing"]["objections"]
+    assert (objection["text"], objection["files"]) == (None, 1)
+    answering = (await sitting.list_commands())["answer-objections"]
+    assert answering["form"]["properties"]["answers"]["required"] == [objection["id"]]
+
+
+async def test_deferring_a_contested_item_lets_the_winner_go_on(sitting: HeldSitting) -> None:
+    office = sitting.office
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    await office.draft_protocol(sitting.id)
+    await office.post_ok(FARIDA, f"{sitting.path}/items/{sitting.loser}/deferral", reason="The objection convinces.")
+    await office.sign_and_approve_protocol(sitting.id)
+    assert "ContractDrawn" in await office.get_event_names(sitting.winner)
+    assert (await sitting.load_hearing()).state == "lapsed"
+    assert (await office.load_case(sitting.loser)).progress.get_open_step("convene")
+
+
+@pytest.mark.exhaustive
+async def test_vote_from_before_the_policy_is_announced_without_losing_signatures(sitting: HeldSitting) -> None:
+    office = sitting.office
+    await sitting.record_votes()
+    digest = await office.draft_and_sign_protocol(sitting.id)
+    await sitting.switch_policy_on()
+    assert (await sitting.approve(digest))["code"] == "not-heard-yet"
+    assert "announce-vote" in await sitting.list_commands()
+    for _ in range(2):
+        await office.post_ok(FARIDA, f"{sitting.path}/items/{sitting.loser}/announcement")
+    assert (await sitting.approve(digest))["code"] == "not-heard-yet"
+    await sitting.reply(HearingWaived)
+    assert "code" not in await sitting.approve(digest)
+    case = await office.load_case(sitting.loser)
+    assert len(list_refusal_announcements(case)) == 1
+
+
+async def test_under_the_policy_a_refusal_needs_its_ground(sitting: HeldSitting) -> None:
+    office, results = sitting.office, f"{sitting.path}/results"
+    await sitting.switch_policy_on()
+    row = {"application": sitting.loser, "votes": "against", "reasons": "No premises."}
+    problem = (await office.post(FARIDA, results, present=MEMBERS, items=[row])).json()
+    assert (problem["code"], problem["errors"][0]["pointer"]) == ("refusal-ground-required", "/items/0/ground")
+
+
+@pytest.mark.exhaustive
+async def test_refusal_without_a_ground_passes_without_the_policy(sitting: HeldSitting) -> None:
+    await sitting.record_votes(ground=None)
+    await sitting.office.sign_and_approve_protocol(sitting.id)
+    case = await sitting.office.load_case(sitting.loser)
+    assert (refusal := find_refusal(case))
+    assert "5.4" in describe_remedies_against_refusal(case, refusal)["basis"]["en"].replace("5(4)", "5.4")
+
+
+@pytest.mark.exhaustive
+async def test_earlier_vote_without_a_ground_holds_the_protocol_until_one_is_named(sitting: HeldSitting) -> None:
+    office, reasons = sitting.office, f"{sitting.path}/corrections/{sitting.loser}/reasons"
+    await sitting.record_votes(ground=None)
+    digest = await office.draft_and_sign_protocol(sitting.id)
+    await sitting.switch_policy_on()
+    assert (await sitting.approve(digest))["code"] == "refusal-ground-required"
+    [item] = await office.get_json(FARIDA, f"{sitting.path}/refused-items")
+    assert item["waits_for"] == "ground"
+    assert {"announce-vote", "correct-reasons"} & (await sitting.list_commands()).keys() == {"correct-reasons"}
+    correction = {"reasons": "No premises.", "reason": "The ground was left out."}
+    assert await office.post_refused(FARIDA, reasons, **correction) == "refusal-ground-required"
+    await office.post_ok(FARIDA, reasons, ground=GROUND, **correction)
+    assert (await sitting.load_hearing()).intent.ground == GROUND
+
+
+@pytest.mark.exhaustive
+async def test_hearing_that_an_earlier_release_began_without_a_ground_is_completed(sitting: HeldSitting) -> None:
+    office = sitting.office
+    await sitting.record_votes(ground=None)
+    work = await office.node.begin_unit_of_work()
+    case = await load_case(work, sitting.loser)
+    intent = build_intended_refusal_event(case, "decide", "", "No premises.", work.now, sitting=UUID(sitting.id))
+    work.record_integration_event(case.subject, intent)
+    await work.commit()
+    await sitting.switch_policy_on()
+    digest = await office.draft_and_sign_protocol(sitting.id)
+    assert (await sitting.approve(digest))["code"] == "not-heard-yet"
+    sitting.move_clock("27 09:00")
+    assert "code" not in await sitting.approve(digest)
+
+
+@pytest.mark.exhaustive
+async def test_earlier_refusal_on_a_ground_that_was_not_law_yet_keeps_its_document(office: CommissionDriver) -> None:
+    case, at = await office.load_case(await office.create_registered_application()), local_time("2021-12-01 12:00")
+    document = build_refusal_document(case, "check", "no-consent", "No consent.", None, at, specimen=False)
+    assert "согласия" in document.values["ground"]["ru"]
+
+
+@pytest.mark.exhaustive
+async def test_contract_is_neither_signed_nor_closed_while_a_correction_is_heard(office: CommissionDriver) -> None:
+    edition = json.loads(load_test_edition().text)
+    procedure = edition["procedure"]
+    for step in (step for action in procedure["actions"] for step in action["steps"] if step.get("automatic")):
+        step |= {"automatic": False, "role": "chancellery"}  # no notification service runs here to do it
+    notice, contract = procedure["actions"][-2:]
+    notice["steps"][0] |= {"code": "determine", "kind": "determine", "role": "head"}
+    contract["steps"][0]["after"][1]["step"] = procedure["ends"][1]["after"][0]["step"] = "determine"
+    sitting = await hold_sitting(office, edition)
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    await office.sign_and_approve_protocol(sitting.id)
+    decision, path = f"/determinations/{sitting.winner}", f"/contracts/{sitting.winner}"
+    await office.post_ok(HEAD, f"{decision}/grant")
+    await office.post_ok(HEAD, f"{decision}/announcements", ground=GROUND, reasons="No premises.")
+    office.clock.at = local_time("2026-04-20 10:00")
+    signature = {"party": "applicant", "digest": await office.get_contract_digest(sitting.winner)}
+    assert await office.post_refused(sitting.winner, f"{path}/signatures", **signature) == "correction-being-heard"
+    assert await office.post_refused(HEAD, f"{path}/closure", reason="Not signed.") == "correction-being-heard"
+
+
+@pytest.mark.exhaustive
+async def test_mistaken_grant_can_be_corrected_while_another_item_is_heard(sitting: HeldSitting) -> None:
+    office = sitting.office
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    assert (await sitting.approve(await office.draft_and_sign_protocol(sitting.id)))["code"] == "not-heard-yet"
+    announcement = (await sitting.load_hearing()).announcement.id
+    sitting.move_clock("26 10:00")
+    await office.post_ok(FARIDA, f"{sitting.path}/items/{sitting.winner}/revote", reason="Entered in the wrong row.")
+    row = {"application": sitting.winner, "votes": "against", "reasons": "No plan.", "ground": GROUND}
+    await office.post_ok(FARIDA, f"{sitting.path}/results", present=MEMBERS, items=[row])
+    assert (await sitting.load_hearing()).announcement.id == announcement
+    sitting.move_clock("27 09:00")
+    problem = await sitting.approve(await office.draft_and_sign_protocol(sitting.id))
+    assert (problem["code"], "31 наурыз, 09:00" in problem["detail"]) == ("not-heard-yet", True)
+    assert "ContractDrawn" not in await office.get_event_names(sitting.winner)
+
+
+@pytest.mark.exhaustive
+async def test_protocol_that_nobody_signs_is_drafted_only_after_the_hearing(office: CommissionDriver) -> None:
+    edition = json.loads(load_test_edition().text)
+    procedure = edition["procedure"]
+    for action in procedure["actions"]:
+        kinds = [step["kind"] for step in action["steps"]]
+        if "draw-protocol" in kinds:
+            action["steps"] = action["steps"][: kinds.index("draw-protocol") + 1]
+            procedure["actions"] = procedure["actions"][: procedure["actions"].index(action) + 1]
+    procedure["ends"] = [
+        {"after": [f"draw-protocol.{outcome}"], "outcome": outcome, "assumed": True}
+        for outcome in ("granted", "refused")
+    ]
+    sitting = await hold_sitting(office, edition)
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    objection = await sitting.object()
+    assert await office.post_refused(FARIDA, f"{sitting.path}/protocol") == "not-heard-yet"
+    assert not (await office.load_case(sitting.winner)).progress.ended
+    await office.post_ok(FARIDA, f"{sitting.path}/items/{sitting.loser}/answers", answers={str(objection): "Expired."})
+    sitting.move_clock("27 09:00")
+    await office.draft_protocol(sitting.id)
+    hearing = await sitting.load_hearing()
+    assert (hearing.state, hearing.objections[0].answer_text) == ("refused", "Expired.")
+
+
+@pytest.mark.exhaustive
+async def test_another_ground_or_count_is_announced_anew_and_a_grant_ends_the_hearing(sitting: HeldSitting) -> None:
+    office, corrections = sitting.office, f"{sitting.path}/corrections/{sitting.loser}"
+    await sitting.switch_policy_on()
+    await sitting.record_votes(votes={str(m): "for" if m == ERLAN else "against" for m in MEMBERS})
+
+    async def correct(what: str, **fields: Any) -> int:
+        await office.post_ok(FARIDA, f"{corrections}/{what}", reason="A slip.", **fields)
+        return len(list_refusal_announcements(await office.load_case(sitting.loser)))
+
+    sitting.move_clock("20 10:00")
+    assert await correct("reasons", reasons="There are no premises.") == 1
+    assert (
+        await office.post_refused(FARIDA, f"{corrections}/reasons", reasons="No.", reason="A slip.", ground="mood")
+        == "unknown-ground"
+    )
+    assert await correct("reasons", reasons="The lease is forged.", ground="unreliable-data") == 2
+    assert (await sitting.load_hearing()).refuse_from == local_time("2026-03-30 09:00")
+    assert await correct("vote", member=DANA, choice="for") == 3
+    assert await correct("vote", member=CHINGIZ, choice="for", reasons="A feasible plan.") == 3
+    assert (await sitting.load_hearing()).state == "granted"
+    await office.sign_and_approve_protocol(sitting.id)
+
+
+@pytest.mark.exhaustive
+async def test_without_an_approval_the_last_signers_answer_waits(office: CommissionDriver) -> None:
+    edition = json.loads(load_test_edition().text)
+    del edition["procedure"]["actions"][-1]["steps"][0]["after"][0]  # the contract no longer waits for the approval
+    for action in edition["procedure"]["actions"]:
+        action["steps"] = [step for step in action["steps"] if step["kind"] != "approve-protocol"]
+    sitting = await hold_sitting(
+        office, json.loads(json.dumps(edition).replace('"approve-protocol"', '"sign-protocol"'))
+    )
+    await sitting.switch_policy_on()
+    await sitting.record_votes()
+    digest, protocol = await office.draft_and_sign_protocol(sitting.id), f"{sitting.path}/protocol"
+
+    on_paper: dict[str, Any] = {"digest": digest, "members": [str(ASEL)]}
+    response = await office.upload(FARIDA, f"{protocol}/paper-signatures", make_sample_scan_pdf("1"), **on_paper)
+    assert response.json()["code"] == "not-heard-yet"
+    assert await office.post_refused(ASEL, f"{protocol}/signatures", digest=digest) == "not-heard-yet"
+    assert await office.post_refused(FARIDA, f"{protocol}/refusals", member=ASEL, reason="Ill.") == "not-heard-yet"
+    await sitting.reply(ApplicantObjected, scans=("ab" * 32,))
+    [item] = await office.get_json(FARIDA, f"{sitting.path}/refused-items")
+    assert "answer-objections" in await sitting.list_commands()
+    answers = {item["hearing"]["objections"][0]["id"]: "The lease has expired."}
+    await office.post_ok(FARIDA, f"{sitting.path}/items/{sitting.loser}/answers", answers=answers)
+    sitting.move_clock("27 09:00")
+    await office.post_ok(ASEL, f"{protocol}/signatures", digest=digest)
+    assert (await sitting.load_hearing()).objections[0].answer_text == "The lease has expired."
+
+
+@pytest.mark.exhaustive
+async def test_without_the_policy_pages_require_the_ground_and_nothing_waits(sitting: HeldSitting) -> None:
+    await sitting.record_votes()
+    form = (await sitting.list_commands())["correct-reasons"]["form"]
+    assert ("ground" in form["required"], form["properties"]["ground"]["default"]) == (True, GROUND)
+    await sitting.office.sign_and_approve_protocol(sitting.id)
+    case = await sitting.office.load_case(sitting.loser)
+    assert find_latest_hearing(case) is None
+    assert (refusal := find_refusal(case))
+    assert refusal.ground == GROUND

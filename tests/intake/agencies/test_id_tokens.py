@@ -1,0 +1,99 @@
+"""Which ID tokens of a portal's users are believed."""
+
+import json
+import time
+from base64 import urlsafe_b64encode
+from typing import Any
+
+import jwt
+import pytest
+from joserfc.jwk import RSAKey
+
+from services.intake.agencies.agency.domain import AgencySettings
+from services.intake.agencies.agency.portal_keys import extract_public_signing_keys
+from services.intake.agencies.token_exchange.id_token import IdTokenRefused, verify_id_token
+from tests.support.identity_provider import AUDIENCE, ISSUER, IdentityProvider
+
+IIN, BIN = "900101300017", "100140000003"
+PROVIDER, OTHER_PROVIDER = IdentityProvider(), IdentityProvider()
+
+
+def register(*providers: IdentityProvider, **members: str) -> AgencySettings:
+    keys = extract_public_signing_keys({"keys": [p.key_set["keys"][0] | members for p in providers]})
+    return AgencySettings(title="Portal", ground="Agreement", issuer=ISSUER, audience=AUDIENCE, keys=keys)
+
+
+def get_refusal(token: str, portal: AgencySettings | None = None) -> str:
+    with pytest.raises(IdTokenRefused) as refused:
+        verify_id_token(token, portal or register(PROVIDER))
+    return str(refused.value.description)
+
+
+@pytest.mark.parametrize(
+    "claims", [{}, {"aud": ["other", AUDIENCE], "azp": AUDIENCE}, {"header": {"kid": None}}, {"sub": None, "iat": None}]
+)
+def test_accepts_a_valid_token(claims: dict[str, Any]) -> None:
+    user = verify_id_token(PROVIDER.issue_id_token(IIN, **claims), register(PROVIDER))
+    assert (user.iin, user.name) == (IIN, "Асқар Бейсенов")
+
+
+@pytest.mark.parametrize(
+    ("claims", "reason"),
+    [
+        ({"iss": f"{ISSUER}/"}, "another issuer"),
+        ({"iss": "https://id.example"}, "another issuer"),
+        ({"aud": "citizens"}, "another audience"),
+        ({"aud": None}, "claim aud"),
+        ({"aud": ["other", AUDIENCE], "azp": "other"}, "another of its audiences"),
+        ({"exp": 1_600_000_000}, "has expired"),
+        ({"exp": None}, "claim exp"),
+        ({"exp": [1]}, "well-formed"),
+        ({"nbf": 4_000_000_000}, "not valid yet"),
+        ({"sub": 5}, "claim sub"),
+        ({"iin": None}, "claim iin"),
+        ({"iin": "900101300018"}, "claim iin"),
+        ({"iin": int(IIN)}, "claim iin"),
+        ({"iin": BIN}, "claim iin"),
+        ({"name": None}, "claim name"),
+        ({"name": " "}, "claim name"),
+        ({"name": "A\x00B"}, "claim name"),
+        ({"name": "A" * 201}, "claim name"),
+        ({"header": {"kid": "retired"}}, "kid that is not among"),
+    ],
+)
+def test_names_the_defect(claims: dict[str, Any], reason: str) -> None:
+    assert reason in get_refusal(PROVIDER.issue_id_token(IIN, **claims))
+
+
+def test_tolerates_a_fast_clock_but_not_a_past_expiry() -> None:
+    now = int(time.time())
+    assert verify_id_token(PROVIDER.issue_id_token(IIN, iat=now + 30, nbf=now + 30), register(PROVIDER))
+    assert "has expired" in get_refusal(PROVIDER.issue_id_token(IIN, exp=now - 1))
+
+
+def test_kid_chooses_among_several_keys() -> None:
+    both = register(PROVIDER, OTHER_PROVIDER)
+    assert all(verify_id_token(provider.issue_id_token(IIN), both) for provider in (PROVIDER, OTHER_PROVIDER))
+    assert "needs a kid" in get_refusal(PROVIDER.issue_id_token(IIN, {"kid": None}), both)
+    own_key_attached = {"kid": PROVIDER.key.kid, "jwk": OTHER_PROVIDER.key_set["keys"][0]}
+    assert "wrong signature" in get_refusal(OTHER_PROVIDER.issue_id_token(IIN, own_key_attached))
+
+
+def test_rsa_key_takes_any_rsa_algorithm_unless_it_names_one() -> None:
+    provider = IdentityProvider(RSAKey.generate_key(2048, auto_kid=True), "PS256")
+    assert verify_id_token(provider.issue_id_token(IIN), register(provider))
+    assert "algorithm" in get_refusal(provider.issue_id_token(IIN), register(provider, alg="RS256"))
+
+
+@pytest.mark.parametrize(
+    ("algorithm", "key"), [("none", None), ("HS256", PROVIDER.key_set["keys"][0]["x"])], ids=["none", "HS256"]
+)
+def test_refuses_unsigned_and_symmetric_tokens(algorithm: str, key: Any) -> None:
+    claims = jwt.decode(PROVIDER.issue_id_token(IIN), options={"verify_signature": False})
+    assert "asymmetric algorithm" in get_refusal(jwt.encode(claims, key, algorithm, {"kid": PROVIDER.key.kid}))
+
+
+@pytest.mark.parametrize("header", [[], {}, {"alg": ["ES256"]}, {"alg": "ES256", "kid": {}}, {"alg": "ES256"}])
+def test_refuses_malformed_tokens(header: object) -> None:
+    encoded = urlsafe_b64encode(json.dumps(header).encode()).decode().rstrip("=")
+    assert all(map(get_refusal, (f"{encoded}.e30.AA", encoded, "ә.ә.ә")))

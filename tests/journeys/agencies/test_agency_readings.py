@@ -1,0 +1,410 @@
+"""Other agencies read names, applications and benefits. The person sees each reading, and an erasure is passed on."""
+
+import json
+from functools import partial
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+
+from reglament.client.client import Answered, Client
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.examples.loading import load_example_case
+from services.intake.agencies.disclosure import grants
+from services.intake.agencies.disclosure.reactions import SELECT_EVENTS_DISCLOSING_PERSON_SQL
+from services.intake.identity.account.accounts import find_account_by_iin_or_bin
+from shared.case.questions import build_url_path_for_agency_answer, list_questions_to_agencies
+from shared.contracts.disclosures import DisclosedPerson
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
+from shared.web.agency_readings import record_names_disclosed_to_agency
+from tests.intake.agencies.feed.conftest import read_to_the_end
+from tests.journeys.cases.test_representative import POWER_OF_ATTORNEY_DOCUMENTS
+from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
+from tests.journeys.filing import INTAKE, ApplicationDriver, create_registered_application
+from tests.journeys.identity.test_sensitive_data import PAYMENTS, erase_applicant, open_path
+from tests.journeys.installation import Installation, Json
+from tests.journeys.payments.test_recipient_lists import MEMORIAL_DAYS_PROCEDURE, approve_list, pay_list, propose_list
+from tests.journeys.payments.test_social_assistance import HARDSHIP_PROCEDURE, play_acts, prepare_hardship_case
+from tests.support.agencies import AGENCIES_API, AddedAgency, add_agency
+from tests.support.identity_provider import add_portal
+
+SOZAK = [HARDSHIP_PROCEDURE, MEMORIAL_DAYS_PROCEDURE]
+CASES = f"{AGENCIES_API}/cases"
+DISCLOSURES_SQL = "select data from events where type = 'NamesDisclosed' and data::json ->> 'agency' = $1"
+
+
+async def connect_agency(installation: Installation, *rights: str, **settings: Any) -> tuple[AddedAgency, Client]:
+    agency = await add_agency(installation.operator, *rights, **settings)
+    return agency, await agency.log_in()
+
+
+async def get_status(client: Client, path: str) -> int:
+    return (await client.http.get(path, headers={"Authorization": f"Bearer {client.token}"})).status_code
+
+
+async def look_up(agency: Client, number: str, year: int) -> list[tuple[str, str, bool]]:
+    found = await agency.command(f"{AGENCIES_API}/lookups", {"number": number, "year": year})
+    return [(period["since"], period["until"], period["stopped"]) for period in found["items"]]
+
+
+async def find_account(installation: Installation, number: str) -> str:
+    work = await installation.system.nodes["intake"].begin_unit_of_work()
+    account = await find_account_by_iin_or_bin(work, installation.home.secret, number)
+    assert account
+    return str(account.account)
+
+
+async def list_agency_readings(installation: Installation, account: str) -> list[Json]:
+    page = await installation.make_applicant_client(account).get(f"{INTAKE}/accounts/me/disclosures")
+    return [item for item in page["items"] if item["agency"]]
+
+
+async def read_feed(installation: Installation, agency: AddedAgency) -> tuple[list[Json], str]:
+    """Return all of the agency's events, and the cursor after them."""
+    await installation.wait_for_feed()
+    return await read_to_the_end(await agency.log_in())
+
+
+async def list_told_erasures(installation: Installation, *agencies: AddedAgency) -> list[list[str]]:
+    """Return, for each agency, the subjects of `person.erased` in its feed."""
+    feeds = [(await read_feed(installation, agency))[0] for agency in agencies]
+    return [[event["subject"] for event in feed if event["type"] == "reglament.person.erased.v1"] for feed in feeds]
+
+
+@EMBEDDED_ONLY
+async def test_applicant_and_auditor_see_who_read_the_name_and_on_what_ground(installation: Installation) -> None:
+    filing = await create_registered_application(installation)
+    await installation.send_ok("clerk", f"{filing.path}/corrections", {"reason": "A typo", "name": "Әлия Бекова"})
+    agency, tax_office = await connect_agency(installation, "people", title="Tax office", ground="Tax Code, 24")
+
+    page = await tax_office.get(f"{CASES}/{filing.id}/people")
+    await agency.change(title="Revenue committee", ground="Another law")
+
+    assert page == {"items": [{"number": filing.number, "name": "Әлия Бекова"}], "next": None}
+    [reading] = await list_agency_readings(installation, filing.account)
+    assert (reading["agency"], reading["ground"], reading["application"]) == ("Tax office", "Tax Code, 24", filing.id)
+    assert reading["what"] == "the name and the IIN (BIN)"
+    auditor = installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
+    [entry] = [e for e in (await auditor.get(f"{INTAKE}/openings", subject=filing.id))["items"] if e["agency"]]
+    assert entry["agency"] == {"name": agency.name, "title": "Tax office", "ground": "Tax Code, 24"}
+    for reader, path in (
+        (installation.make_applicant_client(filing.account), "/account/disclosures"),
+        (auditor, f"/people/{filing.account}/openings?by={entry['account']}"),
+    ):
+        text = (await open_path(installation, reader, path)).text
+        assert [part in text for part in ("Tax office", "Legal ground: Tax Code, 24", reading["number"])] == [True] * 3
+
+
+@EMBEDDED_ONLY
+async def test_agency_without_the_right_or_the_procedure_gets_nothing(installation: Installation) -> None:
+    filing = await create_registered_application(installation)
+    _, without_right = await connect_agency(installation, "cases", "money", "terms")
+    _, elsewhere = await connect_agency(installation, "people", "applications", "benefits", procedures=SOZAK)
+    for route in ("people", "benefits", "application", "application/form", f"application/documents/{'0' * 64}"):
+        assert await get_status(without_right, f"{CASES}/{filing.id}/{route}") == 403
+        assert await get_status(elsewhere, f"{CASES}/{filing.id}/{route}") == 404
+    for no_case in (uuid4(), filing.account):
+        assert await get_status(elsewhere, f"{CASES}/{no_case}/people") == 404
+    with pytest.raises(Answered) as refused:
+        await look_up(without_right, filing.number, 2019)
+    assert refused.value.status == 403
+    assert await list_agency_readings(installation, filing.account) == []
+
+
+@EMBEDDED_ONLY
+async def test_lookup_of_a_stranger_is_shown_once_they_have_an_account(installation: Installation) -> None:
+    number, (_, district) = installation.new_iin(), await connect_agency(installation, "lookup")
+    assert await look_up(district, number, 2019) == []
+    filing = await ApplicationDriver(installation, number).register()
+    assert await look_up(district, number, 2019) == []  # the case is still running
+    readings = await list_agency_readings(installation, filing.account)
+    assert [(r["what"], r["application"]) for r in readings] == [("whether any help was granted", None)] * 2
+    logged = await installation.system.nodes["intake"].store.pool.fetch("select openings::text from openings")
+    assert number not in str(logged)
+
+
+@EMBEDDED_ONLY
+async def test_erasure_reaches_exactly_the_agencies_that_had_the_person(installation: Installation) -> None:
+    """A sanatorium is 26 MCI of 2015, once: 26 × 1 982 = 51 532. It is granted on 4 December."""
+    case = await prepare_hardship_case(installation, "sanatorium")
+    await play_acts(case)
+    await (await case.stage.get_client("executor")).command(
+        f"/api/commission/v1/entitlements/{case.application}/payments", {}
+    )
+    await installation.wait_until_consistent(case.application)
+    rights, path = ("people", "lookup", "benefits", "applications"), f"{CASES}/{case.application}"
+    connected = [await connect_agency(installation, right, procedures=SOZAK) for right in (*rights, "people")]
+    agencies, (tax_office, district, e_sobes, workplace, idle) = zip(*connected, strict=True)
+    for _ in range(2):
+        await tax_office.get(f"{path}/people")
+    assert await look_up(district, case.applicant.number, 2015) == [("2015-12-01", "2015-12-31", False)]
+    assert await look_up(district, case.applicant.number, 2016) == []
+    [given] = (await e_sobes.get(f"{path}/benefits"))["items"]
+    assert (given["kind"], given["sum"], given["months"]) == ("sanatorium", "51532.00", ["2015-12-01"])
+    assert (await workplace.get(f"{path}/application"))["household"][0]["number"] == case.applicant.relative
+    await agencies[0].change(rights=["cases"], procedures=[PROCEDURE])
+
+    await erase_applicant(installation, case)
+
+    assert (await idle.get(f"{path}/people"))["items"] == (await e_sobes.get(f"{path}/benefits"))["items"] == []
+    assert await look_up(district, case.applicant.number, 2015) == []
+    assert await get_status(workplace, f"{path}/application") == 404
+    assert await list_told_erasures(installation, *agencies) == [[case.application]] * 4 + [[]]
+
+
+async def test_list_is_read_by_pages_and_one_persons_erasure_is_passed_on(installation: Installation) -> None:
+    """Each person gets 5 MCI of 2016 for 9 May: 5 × 2 121 = 10 605."""
+    aigul, bekzat, dana = [(installation.new_iin(), name) for name in ("Айгүл", "Бекзат", "Дана")]
+    case = await propose_list(installation, aigul, bekzat, dana)
+    executor, path = await case.stage.get_client("executor"), f"{CASES}/{case.application}"
+    await executor.command(
+        f"{INTAKE}/applications/{case.application}/people/struck", {"number": dana[0], "ground": "death"}
+    )
+    await approve_list(case)
+    await executor.command(
+        f"{PAYMENTS}/circumstances", {"number": bekzat[0], "ground": "moved-away", "since": "2016-04-17"}
+    )
+    await pay_list(installation, case)
+    partial_reader, client = await connect_agency(installation, "people", procedures=SOZAK)
+    await client.get(f"{path}/people", limit=1)
+    assert await list_agency_readings(installation, await find_account(installation, bekzat[0])) == []
+    [reading] = await list_agency_readings(installation, await find_account(installation, aigul[0]))
+    assert reading["application"] == case.application
+    whole_reader, client = await connect_agency(installation, "people", "benefits", "lookup", procedures=SOZAK)
+    pages = [[p["name"] for p in page["items"]] async for page in client.pages(f"{path}/people", limit=2)]
+    assert pages == [["Айгүл", "Бекзат"], ["Дана"]]
+    given = [(b["person"]["name"], b["sum"], b["stop"]) for b in (await client.get(f"{path}/benefits"))["items"]]
+    assert given == [
+        ("Айгүл", "10605.00", None),
+        ("Бекзат", "10605.00", {"since": "2016-04-01", "ground": "moved-away"}),
+    ]
+    found = [await look_up(client, number, 2016) for number, _ in (aigul, bekzat, dana)]
+    assert found == [[("2016-05-01", "2016-05-31", False)], [], []]
+
+    await erase_applicant(installation, case, await find_account(installation, bekzat[0]))
+
+    assert [p["name"] for p in (await client.get(f"{path}/people"))["items"]] == ["Айгүл", "Дана"]
+    assert await list_told_erasures(installation, partial_reader, whole_reader) == [[], [case.application]]
+
+    # The commission service gave the name just before the erasure, and its event reaches intake only now.
+    late = [
+        DisclosedPerson(application=UUID(case.application), person=UUID(await find_account(installation, bekzat[0])))
+    ]
+    publish = partial(record_names_disclosed_to_agency, agency=partial_reader.name, people=late)
+    recorded = await installation.system.nodes["commission"].execute_command(publish, SYSTEM_ACTOR)
+    await installation.wait_until_consistent(recorded.result)
+    assert await list_told_erasures(installation, partial_reader, whole_reader) == [[case.application]] * 2
+
+
+@EMBEDDED_ONLY
+async def test_household_members_own_erasure_is_passed_on(installation: Installation) -> None:
+    case = await prepare_hardship_case(installation)
+    await case.perform_action(case.example_case.acts[0])
+    agency, workplace = await connect_agency(installation, "applications", procedures=SOZAK)
+    path = f"{CASES}/{case.application}/application"
+    assert len((await workplace.get(path))["household"]) == 1
+    published = await installation.system.nodes["intake"].store.pool.fetch(DISCLOSURES_SQL, agency.name)
+    assert [len(json.loads(row["data"])["people"]) for row in published] == [1]  # the household is on no topic
+    opened = {"number": case.applicant.relative, "name": "Марат Серікқызы", "grants": []}
+    relative = (await installation.operator.command(f"{INTAKE}/accounts", opened))["id"]
+    assert [(r["what"], r["number"]) for r in await list_agency_readings(installation, relative)] == [
+        ("the filed application", None)
+    ]
+
+    await installation.send_ok(installation.operator, f"{INTAKE}/persons/{relative}/erasure")
+    await installation.wait_until_consistent(relative)
+
+    assert await list_told_erasures(installation, agency) == [[case.application]]
+    after = await workplace.get(path)
+    assert (after["household"], after["applicant"]["number"]) == ([], case.applicant.number)
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_lookup_follows_a_stop(installation: Installation) -> None:
+    """1 MCI a month is granted from November 2015 to January 2016. A move on 20 December stops it from 1 December."""
+    case = await prepare_hardship_case(installation, "currency-fall")
+    await play_acts(case)
+    _, district = await connect_agency(installation, "lookup", procedures=SOZAK)
+    _, elsewhere = await connect_agency(installation, "lookup", procedures=[MEMORIAL_DAYS_PROCEDURE])
+    number = case.applicant.number
+    await installation.wait_until_consistent(case.application)
+    assert await look_up(district, number, 2016) == [("2015-11-01", "2016-01-31", False)]
+    assert await look_up(elsewhere, number, 2016) == []
+    await case.stage.move_demo_clock(case.parse_local_time("2016-01-05 10:00"))
+    stop = {"ground": "moved-away", "since": "2015-12-20"}
+    await (await case.stage.get_client("executor")).command(
+        f"/api/commission/v1/entitlements/{case.application}/stop", stop
+    )
+    await installation.wait_until_consistent(case.application)
+    assert await look_up(district, number, 2015) == [("2015-11-01", "2015-11-30", True)]
+    assert await look_up(district, number, 2016) == []
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_pages_of_a_long_list_cross_its_batches(installation: Installation) -> None:
+    people = [(installation.new_iin(), "Айгүл") for _ in range(205)]
+    case = await propose_list(installation, *people)
+    _, client = await connect_agency(installation, "people", procedures=SOZAK)
+    pages = [page["items"] async for page in client.pages(f"{CASES}/{case.application}/people", limit=70)]
+    assert [person["number"] for page in pages for person in page] == [number for number, _ in people]
+    assert await get_status(client, f"{CASES}/{case.application}/people?cursor=nonsense") == 400
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_online_business_grant_has_its_form_and_its_sum(installation: Installation) -> None:
+    case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-granted")[1])
+    await case.play_all_actions()
+    await installation.wait_until_consistent(case.application)
+    _, client = await connect_agency(installation, "applications", "benefits", "lookup")
+    filed = await client.get(f"{CASES}/{case.application}/application")
+    assert (await client.file(filed["form"]))[1].startswith(b"%PDF")
+    [given] = (await client.get(f"{CASES}/{case.application}/benefits"))["items"]
+    assert (given["kind"], given["sum"]) == (None, filed["project"]["amount"])
+    year = int(given["since"][:4])
+    assert await look_up(client, case.applicant.number, year) == [(given["since"], given["since"], False)]
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_annulled_case_is_about_nobody(installation: Installation) -> None:
+    filing = await create_registered_application(installation)
+    _, client = await connect_agency(installation, "people", "applications")
+    await installation.send_ok("head", f"{filing.path}/annulment", {"reason": "A wrong IIN"})
+    assert (await client.get(f"{CASES}/{filing.id}/people"))["items"] == []
+    assert await get_status(client, f"{CASES}/{filing.id}/application") == 404
+
+
+@EMBEDDED_ONLY
+async def test_register_reads_the_name_only_while_its_question_is_open(installation: Installation) -> None:
+    filing = await create_registered_application(installation)
+    agency, register = await connect_agency(installation, "answers", questions=["alive"])
+    path = f"{CASES}/{filing.id}/people"
+    try:
+        assert await get_status(register, path) == 403
+        await installation.send_ok("executor", f"{filing.path}/questions", {"question": "alive"})
+        assert [person["number"] for person in (await register.get(path))["items"]] == [filing.number]
+        [question] = list_questions_to_agencies(await installation.load_case("intake", filing.id))
+        await register.command(build_url_path_for_agency_answer(filing.id, question.id), {"answer": "yes"})
+        assert await get_status(register, path) == 403
+    finally:
+        await agency.end()
+    assert len(await list_agency_readings(installation, filing.account)) == 1
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_representative_is_named_in_the_application_and_sees_the_reading(installation: Installation) -> None:
+    filing, named = (
+        await create_registered_application(installation),
+        {"number": installation.new_iin(), "name": "Марат"},
+    )
+    naming = {"representative": named | {"until": "2020-06-01"}, "documents": POWER_OF_ATTORNEY_DOCUMENTS}
+    await installation.send_ok("clerk", f"{filing.path}/representative", naming)
+    _, workplace = await connect_agency(installation, "applications")
+    assert (await workplace.get(f"{CASES}/{filing.id}/application"))["representative"] == named
+    assert len(await list_agency_readings(installation, await find_account(installation, named["number"]))) == 1
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_applicant_sees_a_portal_through_which_their_representative_logs_in(installation: Installation) -> None:
+    filing, number = await create_registered_application(installation), installation.new_iin()
+    named = {"number": number, "name": "Марат", "until": "2020-06-01"}
+    naming = {"representative": named, "documents": POWER_OF_ATTORNEY_DOCUMENTS}
+    await installation.send_ok("clerk", f"{filing.path}/representative", naming)
+    portal, later_portal = await add_portal(installation.operator), await add_portal(installation.operator)
+    for _ in range(2):
+        await portal.log_in(number)
+    await installation.send_ok("clerk", f"{filing.path}/representative", {})
+    await later_portal.log_in(number)
+    [reading] = await list_agency_readings(installation, filing.account)
+    assert (reading["agency"], reading["application"]) == ("Citizens' portal", filing.id)
+    pool = installation.system.nodes["intake"].store.pool
+    [published] = await pool.fetch(DISCLOSURES_SQL, portal.agency.name)
+    assert filing.account in published["data"]
+    assert await pool.fetch(DISCLOSURES_SQL, later_portal.agency.name) == []
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_resumption_on_a_list_is_read_and_a_listed_persons_portal_is_told_of_erasure(
+    installation: Installation,
+) -> None:
+    number, portal_user = installation.new_iin(), installation.new_iin()
+    case = await propose_list(installation, (number, "Айгүл"), (portal_user, "Бекзат"))
+    await approve_list(case)
+    executor, path = await case.stage.get_client("executor"), f"{CASES}/{case.application}/benefits"
+    _, client = await connect_agency(installation, "benefits", "lookup", procedures=SOZAK)
+    stop = {"number": number, "ground": "moved-away"}
+    await installation.wait_until_consistent(f"{case.application}:1")
+    await executor.command(f"{PAYMENTS}/circumstances", stop | {"since": "2016-04-17"})
+    await installation.wait_until_consistent(f"{case.application}:1")
+    assert await look_up(client, number, 2016) == []
+    await executor.command(f"{PAYMENTS}/circumstances/lifted", stop | {"why": "mistaken", "reason": "-"})
+    await pay_list(installation, case)
+    assert [given["stop"] for given in (await client.get(path))["items"]] == [None, None]
+    assert await look_up(client, number, 2016) == [("2016-05-01", "2016-05-31", False)]
+
+    portal = await add_portal(installation.operator)
+    await portal.log_in(portal_user)
+    await erase_applicant(installation, case, await find_account(installation, portal_user))
+    assert await list_told_erasures(installation, portal.agency) == [[case.application]]
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_benefits_of_a_list_wait_for_its_grants(
+    installation: Installation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    case = await propose_list(installation, (installation.new_iin(), "Айгүл"))
+    await approve_list(case)
+    await installation.wait_until_consistent(case.application)
+    _, client = await connect_agency(installation, "benefits", procedures=SOZAK)
+    monkeypatch.setattr(grants, "part_of", lambda application, _: f"{application}:2")  # a batch that has not arrived
+    response = await installation.send(client, f"{CASES}/{case.application}/benefits", method="GET")
+    assert (response.status_code, response.json()["code"]) == (409, "list-still-being-granted")
+    assert response.headers["Retry-After"] == "2"
+
+
+@EMBEDDED_ONLY
+async def test_erasure_finds_the_readings_of_a_person_by_an_index(installation: Installation) -> None:
+    pool = installation.system.nodes["intake"].store.pool
+    plan = await pool.fetch(f"explain {SELECT_EVENTS_DISCLOSING_PERSON_SQL}", f'["{uuid4()}"]')
+    assert "events_disclosed_people" in str([row[0] for row in plan])
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_benefit_in_kind_names_its_goods_once_the_case_has_ended(installation: Installation) -> None:
+    """The goods are worth 60 MCI of 2015: 60 × 1 982 = 118 920."""
+    case = await prepare_hardship_case(installation)
+    await play_acts(case, until="determine")
+    _, e_sobes = await connect_agency(installation, "benefits", procedures=SOZAK)
+    grant, head = (
+        f"/api/commission/v1/determinations/{case.application}/grant",
+        case.find_username_for_step_kind("determine"),
+    )
+    await case.send_signed_command(head, grant, {"in_kind": "Екі тонна көмір"})
+    await installation.wait_until_consistent(case.application)
+    assert (await e_sobes.get(f"{CASES}/{case.application}/benefits"))["items"] == []
+    await case.perform_action(case.example_case.acts[-1])
+    await installation.wait_until_consistent(case.application)
+    [given] = (await e_sobes.get(f"{CASES}/{case.application}/benefits"))["items"]
+    assert (given["goods"], given["sum"]) == ("Екі тонна көмір", "118920.00")
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_successor_of_an_online_case_links_to_no_signed_form(installation: Installation) -> None:
+    case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-refused")[1])
+    await case.play_all_actions()
+    await installation.wait_until_consistent(case.application)
+    head = await installation.stage.get_client("head")
+    successor = await head.command(f"/api/intake/v1/applications/{case.application}/cancellation", {"reason": "-"})
+    _, client = await connect_agency(installation, "applications")
+    filed = await client.get(f"{CASES}/{successor['id']}/application")
+    assert (filed["channel"], filed["form"]) == ("portal", None)

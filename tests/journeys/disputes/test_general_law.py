@@ -1,0 +1,205 @@
+"""The general law in whole cases of 2026. The dates are worked out from articles 91 and 92 of the Code."""
+
+import json
+import re
+from datetime import date
+from functools import partial
+from io import BytesIO
+from typing import Any
+from uuid import UUID, uuid4
+from zipfile import ZipFile
+
+import pytest
+
+from reglament.client.client import Client
+from services.notification.mail.notices import compose_email_to_applicant
+from services.notification.settings import MailSettings
+from shared.case.disputes.complaint_period import find_contestable_decision
+from shared.contracts.intake import ActPapersPublished
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
+from shared.documents.published import build_subject_id_for_legal_act
+from shared.documents.templates import BUILT_IN_TEMPLATES_DIR
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.procedure.editions import PublishedEdition
+from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.installation import Installation
+from tests.journeys.other_procedures import EXTRACT_ACTS, StepwiseDriver
+from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship, prepare_case
+
+pytestmark = EMBEDDED_ONLY
+HIGHER_BODY = {"kk": "Облыстық басқарма", "ru": "Областное управление", "en": "The region's department"}
+REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "not-as-required"}
+GRANT = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "granted"}
+NOTICE = {"do": "notify", "at": "2026-03-12 10:00"}
+
+
+async def publish_papers(work: UnitOfWork, published: PublishedEdition, templates: dict[str, str]) -> str:
+    provider, subject = (
+        published.edition.procedure.provider.code,
+        build_subject_id_for_legal_act(published.edition.act.code),
+    )
+    owner, text = derive_provider_encryption_key_id(provider), json.dumps({"complaints": {"to": HIGHER_BODY}})
+    await work.load_stream_version_before_append(subject)
+    await work.load_person_keys([owner])
+    requisites = {provider: Personal(person=owner, text=text)}
+    work.record_integration_event(
+        subject, ActPapersPublished(happened_at=work.now, templates=templates, requisites=requisites)
+    )
+    return subject
+
+
+async def play_hardship(
+    installation: Installation, name: str, *acts: dict[str, Any], templates: dict[str, str] | None = None
+) -> StepwiseDriver:
+    case = await prepare_case(installation, build_hardship(name), (*HARDSHIP_ACTS, *acts))
+    publish = partial(publish_papers, published=build_hardship(name), templates=templates or {})
+    await installation.system.nodes["intake"].execute_command(publish, SYSTEM_ACTOR)
+    await installation.wait_until_consistent(build_subject_id_for_legal_act(f"sozak-{name}"))
+    await case.play_all_actions()
+    await installation.wait_until_consistent(case.application)
+    return case
+
+
+async def list_documents(applicant: Client, case: StepwiseDriver) -> dict[str, str]:
+    paths = [f"/api/{api}/v1/applications/{case.application}/papers" for api in ("commission", "cabinet")]
+    return {document["kind"]: document["href"] for path in paths for document in await applicant.get(path)}
+
+
+async def read_pdf(installation: Installation, reader: Client, href: str) -> str:
+    response = await installation.send(reader, href, method="GET")
+    assert response.status_code == 200, response.text
+    return extract_pdf_text(response.content)
+
+
+async def download_case_file(installation: Installation, reader: Client, case: StepwiseDriver) -> dict[str, bytes]:
+    headers = {"Cookie": f"session={reader.token}; language=en", "Accept-Language": "en"}
+    response = await installation.http.get(f"/cases/{case.application}/file.zip", headers=headers)
+    assert response.status_code == 200, response.text
+    with ZipFile(BytesIO(response.content)) as archive:
+        return {name: archive.read(name) for name in archive.namelist()}
+
+
+async def test_refusal_names_its_ground_and_says_where_and_by_when_to_complain(installation: Installation) -> None:
+    case = await play_hardship(installation, "law", REFUSAL, NOTICE)
+    applicant = await case.get_applicant_client()
+    href = await list_documents(applicant, case)
+    for kind, last_day in (("refusal", "11.06.2026"), ("notice", "12.06.2026")):
+        text = await read_pdf(installation, applicant, href[kind])
+        for expected in ("не отвечают требованиям", "статья 19-1, пункт 2, подпункт 2", HIGHER_BODY["ru"], last_day):
+            assert expected in text, kind
+    work = await installation.system.nodes["notification"].begin_unit_of_work()
+    notice = UUID(href["notice"].split("/")[-2])
+    email = await compose_email_to_applicant(work, MailSettings(host="127.0.0.1"), case.application, notice)
+    assert email is not None
+    for expected in ("19-1-бап", HIGHER_BODY["kk"], "12.06.2026"):
+        assert expected in email.get_content()
+    remedies = (await applicant.get(f"/api/intake/v1/applications/{case.application}"))["remedies"]
+    assert remedies["complain_by"] == "2026-06-12"
+    assert HIGHER_BODY[applicant.language] in remedies["higher_body"]
+    assert "Жақтап – 5" in await read_pdf(installation, applicant, href["protocol-annex"])
+    assert "protocol" not in href
+    files = await download_case_file(installation, applicant, case)
+    titles = [name[3:] for name in files]
+    for expected in ("Refusal with its reasons.pdf", "Part of the protocol about this case.pdf", "Receipt.pdf"):
+        assert expected in titles
+    assert (
+        files[next(name for name in files if "Refusal" in name)]
+        == (await installation.send(applicant, href["refusal"], method="GET")).content
+    )
+
+
+@pytest.mark.exhaustive
+@pytest.mark.parametrize(
+    ("name", "kind", "call", "last_day"),
+    [
+        ("silent-refusal", "refusal", "// #remedies()", "2026-09-14"),
+        ("silent-notice", "notice", "", "2026-09-14"),
+        ("own-refusal", "refusal", "#remedies()", "2026-06-12"),
+    ],
+)
+async def test_own_template_without_the_note_gives_six_months(
+    installation: Installation, name: str, kind: str, call: str, last_day: str
+) -> None:
+    built_in = (BUILT_IN_TEMPLATES_DIR / f"{kind}.typ").read_text()
+    template, count = re.subn(r"#(remedies|closing)\(\)", call, built_in)
+    assert count == 1
+    case = await play_hardship(installation, name, REFUSAL, NOTICE, templates={f"papers/{kind}.typ": template})
+    shown = await (await case.get_applicant_client()).get(f"/api/intake/v1/applications/{case.application}")
+    assert shown["remedies"]["complain_by"] == last_day
+
+
+@pytest.mark.exhaustive
+async def test_grant_and_its_stop_say_how_to_complain(installation: Installation) -> None:
+    case = await play_hardship(installation, "law", GRANT, NOTICE)
+    applicant = await case.get_applicant_client()
+    href = await list_documents(applicant, case)
+    for kind in ("decision", "notice"):
+        text = await read_pdf(installation, applicant, href[kind])
+        assert HIGHER_BODY["ru"] in text
+        assert "обратиться снова" not in text
+    stop = {"ground": "moved-away", "since": "2026-03-12"}
+    executor = await case.stage.get_client("executor")
+    await installation.send_ok(executor, f"/api/commission/v1/entitlements/{case.application}/stop", stop)
+    await installation.wait_until_consistent(case.application)
+    messages = (await applicant.get(f"/api/cabinet/v1/applications/{case.application}"))["messages"]
+    assert "12.06.2026" in next(message["text"] for message in messages if message["template"] == "grant-stopped")
+
+
+@pytest.mark.exhaustive
+async def test_own_part_of_the_protocol_opens_once_it_is_final_and_only_to_its_applicant(
+    installation: Installation,
+) -> None:
+    case = await prepare_case(installation, build_hardship("law"), HARDSHIP_ACTS)
+    await case.play_until("draw-protocol")
+    applicant = await case.get_applicant_client()
+    path = f"/api/commission/v1/applications/{case.application}/sittings/{case.sitting}"
+    assert await list_documents(applicant, case) == {}
+    assert (await installation.send(applicant, f"{path}/annex/paper", method="GET")).status_code == 404
+    await case.play_until("sign-protocol")
+    assert "Жақтап – 5" in await read_pdf(
+        installation, applicant, (await list_documents(applicant, case))["protocol-part"]
+    )
+    stranger = installation.make_applicant_client(str(uuid4()))
+    for part in ("protocol", "annex"):
+        assert (await installation.send(stranger, f"{path}/{part}/paper", method="GET")).status_code == 404
+
+
+@pytest.mark.exhaustive
+async def test_chancellery_passes_up_a_file_without_the_whole_protocol_or_the_login_code(
+    installation: Installation,
+) -> None:
+    case = await prepare_case(installation, build_hardship("law"), HARDSHIP_ACTS)
+    await case.play_all_actions()
+    clerk, path = await case.stage.get_client("clerk"), f"/api/intake/v1/applications/{case.application}"
+    await installation.send_ok(await case.get_applicant_client(), f"{path}/messages", {"text": "Қашан шешесіздер?"})
+    files = await download_case_file(installation, clerk, case)
+    texts = {name[3:]: extract_pdf_text(content) for name, content in files.items() if name.endswith(".pdf")}
+    assert "Protocol.pdf" not in texts
+    assert "Annex to the protocol.pdf" in texts
+    assert "Қашан шешесіздер?" in texts["Messages and objections.pdf"]
+    assert files["00 Index.html"].decode().count("<a href") == len(files) - 1
+    listed = await clerk.get(f"{path}/papers", scope="file")
+    assert f"{path}/receipt/paper?for_file=true" in [document["href"] for document in listed]
+
+
+@pytest.mark.exhaustive
+@pytest.mark.parametrize(
+    ("votes", "kind"), [({"in_favour": 5}, "extract"), ({"in_favour": 1, "against": 4}, "refusal")]
+)
+async def test_result_of_a_council_says_how_to_complain(
+    installation: Installation, votes: dict[str, int], kind: str
+) -> None:
+    """The result is prepared on Friday 29 November 2024 and issued on Tuesday 3 December."""
+    acts = json.loads(json.dumps(EXTRACT_ACTS).replace("2019", "2024"))
+    acts = [act | votes if act["do"] == "decide" else act for act in acts]
+    case = await prepare_case(installation, build_grant("council", "infrastructure"), acts)
+    await case.play_all_actions()
+    await installation.wait_until_consistent(case.application)
+    applicant = await case.get_applicant_client()
+    assert "28.02.2025" in await read_pdf(installation, applicant, (await list_documents(applicant, case))[kind])
+    decision = find_contestable_decision(await installation.load_case("intake", case.application))
+    assert decision
+    assert decision.explains_complaint
+    assert decision.told_at
+    assert decision.told_at.date() == date(2024, 12, 3)

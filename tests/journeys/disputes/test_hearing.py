@@ -1,0 +1,209 @@
+"""The hearing before a refusal, in whole cases of March 2026. The dates are worked out from article 73 of the Code.
+
+Monday 9 March is a day off, so the two working days after Thursday 5 March are the 6th and the 10th.
+"""
+
+import pytest
+
+from reglament.examples.format import ScriptedCaseAction
+from shared.identity.roles import AccountRoleGrant, Role
+from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.installation import Installation
+from tests.support.hearing import REASONS, HeardCase, prepare_heard_case, switch_hearing
+from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship
+
+pytestmark = EMBEDDED_ONLY
+OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."
+GRANT_ACTS = ({"do": "register", "receipt": "2026-03-05 10:00", "at": "2026-03-05 10:10"},)
+
+
+async def announce_on_5_march(installation: Installation) -> HeardCase:
+    case = await prepare_heard_case(installation)
+    await case.set_clock("2026-03-05 15:00")
+    assert (await case.announce())["code"] == "accepted"
+    return case
+
+
+async def notify(case: HeardCase, at: str) -> None:
+    await case.driver.perform_action(ScriptedCaseAction.model_validate({"do": "notify", "at": at}))
+
+
+async def read_pdf(case: HeardCase, path: str) -> str:
+    _, content = await (await case.get_client("applicant")).file(path)
+    return " ".join(extract_pdf_text(content).split())
+
+
+async def read_listed_time_to_object(case: HeardCase) -> str | None:
+    listed = await (await case.get_client("applicant")).get("/api/cabinet/v1/applications")
+    return {item["id"]: item["object_until"] for item in listed["items"]}[case.driver.application]
+
+
+async def test_refusal_waits_for_the_hearing_and_answers_the_objection(installation: Installation) -> None:
+    case = await prepare_heard_case(installation)
+    await case.set_clock("2026-03-05 15:00")
+    assert (await case.refuse())["code"] == "not-heard-yet"
+    assert {"intend-refusal", "refuse-service"} & (await case.list_commands("determine")).keys() == {"intend-refusal"}
+    await case.announce()
+    state = await case.fetch_state()
+    assert (state["hearing"]["object_until"], state["hearing"]["refuse_from"], state["open"][0]["due"]) == (
+        *("2026-03-10T18:30:00+05:00", "2026-03-11T09:00:00+05:00", "2026-03-13T18:30:00+05:00"),
+    )
+    assert state["messages"][-1]["template"] == "refusal-intended"
+    assert await read_listed_time_to_object(case) == "2026-03-10T18:30:00+05:00"
+    letter = await read_pdf(case, f"/api/commission/v1/applications/{state['id']}/hearing/paper")
+    assert [text for text in (REASONS, "10 марта 2026 года, 18:30") if text not in letter] == []
+
+    await case.set_clock("2026-03-10 18:00")
+    early = await case.refuse()
+    assert (early["code"], "11 March 2026" in early["detail"]) == ("not-heard-yet", True)
+    await case.set_clock("2026-03-11 09:00")
+    assert (await case.refuse(at="2026-03-10T18:00:00+05:00"))["code"] == "not-heard-yet"
+    await case.reply("objections", text=OBJECTION)  # late, but still before the refusal
+    assert await read_listed_time_to_object(case) is None
+    assert (await case.refuse())["code"] == "objection-not-answered"
+    (objection,) = (await case.list_commands("determine"))["refuse-service"]["form"]["properties"]["answers"][
+        "required"
+    ]
+    assert (await case.refuse(answers={objection: ANSWER}))["code"] == "accepted"
+    assert (await case.reply("objections", text="Тағы"))["code"] == "hearing-over"
+    assert (await case.fetch_state())["hearing"]["objections"][0]["answer"] is None
+
+    await notify(case, "2026-03-11 10:00")
+    assert (await case.fetch_state())["messages"][-1]["text"].endswith(f"11.03.2026: {ANSWER}")
+    (shown,) = (await case.fetch_state())["hearing"]["objections"]
+    assert (shown["text"], shown["answer"], shown["crossed"]) == (OBJECTION, ANSWER, False)
+    visitor = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider=state["offices"][0]))
+    summary = await visitor.get(f"/api/notification/v1/applications/{state['id']}")
+    assert [text for text in (OBJECTION, ANSWER) if text in str(summary)] == []
+    refusal = await read_pdf(case, f"{case.decision}/paper")
+    assert (refusal.count(OBJECTION), refusal.count(ANSWER)) == (1, 1)
+
+
+async def test_objection_convinces_and_the_grant_is_not_held_up(installation: Installation) -> None:
+    case = await announce_on_5_march(installation)
+    await case.set_clock("2026-03-10 11:00")
+    await case.reply("objections", text=OBJECTION)
+    await case.set_clock("2026-03-10 12:00")
+    assert (await case.send("determine", f"{case.decision}/grant"))["code"] == "accepted"
+    instead = await case.refuse(route="corrections/refusal", correction="Қате")
+    assert instead["code"] == "not-heard-yet"
+    await notify(case, "2026-03-10 15:00")
+    state = await case.fetch_state()
+    assert (state["hearing"]["state"], state["given"]["gives"]["sum"].split()) == ("granted", ["64", "875", "tenge"])
+
+
+@pytest.mark.exhaustive
+async def test_waiver_lets_the_check_refuse_at_once_but_only_on_its_ground(installation: Installation) -> None:
+    case = await prepare_heard_case(installation, build_grant("hearing"), GRANT_ACTS, "check")
+    assert (await case.reply("waiver"))["code"] == "no-refusal-announced"
+    await case.announce("not-as-required")
+    await case.set_clock("2026-03-06 10:00")
+    assert (await case.reply("waiver", "register"))["code"] == "hearing-scan-needed"
+    scan = await case.upload_scan()
+    await case.reply("waiver", "register", scans=[scan])
+    download = await installation.send(await case.get_client("check"), f"{case.intake}/documents/{scan}", method="GET")
+    assert download.content.startswith(b"%PDF")
+    assert (await case.refuse("incomplete-package"))["code"] == "not-heard-yet"
+    assert (await case.refuse("not-as-required"))["code"] == "accepted"
+
+
+@pytest.mark.exhaustive
+async def test_another_ground_starts_the_periods_again_and_the_refusal_is_late(installation: Installation) -> None:
+    case = await announce_on_5_march(installation)
+    first = (await case.fetch_state())["hearing"]["announcement"]
+    await case.reply("waiver")
+    await case.set_clock("2026-03-11 10:00")
+    await case.announce("unreliable-data")
+    hearing = (await case.fetch_state())["hearing"]
+    assert (hearing["object_until"], hearing["waived_at"]) == ("2026-03-13T18:30:00+05:00", None)
+    assert (await case.reply("waiver", announcement=first))["code"] == "announcement-replaced"
+    await case.set_clock("2026-03-13 18:00")
+    assert (await case.refuse("unreliable-data"))["code"] == "not-heard-yet"
+    state = await case.driver.perform_action(
+        ScriptedCaseAction.model_validate({"do": "overdue", "at": "2026-03-16 09:00"})
+    )
+    assert state["open"][0]["escalated"]
+    assert (await case.refuse("unreliable-data"))["code"] == "accepted"
+    assert (await case.fetch_state())["actions"][-1]["late"]
+
+
+@pytest.mark.exhaustive
+async def test_delivery_on_paper_only_lengthens_the_periods(installation: Installation) -> None:
+    case = await announce_on_5_march(installation)
+    path = f"/api/commission/v1/applications/{case.driver.application}/hearing/delivery"
+    await case.set_clock("2026-03-11 10:00")
+    assert "record-delivery" in await case.list_commands("notify")
+    codes = [
+        (await case.send("notify", path, told_at=f"2026-03-{day}T09:30:00+05:00"))["code"]
+        for day in ("04", "12", "10", "06")
+    ]
+    assert codes == ["delivery-too-early", "in-the-future", "accepted", "delivery-too-early"]
+    assert (await case.fetch_state())["hearing"]["refuse_from"] == "2026-03-13T09:00:00+05:00"
+    assert (await case.refuse())["code"] == "not-heard-yet"
+
+
+@pytest.mark.exhaustive
+async def test_grant_is_corrected_to_a_refusal_only_after_a_hearing(installation: Installation) -> None:
+    case = await prepare_heard_case(installation)
+    await case.send("determine", f"{case.decision}/grant")
+    assert {"intend-refusal", "refuse-instead"} & (await case.list_commands("determine")).keys() == {"intend-refusal"}
+    await case.announce()
+    notices = f"/api/notification/v1/applications/{case.driver.application}/notices"
+    assert (await case.send("notify", notices, channel="cabinet"))["code"] == "correction-being-heard"
+    await case.reply("waiver")
+    for _ in range(2):  # the second corrects only the wording, and needs no further hearing
+        assert (await case.refuse(route="corrections/refusal", correction="Қате"))["code"] == "accepted"
+    assert (await case.send("notify", notices, channel="cabinet"))["code"] == "accepted"
+
+
+@pytest.mark.exhaustive
+async def test_confirming_the_grant_ends_the_hearing_and_frees_its_notice(installation: Installation) -> None:
+    case = await prepare_heard_case(installation)
+    await case.send("determine", f"{case.decision}/grant")
+    await case.announce()
+    [blocked] = [c["blocked"] for c in (await case.list_commands("notify", "notification")).values() if c["step"]]
+    assert blocked["title"] == "The decision is being reconsidered"
+    confirmed = await case.send("determine", f"{case.decision}/corrections/grant", correction="Дұрыс")
+    assert confirmed["code"] == "accepted"
+    await notify(case, "2026-03-04 15:00")
+    assert (await case.fetch_state())["hearing"]["state"] == "granted"
+
+
+@pytest.mark.exhaustive
+async def test_sending_back_to_the_body_ends_the_hearing(installation: Installation) -> None:
+    against = tuple({**act, "in_favour": 0, "against": 5} if act["do"] == "decide" else act for act in HARDSHIP_ACTS)
+    case = await prepare_heard_case(installation, acts=against)
+    await case.announce("no-need")
+    await case.reply("objections", "register", scans=[await case.upload_scan()])
+    assert (await case.send("determine", f"{case.decision}/referral", reason="Жаңа құжат"))["code"] == "accepted"
+    assert (await case.fetch_state())["hearing"]["state"] == "lapsed"
+    assert (await case.reply("waiver"))["code"] == "hearing-over"
+
+
+@pytest.mark.exhaustive
+async def test_withdrawal_ends_the_hearing_and_objections_are_limited(installation: Installation) -> None:
+    case = await announce_on_5_march(installation)
+    assert (await case.reply("objections"))["code"] == "objection-empty"
+    assert (await case.reply("objections", scans=["0" * 64]))["code"] == "hearing-scan-not-uploaded"
+    codes = [(await case.reply("objections", text=text))["code"] for text in "1123456"]
+    assert codes == [*["accepted"] * 6, "too-many-objections"]
+    await case.send("applicant", f"{case.intake}/withdrawal")
+    await case.driver.wait_for_automatic_steps("")
+    assert (await case.fetch_state())["hearing"]["state"] == "lapsed"
+
+
+@pytest.mark.exhaustive
+async def test_switching_the_policy_off_lifts_the_guard(installation: Installation) -> None:
+    published = build_hardship("hearing-off")
+    case = await prepare_heard_case(installation, published)
+    await switch_hearing(installation, published, on=False)
+    assert "answers" not in (await case.list_commands("determine"))["refuse-service"]["form"]["properties"]
+    await switch_hearing(installation, published, on=True)
+    await case.announce()
+    await case.reply("objections", text=OBJECTION)
+    await switch_hearing(installation, published, on=False)
+    assert (await case.announce())["code"] == "hearing-not-required"
+    assert (await case.refuse())["code"] == "accepted"
+    (shown,) = (await case.fetch_state())["hearing"]["objections"]
+    assert (shown["answer"], shown["crossed"]) == (None, False)

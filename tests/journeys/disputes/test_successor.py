@@ -1,0 +1,146 @@
+"""A cancelled decision is made again in a successor case. The MCI of 2026 is 4,325 tenge."""
+
+import asyncio
+import re
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from reglament.examples.loading import load_example_case
+from shared.case.money.payment_orders import find_payment_order_of_case
+from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
+from tests.journeys.installation import Installation
+from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_hardship, begin_paid_grant, build_hardship_acts
+from tests.support.law_today import build_grant, prepare_case
+
+pytestmark = EMBEDDED_ONLY
+PROVIDER = "successor"
+REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "unreliable-data"}
+
+
+async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installation: Installation) -> None:
+    """Cancelled on 13 May, the decision is due in 8 working days. March to December are 10 months, of which 3 are due."""
+    chain = await begin_hardship(installation, PROVIDER, "taught-at-home")
+    await chain.leave_in_budget(Decimal(43_250))
+    await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
+    old, documents = chain.application, await chain.download_documents(chain.application)
+    state = await chain.cancel_refusal("2026-05-13 11:00")
+    assert state["decision_due"] == "2026-05-25T18:30:00+05:00"
+    assert [earlier["id"] for earlier in state["succession"]["predecessors"]] == [old]
+    assert [message["template"] for message in state["messages"]] == ["registered-anew"]
+
+    await chain.play(*build_hardship_acts("2026-05-14", "taught-at-home"))
+    await chain.decide("2026-05-20")
+    entitlement = await chain.get("executor", f"{COMMISSION}/entitlements/{chain.application}")
+    assert (entitlement["due"], entitlement["months"][0]) == ("12975.00", "2026-03-01")
+    assert (await chain.get("head", chain.budget_path))["left"] == "0.00"
+
+    assert await chain.download_documents(old) == documents
+    assert (await chain.get("head", f"{INTAKE}/applications/{old}"))["remedies"] is None
+    assert (
+        await chain.send_refused("head", f"{INTAKE}/applications/{old}/cancellation", reason="-")
+        == "decision-already-cancelled"
+    )
+    determined = (await installation.load_case("commission", old)).events.values()
+    [code] = [event.body.codes["refusal"].text for event in determined if event.name == "ApplicationDetermined"]  # type: ignore[attr-defined]
+    found = await installation.http.post(f"{COMMISSION}/papers/codes/searches", json={"code": code})
+    assert found.json()["cancelled"] == {"on": "2026-05-13", "replaced_by": state["number"]}
+
+
+@pytest.mark.exhaustive
+async def test_successor_of_too_small_a_grant_pays_the_difference(installation: Installation) -> None:
+    """60 MCI were paid, 259,500. Of 100 MCI, 432,500, another 173,000 are due, and 567,500 of a million are left."""
+    chain = await begin_paid_grant(installation, PROVIDER)
+    old, decision, reserved = chain.application, f"{COMMISSION}/determinations", await chain.get_reserved()
+    await chain.cancel_on_complaint("2026-05-13 11:00")
+    acts = build_hardship_acts("2026-05-14", "living-alone", "100")
+    await chain.play(*acts[:-3])
+    proposal = f"{chain.driver.sittings.agenda_item_api_path}/proposal"
+    assert await chain.send_refused("secretary", proposal, what="living-alone", count="50") == "less-than-before"
+    await chain.play(*acts[-3:])
+    refusal = {"ground": "unreliable-data", "reasons": "-"}
+    assert (
+        await chain.send_refused("head", f"{decision}/{chain.application}/refusal", **refusal)
+        == "refusal-after-own-complaint"
+    )
+
+    assert await chain.get_reserved() == reserved
+    await chain.decide("2026-05-20")
+    assert (await chain.get("head", chain.budget_path))["left"] == "567500.00"
+    assert await chain.pay() == "173000.00"
+    assert await chain.send_refused("executor", f"{COMMISSION}/entitlements/{old}/payments") == "nothing-due"
+    history = await chain.get("head", f"{INTAKE}/applications/{old}/history")
+    assert [(item["sum"], item["anew_of"] is not None) for item in history["items"]] == [("173000.00", True)]
+
+
+@pytest.mark.exhaustive
+async def test_annulled_successor_gives_the_old_benefit_back(installation: Installation) -> None:
+    chain = await begin_paid_grant(installation, "taken-back", is_paid=False)
+    old = chain.application
+    await chain.cancel_on_complaint("2026-05-13 11:00")
+    await chain.play(
+        *build_hardship_acts("2026-05-14", "living-alone", "100"), {"do": "determine", "at": "2026-05-20 10:00"}
+    )
+    await chain.send("head", f"{COMMISSION}/determinations/{chain.application}/corrections/grant", correction="-")
+    assert await chain.get_reserved() == "432500.00"
+    assert await chain.send_refused("executor", f"{COMMISSION}/entitlements/{old}/payments") == "nothing-due"
+
+    await chain.send("head", f"{INTAKE}/applications/{chain.application}/annulment", reason="-")
+    await installation.wait_until_consistent(chain.application)
+    assert await chain.get_reserved() == "259500.00"
+    chain.driver.application = old
+    assert await chain.pay() == "259500.00"
+
+
+@pytest.mark.exhaustive
+async def test_concurrent_cancellations_register_one_successor(installation: Installation) -> None:
+    chain = await begin_hardship(installation, PROVIDER, "low-income")
+    await chain.play(REFUSAL, {"do": "notify", "at": "2026-03-12 10:00"})
+    head, path = await chain.driver.stage.get_client("head"), f"{INTAKE}/applications/{chain.application}/cancellation"
+    responses = await asyncio.gather(*(installation.send(head, path, {"reason": "-"}) for _ in range(4)))
+    assert sorted(response.is_success for response in responses) == [False, False, False, True]
+    assert len((await (await chain.driver.get_applicant_client()).get("/api/cabinet/v1/applications"))["items"]) == 2
+
+
+@pytest.mark.exhaustive
+async def test_successor_of_a_signed_contract_covers_only_the_difference(installation: Installation) -> None:
+    register, *acts = build_grant_acts("2026-03-02")
+    chain = Chain(installation, await prepare_case(installation, build_grant("supplement"), [register]))
+    await chain.play(register)
+    asked = Decimal((await installation.load_case("intake", chain.application)).requested_amount)
+    await chain.set_budget(asked)
+    sit = next(place for place, act in enumerate(acts) if act["do"] == "sit") + 1
+    await chain.play(*acts[:sit])
+    await chain.send("secretary", f"{chain.driver.sittings.agenda_item_api_path}/proposal", sum=str(asked - 100_000))
+    await chain.play(*acts[sit:])
+
+    await chain.cancel_on_complaint("2026-05-13 11:00")
+    acts = build_grant_acts("2026-05-14")[1:]
+    await chain.play(*acts[:sit])
+    lower = str(asked - 100_001)
+    assert (
+        await chain.send_refused("secretary", f"{chain.driver.sittings.agenda_item_api_path}/proposal", sum=lower)
+        == "less-than-before"
+    )
+    state = await chain.play(*acts[sit:])
+    assert (state["awarded"], state["succession"]["contract_sum"]) == (f"{asked:.2f}", "100000.00")
+    order = find_payment_order_of_case(await installation.load_case("commission", chain.application))
+    contract = await chain.get("head", f"{COMMISSION}/contracts/{chain.application}")
+    assert "100000.00" in {re.sub(r"[^\d.]", "", said["value"]) for said in contract["says"]}
+    assert (order and order.sum, await chain.get_reserved()) == (
+        "100000.00",
+        f"{asked:.2f}",
+    )
+
+
+def build_grant_acts(day: str) -> list[dict[str, Any]]:
+    """Return the acts of the bundled granted case, all on one day and ten minutes apart."""
+    acts = [
+        act.model_dump(exclude_unset=True, exclude={"receipt", "stated", "sitting"})
+        for act in load_example_case(PROCEDURE, "granted")[1].acts
+    ]
+    timed = [act | {"at": f"{day} {10 + place // 6}:{place % 6}0"} for place, act in enumerate(acts)]
+    return [
+        act | {"sitting": timed[place + 1]["at"]} if act["do"] == "convene" else act for place, act in enumerate(timed)
+    ]

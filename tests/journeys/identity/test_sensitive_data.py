@@ -1,0 +1,300 @@
+"""A citizen's diagnosis, sums and reasons are encrypted wherever they are stored, and no page shows them after erasure."""
+
+import asyncio
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+import httpx
+import pytest
+from aiokafka import AIOKafkaConsumer
+
+from reglament.client.client import Client
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.examples.format import parse_local_time
+from reglament.examples.loading import load_example_case
+from reglament.service_apps import build_service_node
+from shared.contracts.intake import AnyRegistered
+from shared.contracts.sensitive import DataOwner, EncryptionContext
+from shared.contracts.topics import READERS
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.kernel.subscriptions.held_events import list_dead_letter_events
+from shared.transport.cluster import KafkaCluster
+from tests.journeys.api.test_dry_runs import DRY_RUN_HEADERS
+from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.filing import create_registered_application
+from tests.journeys.installation import Installation
+from tests.journeys.payments.test_recipient_lists import approve_list, pay_list, propose_list
+from tests.journeys.payments.test_social_assistance import prepare_hardship_case
+from tests.support.variations import exhaustive_case
+from tests.support.waiting import TEST_TIMEOUT_SECONDS
+
+TITLE = "Ауруханадан кейінгі ем"
+CORRECTION_REASON = "The surname is Bekova, not Bekov"
+MONTHLY_SUM = "43405.80"
+SECRETS = re.compile(
+    rf"{TITLE}|{CORRECTION_REASON}|[\":]hiv[\":]|\"institution\"|43\s?405[.,]80|86\s?811[.,]60|\"21\.9\"|21,9 "
+    r"|Category of §9\.3|Placed in a state"
+)
+"""The planted title and reason, and the category, sums and ground as codes and as texts."""
+PAYMENTS = "/api/commission/v1/payments/sozak-social"
+CASE_SERVICES = ("intake", *READERS["intake"])
+CASE_TOPICS = ("ApplicationRegistered.v2", "RegistrationCorrected", "ApplicationDecided", "ApplicationDetermined")
+MONEY_TOPICS = ("PaymentMade", "GrantStopped", "MoneyReturned")
+
+
+async def play_stopped_benefit(installation: Installation) -> ExampleCaseDriver:
+    """Grant `hiv` for November and December, pay both, stop it from December and record the repayment."""
+    case = await prepare_hardship_case(installation, "hiv")
+    case.applicant = replace(case.applicant, project={**case.applicant.project, "title": TITLE})
+    first, *others = case.example_case.acts
+    await case.perform_action(first)
+    correction = {"reason": CORRECTION_REASON, "name": "Әлия Бекова"}
+    await case.send_command("clerk", f"/api/intake/v1/applications/{case.application}/corrections", correction)
+    for act in others:
+        await case.perform_action(act)
+    await installation.wait_until_consistent(case.application)
+    executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/entitlements/{case.application}"
+    await executor.command(f"{path}/payments", {})
+    stop = {"number": case.applicant.number, "ground": "institution", "since": "2015-12-05"}
+    await executor.command(f"{PAYMENTS}/circumstances", stop)
+    await executor.command(f"{path}/returns", {"sum": MONTHLY_SUM})
+    await installation.wait_until_consistent(case.application)
+    return case
+
+
+async def read_stored_events(installation: Installation, since: dict[str, int]) -> Iterator[tuple[str, str]]:
+    """Return the type, and the stream name with the data, of every event after these positions."""
+    query = "select type, stream || ' ' || data from events where position > $1 and type not like '%Published'"
+    nodes = installation.system.nodes
+    rows = [await nodes[service].store.pool.fetch(query, position) for service, position in since.items()]
+    return ((row[0], row[1]) for service_rows in rows for row in service_rows)
+
+
+async def read_last_positions(installation: Installation) -> dict[str, int]:
+    nodes = installation.system.nodes
+    return {name: await nodes[name].store.pool.fetchval("select max(position) from events") for name in CASE_SERVICES}
+
+
+async def read_kafka_records(cluster: KafkaCluster, topics: tuple[str, ...], application: str) -> list[str]:
+    """Return the application's first record on each of these topics."""
+    records: dict[str, str] = {}
+    names = [cluster.prefix + topic for topic in topics]
+    consumer = AIOKafkaConsumer(*names, auto_offset_reset="earliest", **cluster.client_options)
+    async with consumer, asyncio.timeout(TEST_TIMEOUT_SECONDS):
+        while len(records) < len(names):
+            if (record := await consumer.getone()).key == application.encode():
+                records[record.topic] = record.value.decode()
+    return list(records.values())
+
+
+@pytest.mark.both_modes
+async def test_no_event_store_or_topic_holds_the_diagnosis(installation: Installation) -> None:
+    since = await read_last_positions(installation)
+    case = await play_stopped_benefit(installation)
+    assert {kind for kind, text in await read_stored_events(installation, since) if SECRETS.search(text)} == set()
+    if cluster := installation.system.cluster:
+        records = await read_kafka_records(cluster, CASE_TOPICS + MONEY_TOPICS, case.application)
+        assert not SECRETS.findall("".join(records))
+    state = await case.fetch_case_state("")
+    assert (state["project"]["title"], state["given"]["returned"]) == (TITLE, MONTHLY_SUM)
+    assert SECRETS.search(state["given"]["gives"]["what"])
+    assert SECRETS.search(state["given"]["stopped"]["title"])
+
+
+@EMBEDDED_ONLY
+async def test_topic_granted_to_an_agency_keeps_its_released_form(
+    installation: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "agencies.yaml").write_text("- {name: treasury, topics: [ApplicationDetermined]}")
+    monkeypatch.setenv("REGLAMENT_AGENCIES", str(tmp_path / "agencies.yaml"))
+    node = installation.system.nodes["commission"]
+    restarted = build_service_node("commission", node.store, node.vault, node.clock, installation.system.home.secret)
+    monkeypatch.setattr(node, "unencrypted_events", restarted.unencrypted_events)
+    since = await read_last_positions(installation)
+    await play_stopped_benefit(installation)
+    readable = {kind: text for kind, text in await read_stored_events(installation, since) if SECRETS.search(text)}
+    assert list(readable) == ["ApplicationDetermined"]
+    assert "veiled" not in readable["ApplicationDetermined"]
+
+
+@contextmanager
+def store_events_in(form: str) -> Iterator[None]:
+    """Store new events as `encrypted`, or as an earlier release did (`released`)."""
+    with pytest.MonkeyPatch.context() as patch:
+        if form == "released":
+            patch.setattr(EncryptionContext, "for_event", lambda event, keys, owner: keys)
+        yield
+
+
+async def list_case_paths(installation: Installation, case: ExampleCaseDriver) -> list[str]:
+    """Return every API route that reads the case, its sitting or its entitlement, and the portal's pages of them."""
+    ids = dict.fromkeys(("application", "entitlement", "subject"), case.application) | {"sitting": case.sitting}
+    paths = [f"/cases/{case.application}{page}" for page in ("", "/receipt", "/papers/0", "/papers/1", "/history")]
+    paths += [f"/entitlements/{case.application}", f"/sittings/{case.sitting}", f"/traces/{case.application}"]
+    for api in (*CASE_SERVICES, "cabinet"):
+        for path, operations in (await installation.http.get(f"/api/{api}/v1/openapi.json")).json()["paths"].items():
+            names = set(re.findall(r"{(\w+)}", path))
+            if "get" in operations and names and names <= ids.keys():
+                paths.append(path.format(**ids))
+    return paths
+
+
+async def open_path(installation: Installation, reader: Client, path: str) -> httpx.Response:
+    headers = {"Cookie": f"session={reader.token}", "Authorization": f"Bearer {reader.token}", "Accept-Language": "en"}
+    return await installation.http.get(path, headers=headers)
+
+
+BENEFIT_OPTIONS = re.compile(r'"options":\[.*?\],"earlier_help"')
+"""The secretary's table offers all of the act's benefits for every case, which says nothing about the applicant."""
+
+
+async def assert_nothing_is_shown(
+    installation: Installation, reader: Client, paths: list[str], secrets: re.Pattern[str]
+) -> None:
+    for path in paths:
+        response = await open_path(installation, reader, path)
+        assert response.status_code < 500, path
+        assert not secrets.findall(BENEFIT_OPTIONS.sub("", response.text)), path
+
+
+async def assert_read_models_hold_nothing(installation: Installation, subject: str, secrets: re.Pattern[str]) -> None:
+    """Assert that nothing is dead-lettered, and that a rebuild computes the subject's rows without the secrets."""
+    for node in (installation.system.nodes[service] for service in CASE_SERVICES):
+        assert not [held for held in await list_dead_letter_events(node.store) if held.subject == subject]
+        for projector in node.read_model_projectors:
+            rows, holds = await projector.read_events_and_compute_rows([subject])
+            assert (holds, secrets.findall("".join(rows))) == ([], []), projector.projection.name
+
+
+async def erase_applicant(installation: Installation, case: ExampleCaseDriver, person: str = "") -> None:
+    """Erase the applicant, or another person of the case, after the retention period."""
+    person = person or str((await installation.load_case("intake", case.application)).person)
+    await case.stage.move_demo_clock(case.parse_local_time("2026-05-06 10:00"))
+    await installation.send_ok(installation.operator, f"/api/intake/v1/persons/{person}/erasure")
+    await installation.wait_until_consistent(person)
+
+
+@pytest.mark.parametrize("every_role", [False, pytest.param(True, marks=pytest.mark.exhaustive)])
+@pytest.mark.parametrize("form", ["encrypted", exhaustive_case("released")])
+async def test_erased_case_opens_everywhere_and_shows_nothing(
+    installation: Installation, form: str, every_role: bool
+) -> None:
+    with store_events_in(form):
+        case = await play_stopped_benefit(installation)
+    readers = [await case.stage.get_client("head"), installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))]
+    if every_role:
+        readers += [await case.stage.get_client(handle) for handle in ("executor", "secretary", "clerk", "chair")]
+        readers += [installation.operator, await case.get_applicant_client()]
+    executor, budget = await case.stage.get_client("executor"), "/api/commission/v1/budgets/sozak-social/2015"
+    lifting = {"number": case.applicant.number, "ground": "institution", "why": "no-longer-so", "reason": "-"}
+    lifted = f"{PAYMENTS}/circumstances/lifted"
+    assert (await installation.send(executor, lifted, lifting, headers=DRY_RUN_HEADERS)).status_code == 204
+    paths, budget_before = await list_case_paths(installation, case), await readers[0].get(budget)
+
+    await erase_applicant(installation, case)
+
+    for reader in readers:
+        await assert_nothing_is_shown(installation, reader, paths, SECRETS)
+    for path in (f"/cases/{case.application}", f"/entitlements/{case.application}"):
+        assert "data was erased" in (await open_path(installation, readers[0], path)).text
+    assert (await installation.send(executor, lifted, lifting, headers=DRY_RUN_HEADERS)).status_code == 422
+    assert await readers[0].get(budget) == budget_before
+    await assert_read_models_hold_nothing(installation, case.application, SECRETS)
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_reason_to_stop_that_is_recorded_after_an_erasure_counts(installation: Installation) -> None:
+    case = await play_stopped_benefit(installation)
+    await erase_applicant(installation, case)
+    executor, reason = (
+        await case.stage.get_client("executor"),
+        {"number": case.applicant.number, "ground": "institution"},
+    )
+    await executor.command(f"{PAYMENTS}/circumstances", reason | {"since": "2015-12-05"})
+    await executor.command(f"{PAYMENTS}/circumstances/lifted", reason | {"why": "mistaken", "reason": "-"})
+
+
+@EMBEDDED_ONLY
+async def test_business_keeps_its_title_readable_but_not_a_corrections_reason(installation: Installation) -> None:
+    since, filing = await read_last_positions(installation), await create_registered_application(installation)
+    correction = {"reason": CORRECTION_REASON, "name": "Әлия Бекова"}
+    await installation.send_ok("clerk", f"/api/intake/v1/applications/{filing.id}/corrections", correction)
+    details = await filing.get_details()
+    stored = "".join(text for _, text in await read_stored_events(installation, since))
+    assert (details["project"]["title"] in stored, CORRECTION_REASON in stored) == (True, False)
+    assert details["corrections"][0]["reason"] == CORRECTION_REASON
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("form", ["encrypted", "released"])
+async def test_erased_person_on_a_list_keeps_no_ground(installation: Installation, form: str) -> None:
+    since, number = await read_last_positions(installation), installation.new_iin()
+    with store_events_in(form):
+        case = await propose_list(installation, (installation.new_iin(), "Бекзат"), (number, "Айгүл"))
+        await approve_list(case)
+        executor, reason = await case.stage.get_client("executor"), {"number": number, "ground": "institution"}
+        await executor.command(f"{PAYMENTS}/circumstances", reason | {"since": "2016-04-17"})
+        await pay_list(installation, case)
+        await installation.wait_until_consistent(f"{case.application}:1")
+    readable = {kind for kind, text in await read_stored_events(installation, since) if SECRETS.search(text)}
+    assert readable == (set() if form == "encrypted" else {"ShareChanged", "entitlement.stopped", "recipient.told"})
+    struck = f"/api/intake/v1/applications/{case.application}/people/struck"
+    [line] = (await executor.get(struck))["lines"]
+    assert SECRETS.search(line["struck"])
+
+    await erase_applicant(installation, case, line["person"])
+
+    paths = [struck, f"/cases/{case.application}/people", f"/api/commission/v1/facts/{case.application}:1"]
+    for reader in (executor, installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))):
+        await assert_nothing_is_shown(installation, reader, paths, SECRETS)
+    assert (await executor.get(struck))["struck"] == 1
+    lifting = reason | {"why": "no-longer-so", "reason": "-"}
+    assert (await installation.send(executor, f"{PAYMENTS}/circumstances/lifted", lifting)).status_code == 422
+    await assert_read_models_hold_nothing(installation, f"{case.application}:1", SECRETS)
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("form", ["encrypted", "released"])
+@pytest.mark.parametrize(
+    ("procedure", "example"),
+    [
+        ("karaganda-2019/innovation-projects", "portal-granted"),
+        ("karaganda-2019/infrastructure", "granted"),
+        ("karaganda-2019/new-business-ideas", "refused"),
+        ("sozak-2015/hardship", "refused"),
+    ],
+)
+async def test_citizens_case_of_any_procedure_opens_after_erasure(
+    installation: Installation, procedure: str, example: str, form: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """No bundled act gives a citizen a contract or an expert examination, so every applicant counts as one here."""
+    monkeypatch.setattr(AnyRegistered, "get_data_owner", lambda event: DataOwner(event.applicant.person))
+    published, example_case = load_example_case(procedure, example)
+    start = parse_local_time(example_case.acts[0].at, published.edition.act.zone)
+    case = ExampleCaseDriver(await installation.get_stage(procedure, start), example_case)
+    amount = {"amount": "1234567.00"} if "amount" in case.applicant.project else {}
+    case.applicant = replace(case.applicant, project={**case.applicant.project, "title": TITLE, **amount})
+    grounds = (f'"{ground.code}"|{ground.title.en}' for ground in published.edition.procedure.refusal_grounds)
+    secrets = re.compile("|".join((TITLE, r"1\s?234\s?567", *grounds)))
+    since = await read_last_positions(installation)
+    with store_events_in(form):
+        await case.play_all_actions()
+        await installation.wait_until_consistent(case.application)
+    readable = {kind for kind, text in await read_stored_events(installation, since) if secrets.search(text)}
+    assert bool(readable) == (form == "released"), readable
+
+    await erase_applicant(installation, case)
+
+    paths = await list_case_paths(installation, case)
+    for reader in (
+        await case.stage.get_client("head"),
+        installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR)),
+    ):
+        await assert_nothing_is_shown(installation, reader, paths, secrets)
+    await assert_read_models_hold_nothing(installation, case.application, secrets)

@@ -1,0 +1,226 @@
+"""Social assistance after the grant: payments, stops and repayments, and concurrent applications from one household."""
+
+import asyncio
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from reglament.client.client import Answered
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.examples.format import ExampleCase, parse_local_time
+from reglament.examples.loading import load_example_case
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.texts.amounts import format_money
+from tests.documents.pdf_text import extract_pdf_text
+from tests.journeys.available_commands import fetch_available_commands
+from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.installation import Installation
+from tests.support.variations import variations
+
+HARDSHIP_PROCEDURE = "sozak-2015/hardship"
+
+
+async def prepare_hardship_case(
+    installation: Installation, what: str | None = None, count: str | None = None
+) -> ExampleCaseDriver:
+    """Return a driver for the example case `granted`, optionally proposing the benefit `what` instead of the original
+    one.
+    """
+    published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
+    acts = [
+        act.model_copy(update={"what": what, "count": count} if what and act.do == "sit" else {})
+        for act in example_case.acts
+    ]
+    stage = await installation.get_stage(
+        HARDSHIP_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
+    )
+    return ExampleCaseDriver(stage, ExampleCase(**{**dict(example_case), "acts": tuple(acts)}))
+
+
+async def play_acts(driver: ExampleCaseDriver, until: str | None = None) -> dict[str, Any]:
+    """Play the example case's acts, stopping before the first act named `until`, and return the last state."""
+    state: dict[str, Any] = {}
+    for act in driver.example_case.acts:
+        if act.do == until:
+            break
+        state = await driver.perform_action(act)
+    return state
+
+
+class TestMonthlyBenefit:
+    async def test_cabinet_shows_payments_stop_and_repayment(self, installation: Installation) -> None:
+        """The benefit is 1 MCI (1 982 tenge) a month from November 2015 to January 2016, and all three months are paid.
+
+        The applicant moved away on 20 December, so December and January were overpaid. The applicant repays 1 000, and
+        then the bank sends January back.
+        """
+        case = await prepare_hardship_case(installation, "currency-fall")
+        state = await play_acts(case)
+        assert state["given"]["gives"]["sum"] == "1\N{NO-BREAK SPACE}982 tenge, every month, payments: 3"
+        executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/entitlements/{case.application}"
+        await case.stage.move_demo_clock(case.parse_local_time("2016-01-05 10:00"))
+        await executor.command(f"{path}/payments", {})
+        await executor.command(f"{path}/stop", {"ground": "moved-away", "since": "2015-12-20"})
+        done = await executor.command(f"{path}/returns", {"sum": "1000.00"})
+        given = (await case.fetch_case_state(done["after"]))["given"]
+        assert [p["sum"] for p in given["payments"]] == ["5946.00"]
+        assert (given["stopped"]["since"], given["owed"]) == ("2015-12-01", "2964.00")
+        assert (given["overpaid"], given["returned"], len(given["payments"][0]["months"])) == ("3964.00", "1000.00", 3)
+        done = await executor.command(f"{path}/sent-back", {"month": "2016-01-01", "reason": "-"})
+        assert (await case.fetch_case_state(done["after"]))["given"]["owed"] == "982.00"
+
+    async def test_benefit_resumes_after_a_mistaken_stop_and_blocks_erasure(self, installation: Installation) -> None:
+        """November and December are paid on 7 December; January is still to come."""
+        case = await prepare_hardship_case(installation, "currency-fall")
+        await play_acts(case)
+        executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/entitlements/{case.application}"
+        await installation.wait_until_consistent(case.application)
+        await executor.command(f"{path}/payments", {})
+        request = {"number": case.applicant.number, "ground": "death", "since": "2015-12-05"}
+        done = await executor.command("/api/commission/v1/payments/sozak-social/circumstances", request)
+        assert (await case.fetch_case_state(done["after"]))["given"]["owed"] == "1982.00"
+        done = await executor.command(f"{path}/resumption", {"ground": "death", "reason": "-"})
+        state = await case.fetch_case_state(done["after"])
+        assert (state["given"]["stopped"], state["messages"][-1]["title"]) == (
+            None,
+            "The payments were stopped by mistake",
+        )
+        [received] = await (await case.get_applicant_client()).get("/api/cabinet/v1/received", after=done["after"])
+        assert (received["paid_at"][:10], received["next"], received["owed"]) == ("2015-12-07", "2016-01-01", "0.00")
+        await case.stage.move_demo_clock(case.parse_local_time("2021-05-06 10:00"))
+        person = (await installation.load_case("intake", case.application)).person
+        await installation.send_refused(
+            installation.operator, f"/api/intake/v1/persons/{person}/erasure", code="grant-runs", status=409
+        )
+
+
+@EMBEDDED_ONLY
+async def test_decision_made_on_paper_last_year_uses_last_years_index(installation: Installation) -> None:
+    """60 × 1 982 = 118 920; by the index of 2016 it would be 127 260."""
+    case = await prepare_hardship_case(installation)
+    await play_acts(case, until="determine")
+    await case.stage.move_demo_clock(case.parse_local_time("2016-01-12 10:00"))
+    head, path = await case.stage.get_client("head"), f"/api/commission/v1/determinations/{case.application}/grant"
+    await head.command(path, {"at": case.parse_local_time("2015-12-04 10:00").isoformat()})
+    state = await case.perform_action(case.example_case.acts[-1].model_copy(update={"at": "2016-01-12 12:00"}))
+    assert state["given"]["gives"]["sum"] == "118\N{NO-BREAK SPACE}920 tenge"
+    [received] = await (await case.get_applicant_client()).get("/api/cabinet/v1/received")
+    assert received["most"] == "594600.00"  # 300 × 1 982
+
+
+@EMBEDDED_ONLY
+async def test_case_shows_the_household_and_the_receipt_mentions_originals(installation: Installation) -> None:
+    case = await prepare_hardship_case(installation)
+    state = await play_acts(case, until="report")
+    assert (bool(state["unit"]), len(state["household"]), state["documents"][0]["compared"]) == (True, 1, True)
+    _, receipt = await (await case.stage.get_client("clerk")).file(
+        f"/api/intake/v1/applications/{case.application}/receipt/paper"
+    )
+    assert "оригиналы возвращены" in extract_pdf_text(receipt)
+
+
+@EMBEDDED_ONLY
+@pytest.mark.parametrize("day", ["31.02.2015", "24.11.2015"])
+async def test_impossible_or_future_event_date_is_refused(installation: Installation, day: str) -> None:
+    case = await prepare_hardship_case(installation)
+    case.applicant = replace(case.applicant, project={**case.applicant.project, "happened_on": day})
+    with pytest.raises(Answered) as refused:
+        await case.perform_action(case.example_case.acts[0])
+    assert "no-such-day" in str(refused.value.problem)
+
+
+@EMBEDDED_ONLY
+async def test_refusal_needs_no_proposal_but_cannot_be_corrected_to_a_grant(installation: Installation) -> None:
+    """The application would be granted without a benefit to give."""
+    case = await prepare_hardship_case(installation)
+    await play_acts(case, until="sit")
+    sits = next(act for act in case.example_case.acts if act.do == "sit")
+    await case.stage.move_demo_clock(case.parse_local_time(sits.at))
+    at, present_accounts = (
+        f"/api/commission/v1/sittings/{case.sitting}",
+        [case.stage.accounts[entry] for entry in case.present],
+    )
+    await case.send_command("secretary", f"{at}/roll-call", {"present": present_accounts})
+    await case.send_command("secretary", f"{at}/items/{case.application}/note", {"note": "-"})
+    offered = await (await case.stage.get_client("secretary")).get(f"{at}/commands")
+    [benefit_choices] = [
+        entry["form"]["properties"]["what"]["oneOf"] for entry in offered if entry["name"] == "propose-help"
+    ]
+    assert [entry["title"].replace("\N{NO-BREAK SPACE}", " ") for entry in benefit_choices[:2]] == [
+        "Outdoor wheelchair: 50 MCI – 99 100 ₸",
+        "Indoor wheelchair: 21,5 MCI – 42 613 ₸",
+    ]
+    secretary, request = await case.stage.get_client("secretary"), {"reasons": "-", "silent": present_accounts}
+    await secretary.command(f"{at}/items/{case.application}/decision", request)
+    correction = {"member": present_accounts[0], "choice": "for", "reason": "-", "reasons": "-"}
+    path = f"{at}/corrections/{case.application}/vote"
+    await installation.send_refused(secretary, path, correction, code="nothing-proposed", status=409)
+
+
+@EMBEDDED_ONLY
+async def test_officials_of_other_providers_do_not_learn_the_household_size(installation: Installation) -> None:
+    case = await prepare_hardship_case(installation)
+    await play_acts(case, until="compute-income")
+    elsewhere = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="karaganda-region"))
+    path, request = f"/api/expertise/v1/applications/{case.application}/income", {"incomes": {}, "findings": "-"}
+    await installation.send_refused(elsewhere, path, request, code="not-your-provider", status=403)
+
+
+@EMBEDDED_ONLY
+class TestConcurrentHouseholdApplications:
+    async def test_spouses_are_not_both_granted_the_same_benefit_concurrently(self, installation: Installation) -> None:
+        husband, wife = [await prepare_hardship_case(installation) for _ in range(2)]
+        wife.applicant = replace(wife.applicant, number=husband.applicant.relative, relative=husband.applicant.number)
+        for entry in (husband, wife):
+            await play_acts(entry, until="determine")
+        await husband.stage.move_demo_clock(husband.parse_local_time("2015-12-04 10:00"))
+        head, details = await husband.stage.get_client("head"), list[str]()
+
+        async def grant(entry: ExampleCaseDriver) -> str:
+            try:
+                await head.command(f"/api/commission/v1/determinations/{entry.application}/grant", {})
+            except Answered as refused:
+                details.append(refused.problem["detail"])
+                return str(refused.problem["code"])
+            return "granted"
+
+        answers = await asyncio.gather(grant(husband), grant(wife))
+        assert sorted(answers) == ["given-already", "granted"]
+        assert (await (husband, wife)[answers.index("granted")].fetch_case_state(""))["number"] in details[0]
+        await husband.stage.move_demo_clock(husband.parse_local_time("2016-01-05 10:00"))
+        assert await grant((husband, wife)[answers.index("given-already")]) == "granted"
+
+
+@EMBEDDED_ONLY
+async def test_deciding_official_is_told_the_real_last_day_and_why_a_ground_does_not_apply(
+    installation: Installation,
+) -> None:
+    """A month from Saturday 10 October ends on 10 November. The threshold is 60 % of 21 364 tenge."""
+    case = await prepare_hardship_case(installation, "hardship", "100")
+    case.applicant = replace(case.applicant, project={**case.applicant.project, "happened_on": "10.10.2015"})
+    await play_acts(case, until="determine")
+    head = await case.stage.get_client("head")
+    assert "10 November 2015" in str(await fetch_available_commands(head, case.application, "commission"))
+    path = f"/api/commission/v1/determinations/{case.application}/refusal"
+    refusal = {"ground": "income-above-threshold", "reasons": "-"}
+    problem = await installation.send_refused(head, path, refusal, code="income-not-above-threshold", status=422)
+    assert f"not above {format_money('12818.40')} tenge (60 % of" in problem["detail"]
+    assert problem["paragraph"] == "§24.3"
+
+
+@EMBEDDED_ONLY
+@pytest.mark.parametrize("before", variations(["draw-protocol", "determine"], always=["draw-protocol"]))
+async def test_withdrawal_after_the_vote_is_accepted_once_the_protocol_is_signed(
+    installation: Installation, before: str
+) -> None:
+    case = await prepare_hardship_case(installation)
+    await play_acts(case, until=before)
+    acts = {act.do: act for act in case.example_case.acts}
+    await case.intake.withdraw_application(acts[before])
+    await installation.wait_until_consistent(case.application)
+    if before == "draw-protocol":
+        for act in (acts["draw-protocol"], acts["sign-protocol"]):
+            await case.get_action_method(act.do)(act)
+    await installation.wait_until_consistent(case.application)
+    assert (await case.fetch_case_state(""))["status"]["code"] == "withdrawn"
