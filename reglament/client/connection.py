@@ -45,6 +45,11 @@ def known() -> tuple[str, str]:
     )
 
 
+def may_go_by_proxy(url: str) -> bool:
+    """The released name of `may_use_http_proxy`."""
+    return may_use_http_proxy(url)
+
+
 def opened(url: str, patience: float, read: float | None = None) -> httpx.AsyncClient:
     """Create an HTTP client for the installation at `url`.
 
