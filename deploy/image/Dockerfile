@@ -5,7 +5,11 @@ RUN groupadd --gid 1000 reglament && useradd --create-home --uid 1000 --gid 1000
 WORKDIR /opt/reglament
 COPY requirements.lock .
 RUN python -m venv .venv && .venv/bin/pip install --no-cache-dir --require-hashes --no-deps -r requirements.lock
-COPY . .
+COPY pyproject.toml docker-compose.yml ./
+COPY deploy deploy
+COPY reglament reglament
+COPY services services
+COPY shared shared
 RUN .venv/bin/pip install --no-cache-dir --no-deps --no-build-isolation -e . && python -m compileall -q reglament services shared deploy
 # A number, because Kubernetes' runAsNonRoot cannot check a name.
 USER 1000:1000

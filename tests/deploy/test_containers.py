@@ -36,6 +36,12 @@ class TestImage:
         assert [name for name, service in SERVICES.items() if "build" in service] == ["provision"]
         assert {service["pull_policy"] for service in OURS.values()} == {"never"}
 
+    def test_private_files_stay_out_of_the_image(self) -> None:
+        copied = " ".join(re.findall(r"^COPY (.+) \S+$", DOCKERFILE, re.MULTILINE)).split()
+        product = {"deploy", "reglament", "services", "shared"}
+        assert set(copied) == product | {"requirements.lock", "pyproject.toml", "docker-compose.yml"}
+        assert "deploy/own" in (DEPLOY_DIR.parent / ".dockerignore").read_text().splitlines()
+
     def test_user_is_a_number_and_the_same_in_compose(self) -> None:
         [user] = re.findall(r"^USER (.+)", DOCKERFILE, re.MULTILINE)
         assert re.fullmatch(r"[1-9]\d*:[1-9]\d*", user)
