@@ -30,7 +30,7 @@ def forbidden_imports(source: Source, *forbidden: str, allowed: tuple[str, ...] 
 
 
 def domain_modules() -> list[Source]:
-    return [s for s in list_sources("services") if s.path.name == "domain.py"]
+    return [s for s in list_sources("services") if s.path.name == "domain.py" or s.path.parent.name == "model"]
 
 
 @pytest.mark.parametrize("service", list_services())
