@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from dataclasses import is_dataclass
 from datetime import UTC, date, datetime
 from decimal import Decimal
+from inspect import get_annotations
 from pathlib import Path
 from typing import Any, get_args, get_type_hints
 from uuid import uuid4
@@ -48,9 +49,7 @@ def find_plain_fields(annotation: Any, place: str = "") -> Iterator[str]:
             yield from find_plain_fields(argument, place)
     elif is_record_type(annotation) and annotation is not Personal:
         for name, field_type in list_unencrypted_fields(annotation).items():
-            owner = next(
-                (c for c in reversed(annotation.__mro__) if name in vars(c).get("__annotations__", ())), annotation
-            )
+            owner = next((c for c in reversed(annotation.__mro__) if name in get_annotations(c)), annotation)
             yield from find_plain_fields(field_type, f"{owner.__qualname__}.{name}")
 
 
