@@ -86,7 +86,9 @@ def _group(item: pytest.Item) -> str:
         return f"{file} {mode}"
     if file.startswith("tests/browser/office/") and item.get_closest_marker("exhaustive"):
         return LAST_GROUP
-    if file.startswith("tests/browser/") or (file.startswith("tests/journeys/") and mode):
+    if file.startswith("tests/journeys/") and mode:
+        return f"tests/journeys {mode}"
+    if file.startswith("tests/browser/"):
         return f"{Path(file).parent} {mode}"
     return file
 
