@@ -26,7 +26,7 @@ from tests.faults.process import SystemProcess
 from tests.intake.agencies.feed.conftest import KARAGANDA, read_to_the_end
 from tests.released.answers import UNCOMPARED_MEDIA_TYPES, find_differences
 from tests.released.corrections import assert_only_corrections_differ
-from tests.released.releases import RELEASES, optional_list
+from tests.released.releases import RELEASES_WITH_BACKUP, optional_list
 from tests.support.agencies import add_agency
 from tests.support.variations import variations
 from tests.support.waiting import eventually
@@ -81,7 +81,7 @@ class RestoredInstallation:
 @pytest_asyncio.fixture(
     scope="module",
     loop_scope="session",
-    params=variations(RELEASES[:2], always=RELEASES[1:2]),
+    params=variations(RELEASES_WITH_BACKUP, always=RELEASES_WITH_BACKUP[-1:]),
     ids=lambda release: release.name,
 )
 async def restored(

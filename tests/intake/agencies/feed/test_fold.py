@@ -22,11 +22,11 @@ from shared.kernel.store.event_store import EventStorePosition, NewEventRow
 from shared.kernel.store.vault import KeyRing
 from tests.intake.agencies.feed.conftest import list_names
 from tests.intake.agencies.feed.recorded import GRANT, HARDSHIP, LIST, RecordedStore, load_recorded_store
-from tests.released.releases import RELEASES
+from tests.released.releases import RELEASES_WITH_BACKUP
 from tests.support.variations import variations
 
 LATER = datetime(2020, 1, 13, 5, tzinfo=UTC)
-EVERY_RELEASE = pytest.mark.parametrize("release", RELEASES, ids=lambda release: release.name)
+EVERY_RELEASE = pytest.mark.parametrize("release", RELEASES_WITH_BACKUP, ids=lambda release: release.name)
 ENCRYPTED_VALUE = re.compile(r'"person": ?"([0-9a-f-]{36})", ?"sealed": ?"([^"]+)"')
 
 
