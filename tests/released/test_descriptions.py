@@ -122,7 +122,9 @@ def test_recorded_responses_fit_the_current_descriptions(release: Path) -> None:
         _, url, _, status, media_type, content = json.loads(line)
         path = url.partition("?")[0]
         if api := find_api(path):
-            response = ReceivedResponse("GET", path, status, media_type, json.dumps(content))
+            # A time that depends on the running clock is recorded as "(any)".
+            body = json.dumps(content).replace('"(any)"', '"2026-05-20T00:00:00Z"')
+            response = ReceivedResponse("GET", path, status, media_type, body)
             violations += load_description_without_later_fields(api, release).find_violations(response)
     assert violations == []
 
