@@ -9,8 +9,8 @@ from playwright.async_api import Browser, expect
 from tests.browser.chromium import launch_chromium
 from tests.browser.sample_pages import MARKUP_INPUT, SamplePage, prepare_sample_pages
 from tests.browser.visitors import ACTION_TIMEOUT_MILLISECONDS, Visitors
-from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
+from tests.support.whole_system import run_installation
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")

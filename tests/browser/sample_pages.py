@@ -14,12 +14,12 @@ from reglament.examples.loading import load_example_case
 from tests.browser.sample_competition import create_sample_competition
 from tests.browser.sample_evaluations import CLINIC_BIN, EVALUATION_USERS, create_sample_evaluations
 from tests.documents.pdf_text import extract_pdf_text as words_on
-from tests.journeys.conftest import PROCEDURE
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.support.agencies import add_agency
 from tests.support.hearing import prepare_heard_case
 from tests.support.law_today import build_grant, prepare_stage
+from tests.support.whole_system import PROCEDURE
 
 REFUSAL_REASONS = "Сметада есеп жоқ: 3-бет."
 LIST_PROCEDURE = "sozak-2015/memorial-days"

@@ -10,7 +10,7 @@ from shared.texts.languages import LANGUAGES, Language
 from tests.browser.chromium import launch_chromium
 from tests.browser.sample_pages import prepare_sample_pages
 from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
-from tests.journeys.conftest import run_installation
+from tests.support.whole_system import run_installation
 
 
 async def take_screenshots(folder: Path, languages: list[Language], name_filter: str, home: Path) -> None:

@@ -18,9 +18,9 @@ from tests.browser.case_player import BrowserCasePlayer
 from tests.browser.input_methods import KeyboardInput, PointerInput
 from tests.browser.visitors import VIEWPORT_HEIGHT_BY_WIDTH, DisplaySettings, Visitors
 from tests.browser.walker import PageWalker
-from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
 from tests.support.variations import exhaustive_case
+from tests.support.whole_system import run_installation
 
 pytestmark = pytest.mark.own_installation
 

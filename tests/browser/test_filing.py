@@ -13,8 +13,8 @@ from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.input_methods import PointerInput
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.browser.walker import PageWalker
-from tests.journeys.conftest import PROCEDURE
 from tests.journeys.installation import Installation
+from tests.support.whole_system import PROCEDURE
 
 PHONE = DisplaySettings("kk", 360)
 DRAFT_SECTIONS = ("give-own-data", "give-project", "give-documents")

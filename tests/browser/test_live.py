@@ -4,8 +4,8 @@ from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from reglament.examples.loading import load_example_case
 from tests.browser.sample_pages import REFUSAL_REASONS, create_waiting_case
 from tests.browser.visitors import DisplaySettings, Visitors
-from tests.journeys.conftest import PROCEDURE
 from tests.journeys.installation import Installation
+from tests.support.whole_system import PROCEDURE
 
 SET_VISIBILITY_JS = """there => {
   Object.defineProperty(document, "hidden", { value: !there, configurable: true });

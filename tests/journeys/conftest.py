@@ -4,28 +4,12 @@ All end-to-end tests share that installation, except the example cases.
 """
 
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
-from pathlib import Path
-from uuid import uuid4
 
-import httpx
 import pytest
 import pytest_asyncio
 
-from reglament.client.client import Client
-from reglament.demo.environment import DemoEnvironment
-from reglament.examples.loading import load_example_case
-from reglament.http_server import bind_socket, serve_app
-from reglament.storage.home import InstallationHome
-from shared.transport.cluster import KafkaCluster
-from tests.journeys.installation import Installation, parse_karaganda_time
-from tests.journeys.links import PartitionableSystem
-from tests.journeys.published_events import assert_events_fit_their_schemas
-from tests.support.stores import run_postgres_without_fsync
-
-PROCEDURE = "karaganda-2019/new-business-ideas"
-EMBEDDED_ONLY = pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
-"""Marks a test in which no event has to travel between services, so running it over Kafka would add nothing."""
+from tests.journeys.installation import Installation
+from tests.support.whole_system import run_installation
 
 
 @pytest.fixture(scope="session", params=["embedded", "kafka"])
@@ -45,32 +29,3 @@ async def installation(
 ) -> AsyncIterator[Installation]:
     async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("journeys")) as running:
         yield running
-
-
-@asynccontextmanager
-async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> AsyncIterator[Installation]:
-    """Run the whole system with the officials of `PROCEDURE`.
-
-    Its databases have fixed names, so it gets its own server.
-    """
-    with run_postgres_without_fsync(folder) as postgres:
-        home = InstallationHome.open(postgres.home, demonstration=True)
-        cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
-        system = PartitionableSystem(home, postgres, cluster)
-        try:
-            async with _serve_app(await system.start()) as url, httpx.AsyncClient(base_url=url, timeout=60) as http:
-                published, _ = load_example_case(PROCEDURE, "granted")
-                stage = DemoEnvironment(http, Client(http, home.issue_operator_token()), published)
-                await stage.prepare_demo_data(parse_karaganda_time("2019-11-25 09:00"))
-                yield Installation(mode, url, home, system, http, stage)
-                await assert_events_fit_their_schemas(system.nodes)
-        finally:
-            await system.stop()
-
-
-@asynccontextmanager
-async def _serve_app(app: object) -> AsyncIterator[str]:
-    """Serve the app on a free port in this event loop, and yield its URL."""
-    with bind_socket("127.0.0.1", 0) as listener:
-        async with serve_app(app, listener):
-            yield f"http://127.0.0.1:{listener.getsockname()[1]}"

@@ -10,8 +10,8 @@ from uuid import uuid4
 
 from reglament.client.client import Client
 from shared.documents.sample_scan import make_sample_scan_pdf
-from tests.journeys.conftest import PROCEDURE
 from tests.journeys.installation import Installation, Json, format_karaganda_time
+from tests.support.whole_system import PROCEDURE
 
 RECEIVED_AT = "2019-11-25 10:00"
 REGISTERED_AT = "2019-11-25 10:10"

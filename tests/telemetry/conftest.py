@@ -18,11 +18,11 @@ from reglament.storage.home import InstallationHome
 from shared.telemetry.exporting import FlushSpansFunction, export_spans
 from shared.telemetry.log import JsonLinesFormatter
 from shared.transport.cluster import KafkaCluster
-from tests.journeys.conftest import PROCEDURE, _serve_app
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.links import PartitionableSystem
 from tests.support.stores import run_postgres_without_fsync
 from tests.support.variations import variations
+from tests.support.whole_system import PROCEDURE, serve_on_free_port
 from tests.telemetry.collector import FakeCollector, run_collector
 
 
@@ -80,7 +80,7 @@ async def observed(
     with run_collector() as collected, export_spans(collected.url) as flush:
         system = PartitionableSystem(home, own_postgres, cluster)
         try:
-            async with _serve_app(await system.start()) as url:
+            async with serve_on_free_port(await system.start()) as url:
                 hooks = {"request": [record_url]}
                 async with httpx.AsyncClient(base_url=url, timeout=60, event_hooks=hooks) as http:
                     published, _ = load_example_case(PROCEDURE, "granted")

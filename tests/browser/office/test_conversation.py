@@ -9,10 +9,10 @@ from playwright.async_api import Browser, FilePayload, Page, expect
 from reglament.demo.driver import ExampleCaseDriver
 from shared.documents.sample_scan import make_sample_scan_pdf
 from tests.browser.visitors import DisplaySettings, Visitors
-from tests.journeys.conftest import PROCEDURE
 from tests.journeys.filing import INTAKE, NOTIFICATION, REGISTERED_AT
 from tests.journeys.installation import Installation
 from tests.journeys.officials import HARDSHIP, play_between, prepare_example_case
+from tests.support.whole_system import PROCEDURE
 
 DESK, PHONE = DisplaySettings("ru"), DisplaySettings("ru", 360)
 NEW_CARD = make_sample_scan_pdf("a sharper identity card")

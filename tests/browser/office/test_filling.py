@@ -23,11 +23,11 @@ from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.sender import ActionSender
 from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors
-from tests.journeys.conftest import PROCEDURE, run_installation
 from tests.journeys.filing import INTAKE
 from tests.journeys.installation import Installation, Json
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import eventually
+from tests.support.whole_system import PROCEDURE, run_installation
 
 pytestmark = pytest.mark.own_installation
 

@@ -9,9 +9,9 @@ from playwright.async_api import Browser, Page
 from reglament.demo.driver import ExampleCaseDriver
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.conftest import PROCEDURE
 from tests.journeys.installation import Installation
 from tests.journeys.officials import play_between, prepare_example_case
+from tests.support.whole_system import PROCEDURE
 
 RUSSIAN = DisplaySettings("ru")
 BUDGETS = "/api/commission/v1/budgets"

@@ -16,8 +16,8 @@ from reglament.examples.loading import load_example_case
 from tests.browser.sample_pages import SamplePage
 from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors
-from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
+from tests.support.whole_system import run_installation
 
 HARDSHIP, ZONE = "sozak-2015/hardship", "Asia/Almaty"
 ROWS_SELECTOR = "main tbody tr"

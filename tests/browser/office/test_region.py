@@ -13,8 +13,8 @@ from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors
-from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
+from tests.support.whole_system import run_installation
 
 pytestmark = pytest.mark.own_installation
 

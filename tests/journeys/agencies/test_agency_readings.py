@@ -20,7 +20,6 @@ from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.web.agency_readings import record_names_disclosed_to_agency
 from tests.intake.agencies.feed.conftest import read_to_the_end
 from tests.journeys.cases.test_representative import POWER_OF_ATTORNEY_DOCUMENTS
-from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
 from tests.journeys.filing import INTAKE, ApplicationDriver, create_registered_application
 from tests.journeys.identity.test_sensitive_data import PAYMENTS, erase_applicant, open_path
 from tests.journeys.installation import Installation, Json
@@ -28,6 +27,7 @@ from tests.journeys.payments.test_recipient_lists import MEMORIAL_DAYS_PROCEDURE
 from tests.journeys.payments.test_social_assistance import HARDSHIP_PROCEDURE, play_acts, prepare_hardship_case
 from tests.support.agencies import AGENCIES_API, AddedAgency, add_agency
 from tests.support.identity_provider import add_portal
+from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE
 
 SOZAK = [HARDSHIP_PROCEDURE, MEMORIAL_DAYS_PROCEDURE]
 CASES = f"{AGENCIES_API}/cases"

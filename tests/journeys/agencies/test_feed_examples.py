@@ -6,12 +6,12 @@ import shutil
 import pytest
 import pytest_asyncio
 
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import create_registered_application
 from tests.journeys.installation import Installation
 from tests.support.agencies import AGENCIES_API, add_agency
 from tests.support.doc_examples import run_code_block
 from tests.support.waiting import eventually
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 

@@ -4,13 +4,13 @@ import json
 from pathlib import Path
 
 from tests.journeys.agencies.test_agency_readings import SOZAK, find_account, read_feed
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.identity.test_sensitive_data import PAYMENTS, erase_applicant
 from tests.journeys.installation import Installation
 from tests.journeys.payments.test_recipient_lists import approve_list, pay_list, propose_list
 from tests.journeys.payments.test_social_assistance import prepare_hardship_case
 from tests.support.agencies import AddedAgency, add_agency
 from tests.support.examples import run_example
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 

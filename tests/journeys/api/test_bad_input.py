@@ -12,11 +12,11 @@ from schemathesis.core.result import Ok
 
 from reglament.client.client import Client
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import CABINET, COMMISSION, INTAKE, NOTIFICATION, create_convened_sitting, form_separate_body
 from tests.journeys.installation import Installation, Json
 from tests.support.agencies import AddedAgency, add_agency
 from tests.support.variations import variations
+from tests.support.whole_system import EMBEDDED_ONLY
 
 EXAMPLES_PER_ROUTE = 1
 """How many valid and how many invalid requests are generated for each route, from a fixed seed."""

@@ -7,9 +7,9 @@ import pytest
 import websockets
 
 from tests.documents.test_scans import build_pdf
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import build_registration_request
 from tests.journeys.installation import Installation
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 INTAKE = "/api/intake/v1"

@@ -8,7 +8,6 @@ import pytest
 
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import (
     CABINET,
     COMMISSION,
@@ -22,6 +21,7 @@ from tests.journeys.filing import (
 )
 from tests.journeys.installation import Installation, Json
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.whole_system import EMBEDDED_ONLY
 
 APPLICATIONS = f"{INTAKE}/applications"
 pytestmark = EMBEDDED_ONLY

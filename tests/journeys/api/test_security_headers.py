@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 DOCS = "/api/intake/v1/docs"

@@ -5,11 +5,11 @@ from datetime import datetime
 from decimal import Decimal
 
 from shared.contracts.commission import ApplicationDetermined
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import COMMISSION, INTAKE, NOTIFICATION
 from tests.journeys.households import IBAN, register_household
 from tests.journeys.installation import Installation
 from tests.journeys.officials import HARDSHIP, play_between, prepare_example_case
+from tests.support.whole_system import EMBEDDED_ONLY
 
 REASON = {"reason": "The IIN is the neighbour's"}
 

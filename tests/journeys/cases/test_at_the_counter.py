@@ -6,7 +6,6 @@ from typing import Any
 import pytest
 
 from reglament.demo.people import make_valid_iin_or_bin
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import (
     INTAKE,
     PAPER_DOCUMENTS,
@@ -16,6 +15,7 @@ from tests.journeys.filing import (
     create_registered_application,
 )
 from tests.journeys.installation import Installation, format_karaganda_time
+from tests.support.whole_system import EMBEDDED_ONLY
 
 APPLICATIONS = f"{INTAKE}/applications"
 

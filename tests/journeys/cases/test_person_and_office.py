@@ -13,10 +13,10 @@ from services.notification.settings import MailSettings
 from shared.documents.sample_scan import make_sample_scan_pdf
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.households import EXPERTISE, HARDSHIP, INTAKE, PROVIDER, register_household
 from tests.journeys.installation import Installation
 from tests.journeys.officials import play_between, prepare_example_case
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 

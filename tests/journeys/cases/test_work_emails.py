@@ -12,9 +12,9 @@ from services.notification.mail.deliver import send_pending_mail
 from services.notification.new_work import mails
 from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.settings import MailSettings
-from tests.journeys.conftest import run_installation
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, prepare_case
 from tests.notification.fake_smtp import FakeSmtpServer
+from tests.support.whole_system import run_installation
 
 pytestmark = [pytest.mark.server, pytest.mark.both_modes]
 

@@ -17,9 +17,9 @@ from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
 from tests.support.variations import exhaustive_case
+from tests.support.whole_system import run_installation
 
 pytestmark = pytest.mark.server
 

@@ -9,10 +9,10 @@ import pytest_asyncio
 
 from reglament.demo import playback
 from reglament.demo.people import DEMO_APPLICANT
-from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE, run_installation
 from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, create_registered_application
 from tests.journeys.installation import Installation, Json, parse_karaganda_time
 from tests.support.waiting import eventually
+from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE, run_installation
 
 DEMONSTRATION = "/api/demonstration/v1"
 RUSSIAN = {"Accept-Language": "ru"}

@@ -5,8 +5,8 @@ from datetime import timedelta
 from reglament.demo.environment import DemoEnvironment
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from shared.procedure.editions import load_all_editions
-from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
 from tests.journeys.installation import Installation, parse_karaganda_time
+from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE
 
 EARLIER = parse_karaganda_time("2018-11-01 09:00")
 """A time before any other seat in this installation begins."""

@@ -7,11 +7,11 @@ import pytest
 
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.complaints import MONTHLY_GRANT_ACTS, REFUSED_ACTS, ContestedCase
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import COMMISSION, INTAKE, create_registered_application
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.support.law_today import HARDSHIP_ACTS
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 REASONS = {"reasons": "Ауданда тұратыны расталды."}

@@ -3,11 +3,11 @@
 import pytest
 
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import NOTIFICATION
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 

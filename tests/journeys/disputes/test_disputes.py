@@ -13,13 +13,13 @@ from shared.contracts.intake import RepresentativeNamed
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.complaints import REFUSED_ACTS, ContestedCase
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.disputes.test_general_law import download_case_file
 from tests.journeys.filing import CABINET, INTAKE
 from tests.journeys.installation import Installation
 from tests.support.hearing import REASONS, HeardCase, prepare_heard_case
 from tests.support.law_today import HARDSHIP_ACTS
 from tests.support.waiting import eventually
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = [EMBEDDED_ONLY, pytest.mark.exhaustive]
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."

@@ -22,10 +22,10 @@ from shared.documents.templates import BUILT_IN_TEMPLATES_DIR
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.procedure.editions import PublishedEdition
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
 from tests.journeys.other_procedures import EXTRACT_ACTS, StepwiseDriver
 from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship, prepare_case
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 HIGHER_BODY = {"kk": "Облыстық басқарма", "ru": "Областное управление", "en": "The region's department"}

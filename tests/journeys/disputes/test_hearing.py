@@ -8,10 +8,10 @@ import pytest
 from reglament.examples.format import ScriptedCaseAction
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
 from tests.support.hearing import REASONS, HeardCase, prepare_heard_case, switch_hearing
 from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."

@@ -9,10 +9,10 @@ import pytest
 
 from reglament.examples.loading import load_example_case
 from shared.case.money.payment_orders import find_payment_order_of_case
-from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
 from tests.journeys.installation import Installation
 from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_hardship, begin_paid_grant, build_hardship_acts
 from tests.support.law_today import build_grant, prepare_case
+from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE
 
 pytestmark = EMBEDDED_ONLY
 PROVIDER = "successor"

@@ -11,10 +11,10 @@ from shared.case.questions import list_questions_to_agencies
 from shared.contracts.canonical import canonical
 from shared.procedure.editions import parse_edition
 from tests.journeys.cases.test_representative import POWER_OF_ATTORNEY_DOCUMENTS
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
 from tests.journeys.successors import INTAKE, Chain, begin_paid_grant, build_hardship_acts
 from tests.support.law_today import build_grant, prepare_case
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = [EMBEDDED_ONLY, pytest.mark.exhaustive]
 REGISTER = {"do": "register", "at": "2026-03-02 10:00"}

@@ -10,8 +10,8 @@ from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
+from tests.support.whole_system import EMBEDDED_ONLY
 
 HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 EXPERTISE = "/api/expertise/v1"

@@ -11,11 +11,11 @@ import pytest
 
 from shared.procedure.paths import select_prerequisite_steps_on_path
 from shared.procedure.playability import list_paths_to_case_ending
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.generated.player import CasePlayer, publish_act
 from tests.journeys.generated.procedures import generate_accepted_procedure
 from tests.journeys.installation import Installation
 from tests.support.variations import variations
+from tests.support.whole_system import EMBEDDED_ONLY
 
 
 @EMBEDDED_ONLY

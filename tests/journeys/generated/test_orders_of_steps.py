@@ -11,10 +11,10 @@ from shared.case import custody
 from shared.case.events import CaseEvent, CaseEventSet
 from shared.procedure.format import Procedure
 from tests.journeys.available_commands import fetch_available_commands
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.generated.player import CasePlayer, publish_act
 from tests.journeys.generated.procedures import SITTING, Data, assumed, build_chain, lint_procedure_data
 from tests.journeys.installation import Installation
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 

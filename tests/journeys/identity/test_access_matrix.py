@@ -5,8 +5,8 @@ import pytest
 from tests.access.callers import CALLER_NAMES
 from tests.access.runner import AccessMatrix, fetch_operations
 from tests.access.scenes import CASE_EXAMPLES, approve_evaluation, fill_draft, list_disputed_cases, play_case
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
+from tests.support.whole_system import EMBEDDED_ONLY
 
 
 @pytest.mark.exhaustive

@@ -26,13 +26,13 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
-from tests.journeys.conftest import PROCEDURE
 from tests.journeys.filing import CABINET, INTAKE, PAPER_DOCUMENTS, ApplicationDriver, build_registration_request
 from tests.journeys.installation import Installation, Json
 from tests.journeys.live import watch_cabinet
 from tests.journeys.login_attempts import new_address, post_from
 from tests.journeys.payments.test_social_assistance import play_acts, prepare_hardship_case
 from tests.notification.fake_smtp import FakeSmtpServer
+from tests.support.whole_system import PROCEDURE
 
 CLERKS_PASSWORD = "only the clerk knows it"
 NEW_PASSWORD = "менің жаңа құпиясөзім"

@@ -18,7 +18,6 @@ from shared.web.available_commands.form import get_request_body_media_type, get_
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.route_inspection import iter_dependencies
 from tests.architecture.test_services import APPS
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import (
     COMMISSION,
     CONVENED_AT,
@@ -47,6 +46,7 @@ from tests.journeys.officials import (
     play_between,
     prepare_example_case,
 )
+from tests.support.whole_system import EMBEDDED_ONLY
 
 OWN_CASE: dict[str, Any] = {"code": "own-case", "status": 403}
 CASE_ROLES = ("chancellery", "executor", "head", "secretary", "institute-head", "institute-expert")

@@ -9,7 +9,6 @@ import pytest
 from reglament.client.client import Client
 from reglament.demo.people import DEMO_PASSWORD
 from shared.contracts.services import SERVICES
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import (
     COMMISSION,
     HELD_AT,
@@ -21,6 +20,7 @@ from tests.journeys.filing import (
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
 from tests.support.waiting import eventually
+from tests.support.whole_system import EMBEDDED_ONLY
 
 AUDITOR = {"role": "auditor"}
 EXECUTOR = {"role": "executor", "provider": "karaganda-region"}

@@ -9,10 +9,10 @@ import pytest
 from reglament.demo.people import DEMO_PASSWORD
 from services.portal.identity.logs import security_log as log_page
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import COMMISSION, INTAKE, create_registered_application, form_separate_body
 from tests.journeys.identity.test_revocation import AUDITOR, EXECUTOR, Official
 from tests.journeys.installation import Installation
+from tests.support.whole_system import EMBEDDED_ONLY
 
 ADDRESS = "203.0.113.7"
 BEHIND_PROXY = {"X-Forwarded-For": ADDRESS}

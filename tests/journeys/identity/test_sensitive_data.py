@@ -23,13 +23,13 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.subscriptions.held_events import list_dead_letter_events
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.api.test_dry_runs import DRY_RUN_HEADERS
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import create_registered_application
 from tests.journeys.installation import Installation
 from tests.journeys.payments.test_recipient_lists import approve_list, pay_list, propose_list
 from tests.journeys.payments.test_social_assistance import prepare_hardship_case
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
+from tests.support.whole_system import EMBEDDED_ONLY
 
 TITLE = "Ауруханадан кейінгі ем"
 CORRECTION_REASON = "The surname is Bekova, not Bekov"

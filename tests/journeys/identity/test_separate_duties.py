@@ -5,7 +5,6 @@ from typing import Any
 import pytest
 
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import (
     COMMISSION,
     CONVENED_AT,
@@ -27,6 +26,7 @@ from tests.journeys.officials import (
     prepare_example_case,
     separate_duties,
 )
+from tests.support.whole_system import EMBEDDED_ONLY
 
 SOZAK, KARAGANDA = "sozak-social", "karaganda-region"
 SELF_GRANT: dict[str, Any] = {"code": "self-grant", "status": 422}

@@ -17,9 +17,9 @@ from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
 from services.intake.offices.register import api
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
 from tests.journeys.register_cases import play_register_cases
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 REGISTER = "/api/intake/v1/register"

@@ -11,11 +11,11 @@ from openpyxl import load_workbook
 
 from reglament.client.client import Client
 from tests.intake.agencies.feed.conftest import list_names, read_to_the_end
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation, Json
 from tests.support.agencies import add_agency
 from tests.support.hearing import switch_hearing
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, prepare_case
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = EMBEDDED_ONLY
 REGISTER = "/api/intake/v1/register"

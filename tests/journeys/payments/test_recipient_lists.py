@@ -16,8 +16,8 @@ from reglament.examples.loading import load_example_case
 from services.intake.cases.recipient_list import handlers
 from services.intake.cases.recipient_list.refusals import RecipientAlreadyExcluded
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
+from tests.support.whole_system import EMBEDDED_ONLY
 
 MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
 INTAKE = "/api/intake/v1"

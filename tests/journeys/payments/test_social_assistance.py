@@ -14,9 +14,9 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.texts.amounts import format_money
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.available_commands import fetch_available_commands
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
 from tests.support.variations import variations
+from tests.support.whole_system import EMBEDDED_ONLY
 
 HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 

@@ -12,7 +12,6 @@ from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.contracts.payment_orders import build_contract_order_path, build_recipient_list_order_path
 from tests.journeys.agencies.test_agency_readings import connect_agency, find_account
-from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
 from tests.journeys.filing import INTAKE
 from tests.journeys.identity.test_sensitive_data import PAYMENTS, erase_applicant, open_path
 from tests.journeys.installation import Installation, Json
@@ -21,6 +20,7 @@ from tests.journeys.payments.test_social_assistance import HARDSHIP_PROCEDURE, p
 from tests.support.agencies import AGENCIES_API, AddedAgency
 from tests.support.examples import run_example
 from tests.support.waiting import eventually
+from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE
 
 IBAN = "KZ86125KZT5004100100"
 

@@ -23,9 +23,9 @@ from shared.procedure.editions import PublishedEdition, load_all_editions, to_pu
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.archives import TOBYL_ACT_DIR, copy_act, zip_act
 from tests.journeys.available_commands import CommandCheckingDriver
-from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
 from tests.support.variations import variations
+from tests.support.whole_system import run_installation
 
 pytestmark = pytest.mark.own_installation
 

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.journeys.conftest import run_installation
 from tests.journeys.payments.test_social_assistance import prepare_hardship_case
+from tests.support.whole_system import run_installation
 
 
 @pytest.mark.exhaustive

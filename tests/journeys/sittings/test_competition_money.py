@@ -12,10 +12,10 @@ from shared.procedure.editions import PublishedEdition, parse_edition
 from shared.procedure.playability import check_cases_can_be_completed
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.competitions import Call
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
 from tests.journeys.successors import COMMISSION, INTAKE, Chain
 from tests.support.law_today import build_competition, local_time
+from tests.support.whole_system import EMBEDDED_ONLY
 
 pytestmark = [EMBEDDED_ONLY, pytest.mark.exhaustive]
 

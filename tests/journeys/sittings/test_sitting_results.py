@@ -5,11 +5,11 @@ from dataclasses import replace
 import pytest
 
 from tests.documents.pdf_text import extract_pdf_text
-from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import COMMISSION
 from tests.journeys.hardship_sitting import HardshipSitting, convene_hardship_sitting, take_to_sitting
 from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import HARDSHIP, play_between, prepare_example_case
+from tests.support.whole_system import EMBEDDED_ONLY
 
 TEN_MCI = {"what": "hardship", "count": "10", "votes": "for"}
 REASON = {"reason": "В протоколе 10 МРП вместо 100."}
