@@ -27,6 +27,7 @@ from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR
 from shared.texts.languages import LANGUAGES, Language
 from tests.architecture.sources import ROOT
 from tests.diagrams.samples import GRANT, build_all_diagrams, get_editions, mark_every_node
+from tests.support.variations import variations
 
 MARKUP = '<b>&amp;"]]> #panic() $x$ \x00\ufffe🚀'
 DAY = date(2019, 7, 25)
@@ -113,8 +114,7 @@ def test_only_messages_cross_the_border_of_a_pool() -> None:
         assert {pools[flow.get("sourceRef")] != pools[flow.get("targetRef")] for flow in flows} == {crosses}
 
 
-@pytest.mark.exhaustive
-@pytest.mark.parametrize("lanes", [1, 8, 14])
+@pytest.mark.parametrize("lanes", variations([1, 8, 14], always=[8]))
 def test_a_large_diagram_continues_on_further_pages_and_loses_nothing(lanes: int) -> None:
     nodes = tuple(Node(f"n{i}", "action", f"l{i // 5 % lanes}", f"Step {i} of all", (f"n{i}",)) for i in range(70))
     diagram = replace(
@@ -128,8 +128,7 @@ def test_a_large_diagram_continues_on_further_pages_and_loses_nothing(lanes: int
     assert [" ".join(pages).count(node.title) for node in nodes] == [1] * len(nodes)
 
 
-@pytest.mark.exhaustive
-@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.parametrize("language", variations(LANGUAGES, always=["kk"]))
 def test_every_bundled_annex_fits_on_two_pages_of_a4(language: Language) -> None:
     for name, diagram in build_all_diagrams(language).items():
         pages = PdfReader(BytesIO(render_diagram_as_pdf_annex(diagram, DAY))).pages

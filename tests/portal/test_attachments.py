@@ -6,7 +6,7 @@ import re
 import httpx
 
 from services.portal.form_signing import FormSigner
-from tests.portal.test_pages import fake_token, portal_browser
+from tests.portal.stubs import fake_token, portal_browser
 
 PATH = "/services/act/one/register"
 

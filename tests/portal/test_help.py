@@ -16,7 +16,7 @@ from services.portal.visit import TRANSLATIONS
 from shared.texts.bundled_yaml import load_bundled_yaml
 from tests.architecture.sources import ROOT
 from tests.browser.guide_shots import SCREENSHOTS_BY_PERSON
-from tests.portal.test_pages import portal_browser, refuse_connection
+from tests.portal.stubs import portal_browser, refuse_connection
 
 
 def find_texts(node: Any) -> Iterator[tuple[str, str]]:

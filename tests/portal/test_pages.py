@@ -2,7 +2,6 @@
 
 import base64
 import json
-import time
 
 import httpx
 import pytest
@@ -13,44 +12,7 @@ from starlette.routing import Route
 from services.portal import main
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.login import LOCAL_PATH_PATTERN
-
-CASE_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
-
-
-def refuse_connection(request):
-    raise httpx.ConnectError("connection refused", request=request)
-
-
-def fake_token(account="a1", role="head", seconds=900):
-    claims = {"sub": account, "exp": time.time() + seconds, "grants": [{"role": role}]}
-    return f"x.{base64.urlsafe_b64encode(json.dumps(claims).encode()).decode().rstrip('=')}.x"
-
-
-def stub_api(**responses):
-    """Return a stub API client and the list of requests that it receives.
-
-    `responses` is keyed by the last segment of the path. An integer is an error status, and a response object is sent
-    as is.
-    """
-
-    async def endpoint(request):
-        requests.append((request.method, request.url.path, dict(request.headers)))
-        configured = responses.get(request.url.path.rsplit("/", 1)[1], 404)
-        if isinstance(configured, JSONResponse):
-            return configured
-        if isinstance(configured, int):
-            media = "application/problem+json"
-            return JSONResponse({"title": "Не вышло", "code": "x"}, configured, media_type=media)
-        return JSONResponse(configured)
-
-    requests = []
-    app = Starlette(routes=[Route("/{path:path}", endpoint, methods=["GET", "POST", "PUT"])])
-    return httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://interface"), requests
-
-
-def portal_browser(api, **cookies):
-    transport = httpx.ASGITransport(main.create_portal_app(api, b"secret"))
-    return httpx.AsyncClient(transport=transport, base_url="http://portal", cookies=cookies)
+from tests.portal.stubs import CASE_ID, COMMAND, fake_token, portal_browser, refuse_connection, stub_api
 
 
 @pytest.mark.parametrize(
@@ -123,18 +85,6 @@ async def test_expired_session_shows_login_and_keeps_the_form_input():
     )
     assert response.status_code == 401
     assert 'name="kept.reasons" value="Жоба &lt;b&gt;шарттарға&lt;/b&gt; сәйкес"' in response.text
-
-
-COMMAND = {
-    "title": "Бас тарту",
-    "item": None,
-    "method": "POST",
-    "name": "refuse",
-    "href": "/refusal",
-    "media_type": "application/json",
-    "zone": None,
-    "form": {"required": ["reasons"], "properties": {"reasons": {"title": "Түсіндірме", "type": "string"}}},
-}
 
 
 async def test_command_form_gets_a_new_idempotency_key_after_key_reuse():

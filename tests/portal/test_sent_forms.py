@@ -3,7 +3,7 @@
 from starlette.responses import JSONResponse
 
 from services.portal.form_signing import FormSigner
-from tests.portal.test_pages import COMMAND, fake_token, portal_browser, stub_api
+from tests.portal.stubs import COMMAND, fake_token, portal_browser, stub_api
 
 PERSON_FIELDS = {
     "number": {"title": "ЖСН", "type": "string", "format": "digits"},

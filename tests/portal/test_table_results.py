@@ -7,7 +7,7 @@ from starlette.responses import JSONResponse
 
 from services.portal.form_signing import FormSigner
 from services.portal.forms import build_form_fields, build_request_body
-from tests.portal.test_pages import fake_token, portal_browser, stub_api
+from tests.portal.stubs import fake_token, portal_browser, stub_api
 
 CONFIRMED_IINS = {"type": "string", "title": "Checked", "shown_after": "name-differs"}
 COMMAND = {

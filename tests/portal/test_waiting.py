@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.portal.test_pages import portal_browser, stub_api
+from tests.portal.stubs import portal_browser, stub_api
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from services.portal.evaluation.comparison import ScoreComparisonRow, build_crit
 from services.portal.evaluation.evaluations import group_evaluations_by_state_body
 from services.portal.form_signing import FormSigner
 from services.portal.table_errors import SpreadsheetCellsError, group_spreadsheet_errors
-from tests.portal.test_pages import fake_token, portal_browser, stub_api
+from tests.portal.stubs import fake_token, portal_browser, stub_api
 
 HEALTH = {"en": "Health"}
 CULTURE = {"en": "Culture"}

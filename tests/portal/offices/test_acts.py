@@ -4,10 +4,8 @@ import httpx
 import pytest
 from starlette.responses import JSONResponse
 
-from tests.portal.offices.test_operator import HEALTHY_SYSTEM_RESPONSES
-from tests.portal.test_pages import fake_token, portal_browser, stub_api
+from tests.portal.stubs import HEALTHY_SYSTEM_RESPONSES, NAMES, fake_token, operator_browser, portal_browser
 
-NAMES = dict.fromkeys(("kk", "ru", "en"), "Абай")
 PROCEDURE = {
     "code": "abai-2027/ideas",
     "short": NAMES,
@@ -35,11 +33,6 @@ VALUES = {
 }
 INVALID_ACT_PROBLEM = {"title": "В акте есть ошибки", "detail": "Ошибок: 1.", "fix": "Исправьте.", "code": "wrong-act"}
 RUSSIAN = {"Accept-Language": "ru"}
-
-
-def operator_browser(**answers):
-    api, requests = stub_api(**{"policies": [], **answers})
-    return portal_browser(api, session=fake_token(role="operator")), requests
 
 
 @pytest.fixture

@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.portal.offices.test_acts import NAMES, operator_browser
-from tests.portal.offices.test_operator import HEALTHY_SYSTEM_RESPONSES
+from tests.portal.stubs import HEALTHY_SYSTEM_RESPONSES, NAMES, operator_browser
 
 
 def build_status(hours: int, is_overdue: bool = False, is_encrypted: bool = True) -> dict[str, object]:

@@ -14,7 +14,7 @@ from services.portal.offices.operator.bodies import (
 from services.portal.offices.operator.causes import group_events_by_cause
 from services.portal.offices.operator.people import find_roles_with_no_user
 from services.portal.offices.operator.trace import build_causal_chain
-from tests.portal.test_pages import fake_token, portal_browser, stub_api
+from tests.portal.stubs import HEALTHY_SYSTEM_RESPONSES, fake_token, portal_browser, stub_api
 
 ACCOUNT = "0f8fad5b-d9cb-469f-a165-70867728950e"
 TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
@@ -161,21 +161,6 @@ async def test_one_time_code_is_shown_in_the_page_not_in_a_url():
     assert response.status_code == 200
     assert "7K3QD-M0XRT-9AB" in response.text
     assert "Ерлан Сағатов" in response.text
-
-
-HEALTHY_SYSTEM_RESPONSES = {
-    "budgets": [],
-    "ready": {"ready": True},
-    "parked": [],
-    "late": {"late": []},
-    "acts": [],
-    "posts": [],
-    "bodies": [],
-    "commands": [],
-    "policies": [],
-    "agencies": [],
-    "backups": {"last": None},
-}
 
 
 async def test_system_page_names_the_agencies_that_get_no_events():

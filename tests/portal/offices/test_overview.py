@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse
 
 from services.portal.offices.overview.chart import build_chart
 from services.portal.offices.overview.periods import Period, list_preset_periods, parse_period
-from tests.portal.test_pages import portal_browser, stub_api
+from tests.portal.stubs import portal_browser, stub_api
 
 TODAY = date(2016, 1, 13)
 COUNTS = dict.fromkeys(("all", "running", "granted", "refused", "withdrawn", "late", "overdue"), 0)

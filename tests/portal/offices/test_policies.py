@@ -2,9 +2,7 @@
 
 import pytest
 
-from tests.portal.offices.test_acts import operator_browser
-from tests.portal.offices.test_operator import HEALTHY_SYSTEM_RESPONSES
-from tests.portal.test_pages import fake_token, portal_browser, stub_api
+from tests.portal.stubs import HEALTHY_SYSTEM_RESPONSES, fake_token, operator_browser, portal_browser, stub_api
 
 ENGLISH = {"Accept-Language": "en"}
 POLICY = {

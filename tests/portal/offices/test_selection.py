@@ -13,7 +13,7 @@ from services.portal.offices.selection.actions import (
     list_bulk_actions_available_for_some_cases,
     select_commands_allowed_in_bulk,
 )
-from tests.portal.test_pages import fake_token, portal_browser, stub_api
+from tests.portal.stubs import fake_token, portal_browser, stub_api
 
 
 def build_offer(name: str, **fields: Any) -> dict[str, Any]:

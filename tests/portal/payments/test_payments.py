@@ -3,7 +3,7 @@
 import pytest
 from starlette.responses import JSONResponse
 
-from tests.portal.test_pages import fake_token, portal_browser, stub_api
+from tests.portal.stubs import fake_token, portal_browser, stub_api
 
 PAYMENTS = {
     "provider": "district", "title": "District", "due": "777.00", "payable": "777.00", "owed": "0.00", "disputed": "0.00",

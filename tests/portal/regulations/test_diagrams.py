@@ -22,7 +22,7 @@ from shared.diagrams.build import build_diagram
 from shared.diagrams.marks import Mark
 from shared.procedure.editions import load_all_editions
 from tests.case.deadlines.test_limits import GRANT, HARDSHIP, History, at, visit_home
-from tests.portal.test_pages import CASE_ID, fake_token, portal_browser, stub_api
+from tests.portal.stubs import CASE_ID, fake_token, portal_browser, stub_api
 from tests.procedure.builders import build_action, modified_edition, procedure_data
 from tests.procedure.simulation import SimulatedCase
 

@@ -1,0 +1,79 @@
+"""The portal in front of a stub API, and the sample responses that several tests share."""
+
+import base64
+import json
+import time
+
+import httpx
+from starlette.applications import Starlette
+from starlette.responses import JSONResponse
+from starlette.routing import Route
+
+from services.portal import main
+
+CASE_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
+COMMAND = {
+    "title": "Бас тарту",
+    "item": None,
+    "method": "POST",
+    "name": "refuse",
+    "href": "/refusal",
+    "media_type": "application/json",
+    "zone": None,
+    "form": {"required": ["reasons"], "properties": {"reasons": {"title": "Түсіндірме", "type": "string"}}},
+}
+HEALTHY_SYSTEM_RESPONSES = {
+    "budgets": [],
+    "ready": {"ready": True},
+    "parked": [],
+    "late": {"late": []},
+    "acts": [],
+    "posts": [],
+    "bodies": [],
+    "commands": [],
+    "policies": [],
+    "agencies": [],
+    "backups": {"last": None},
+}
+NAMES = dict.fromkeys(("kk", "ru", "en"), "Абай")
+
+
+def refuse_connection(request):
+    raise httpx.ConnectError("connection refused", request=request)
+
+
+def fake_token(account="a1", role="head", seconds=900):
+    claims = {"sub": account, "exp": time.time() + seconds, "grants": [{"role": role}]}
+    return f"x.{base64.urlsafe_b64encode(json.dumps(claims).encode()).decode().rstrip('=')}.x"
+
+
+def stub_api(**responses):
+    """Return a stub API client and the list of requests that it receives.
+
+    `responses` is keyed by the last segment of the path. An integer is an error status, and a response object is sent
+    as is.
+    """
+
+    async def endpoint(request):
+        requests.append((request.method, request.url.path, dict(request.headers)))
+        configured = responses.get(request.url.path.rsplit("/", 1)[1], 404)
+        if isinstance(configured, JSONResponse):
+            return configured
+        if isinstance(configured, int):
+            media = "application/problem+json"
+            return JSONResponse({"title": "Не вышло", "code": "x"}, configured, media_type=media)
+        return JSONResponse(configured)
+
+    requests = []
+    app = Starlette(routes=[Route("/{path:path}", endpoint, methods=["GET", "POST", "PUT"])])
+    return httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://interface"), requests
+
+
+def portal_browser(api, **cookies):
+    transport = httpx.ASGITransport(main.create_portal_app(api, b"secret"))
+    return httpx.AsyncClient(transport=transport, base_url="http://portal", cookies=cookies)
+
+
+def operator_browser(**answers):
+    api, requests = stub_api(**{"policies": [], **answers})
+    return portal_browser(api, session=fake_token(role="operator")), requests
