@@ -11,6 +11,8 @@ from shared.web.access import allow_roles
 from shared.web.command_request import CommandRequest, command_request_for_roles
 
 COMMISSION_API_PREFIX = "/api/commission/v1"
+SITTING_PATH = "/sittings/{sitting}"
+AGENDA_ITEM_URL_PATH = "/sittings/{sitting}/items/{application}"
 
 SITTING_PARTICIPANT_ROLES = (Role.MEMBER, Role.CHAIR, Role.SECRETARY)
 PROVIDER_OFFICIAL_ROLES = (Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY)
@@ -22,11 +24,6 @@ For a particular case, the step in its procedure names the one role that does so
 SITTING_VIEWER_ROLES = (*READER_ROLES_BY_CASE_PART[CasePart.SITTINGS], *SITTING_PARTICIPANT_ROLES)
 
 OperatorOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR))]
-OperatorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.OPERATOR)]
-ConvenerCommandRequest = Annotated[CommandRequest, command_request_for_roles(*SITTING_CONVENER_ROLES)]
 SecretaryCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.SECRETARY)]
-ParticipantCommandRequest = Annotated[CommandRequest, command_request_for_roles(*SITTING_PARTICIPANT_ROLES)]
-ChancelleryCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.CHANCELLERY)]
-OfficeHeadCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.HEAD)]
 SittingParticipantCaller = Annotated[Caller, Depends(allow_roles(*SITTING_PARTICIPANT_ROLES))]
 SittingViewerCaller = Annotated[Caller, Depends(allow_roles(*SITTING_VIEWER_ROLES))]

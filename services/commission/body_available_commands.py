@@ -4,9 +4,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from uuid import UUID
 
-from services.commission import api
-from services.commission.body import api as bodies
+from services.commission import handlers
 from services.commission.body.domain import DecidingBody, DecidingBodySeat
+from services.commission.body.handlers import create_deciding_body, remove_from_deciding_body
 from services.commission.body.refusals import MemberHasAccount, MemberNumberRequired
 from services.commission.body.titles import DecidingBodyTitles
 from shared.identity.roles import Role
@@ -36,7 +36,7 @@ def offer_create_deciding_body_commands(
             summary = {"kind": titles.title, "provider": titles.provider_title}
             yield CandidateCommand(
                 "form-body",
-                bodies.create_deciding_body,
+                create_deciding_body,
                 {},
                 preset_fields,
                 item=f"{provider}.{kind}",
@@ -55,7 +55,7 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
         if seat is DecidingBodySeat.MEMBER or not any(tenure.seat == seat for tenure in current_tenures):
             yield CandidateCommand(
                 "appoint",
-                api.appoint_person_to_deciding_body,
+                handlers.appoint_to_deciding_body,
                 path_params,
                 preset_fields={"seat": seat, "name": None},
                 choices={"account": PEOPLE_BY_ROLE_URL_TEMPLATE.format(role=role, provider=body.provider)},
@@ -71,7 +71,7 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
         earliest = max(today, tenure.since).isoformat()
         yield CandidateCommand(
             "relieve",
-            bodies.remove_from_deciding_body,
+            remove_from_deciding_body,
             path_params,
             preset_fields={"account": str(tenure.account), "seat": tenure.seat},
             schema={"until": {"type": "string", "format": "date", "default": earliest}},
@@ -86,7 +86,7 @@ def _offer_to_appoint_person_without_account(
 ) -> CandidateCommand:
     return CandidateCommand(
         "appoint-by-name",
-        api.appoint_by_name,
+        handlers.appoint_member_without_account,
         {"body": body.body},
         preset_fields={"seat": seat},
         schema={"since": {"type": "string", "format": "date", "default": today.isoformat()}},

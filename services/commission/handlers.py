@@ -2,6 +2,7 @@
 
 from uuid import UUID
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.body.access import load_deciding_body
 from services.commission.body.commands import AppointMemberWithoutAccount, AppointToDecidingBody
 from services.commission.body.domain import DecidingBody
@@ -17,10 +18,20 @@ from shared.case.people.officials import UNKNOWN_NAME_PLACEHOLDER, load_iins_of_
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=COMMISSION_API_PREFIX, tags=["bodies"])
 
+
+@router.command(
+    "/bodies/{body}/appointments",
+    "Appoint a person to a seat from a given day",
+    roles=[Role.OPERATOR],
+    name="give_seat",
+)
 async def appoint_to_deciding_body(
     work: UnitOfWork, acting: ActorContext, body_id: UUID, command: AppointToDecidingBody
 ) -> str:
@@ -48,6 +59,13 @@ async def appoint_to_deciding_body(
     return str(body.body)
 
 
+@router.command(
+    "/bodies/{body}/appointments-by-name",
+    "Appoint a member who has no account",
+    roles=[Role.OPERATOR],
+    name="appoint_by_name",
+    description="Returns the new member's `id`. Use that id in every request that asks for a member's account.",
+)
 async def appoint_member_without_account(
     work: UnitOfWork, acting: ActorContext, body_id: UUID, command: AppointMemberWithoutAccount, issuer: DocumentIssuer
 ) -> str:

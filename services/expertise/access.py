@@ -16,12 +16,9 @@ from shared.case.people.read_access import (
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
-from shared.web.command_request import CommandRequest, command_request_for_roles
 
 API_PREFIX = "/api/expertise/v1"
 
-InstituteHeadCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.INSTITUTE_HEAD)]
-ExpertCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.INSTITUTE_EXPERT)]
 CallerWithReadAccess = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.EXAMINATION]))]
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from services.expertise import api
+from services.expertise import api, handlers
 from services.expertise.conclusion import ExpertFindings
 from services.expertise.domain import ExpertExamination
 from shared.case.case import Case
@@ -23,13 +23,13 @@ def list_examination_commands(
             {"experts": [sample_account], "lead": sample_account},
         )
         yield CandidateCommand(
-            "name-experts", api.assign_experts, path_params, choices=choices, example=example, step_kind="examine"
+            "name-experts", handlers.assign_experts, path_params, choices=choices, example=example, step_kind="examine"
         )
     for expert in [e for e in examination.experts if e in examination.conflicts]:
         choices = {"by": people_url}
         yield CandidateCommand(
             "replace-expert",
-            api.replace_expert,
+            handlers.replace_expert,
             {**path_params, "expert": expert},
             choices=choices,
             example={"by": sample_account},
@@ -46,7 +46,7 @@ def _list_opinion_and_conclusion_commands(
     step = None if own_opinion else "examine"  # an opinion already given can be changed
     yield CandidateCommand(
         "opine",
-        api.give_expert_opinion,
+        handlers.give_opinion,
         path_params,
         schema=findings,
         example=highest,
@@ -54,13 +54,13 @@ def _list_opinion_and_conclusion_commands(
         present_values=_prefill_form_with_expert_findings(own_opinion) if own_opinion else {},
     )
     yield CandidateCommand(
-        "conclude", api.file_expert_conclusion, path_params, schema=findings, example=highest, step_kind="examine"
+        "conclude", handlers.file_conclusion, path_params, schema=findings, example=highest, step_kind="examine"
     )
     if examination.conclusions:
         concluded = _prefill_form_with_expert_findings(examination.conclusions[-1].findings)
         yield CandidateCommand(
             "correct-conclusion",
-            api.correct_expert_conclusion,
+            handlers.correct_conclusion,
             path_params,
             schema=findings,
             example=highest,

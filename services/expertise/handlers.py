@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
+from services.expertise.access import API_PREFIX
 from services.expertise.commands import (
     AssignExperts,
     CorrectExpertConclusion,
@@ -29,9 +30,16 @@ from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext, BackdatableCommand
 
+EXAMINATION_URL_PATH = "/{application}"
+router = CommandRouter(prefix=f"{API_PREFIX}/expertises", tags=["expertises"])
 
+
+@router.command(
+    f"{EXAMINATION_URL_PATH}/experts", "Assign the experts and their lead", roles=[Role.INSTITUTE_HEAD], name="name"
+)
 async def assign_experts(work: UnitOfWork, acting: ActorContext, application: UUID, command: AssignExperts) -> str:
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_HEAD, command
@@ -52,6 +60,12 @@ async def declare_conflict_of_interest(
     return _save_examination(work, examination)
 
 
+@router.command(
+    f"{EXAMINATION_URL_PATH}/experts/{{expert}}/replacement",
+    "Replace an expert",
+    roles=[Role.INSTITUTE_HEAD],
+    name="replace",
+)
 async def replace_expert(
     work: UnitOfWork, acting: ActorContext, application: UUID, expert: UUID, command: ReplaceExpert
 ) -> str:
@@ -64,6 +78,9 @@ async def replace_expert(
     return _save_examination(work, examination)
 
 
+@router.command(
+    f"{EXAMINATION_URL_PATH}/opinions", "Give or replace my opinion", roles=[Role.INSTITUTE_EXPERT], name="opine"
+)
 async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID, command: SubmitExpertFindings) -> str:
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
@@ -72,6 +89,12 @@ async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID
     return _save_examination(work, examination)
 
 
+@router.command(
+    f"{EXAMINATION_URL_PATH}/conclusion",
+    "File the conclusion, as the expert who leads",
+    roles=[Role.INSTITUTE_EXPERT],
+    name="conclude",
+)
 async def file_conclusion(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: FileExpertConclusion, issuer: DocumentIssuer
 ) -> str:
@@ -86,6 +109,12 @@ async def file_conclusion(
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
 
+@router.command(
+    f"{EXAMINATION_URL_PATH}/conclusion/corrections",
+    "Correct the filed conclusion by a later version with a reason",
+    roles=[Role.INSTITUTE_EXPERT],
+    name="correct",
+)
 async def correct_conclusion(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectExpertConclusion, issuer: DocumentIssuer
 ) -> str:

@@ -15,8 +15,6 @@ API_PREFIX = "/api/scoring/v1"
 ROLES_THAT_SEE_ALL_STATE_BODIES = (Role.EVALUATOR, Role.AUDITOR)
 ROLES_THAT_REPORT_ORGANISATION_DATA = (Role.EVALUATOR, Role.EVALUATED_BODY, Role.REPORTER)
 
-EvaluatorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.EVALUATOR)]
-EvaluatedBodyCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.EVALUATED_BODY)]
 DataReporterCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_REPORT_ORGANISATION_DATA)]
 REQUIRE_SCORING_READ_ROLE = Depends(allow_roles(*ROLES_THAT_REPORT_ORGANISATION_DATA, Role.AUDITOR))
 CallerWithReadAccess = Annotated[Caller, REQUIRE_SCORING_READ_ROLE]

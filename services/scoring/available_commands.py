@@ -9,11 +9,23 @@ from datetime import datetime
 from uuid import UUID
 
 from services.scoring.access import API_PREFIX
-from services.scoring.body import api as bodies
+from services.scoring.body.handlers import register_state_body
 from services.scoring.body.projections import StateBodyResponse
-from services.scoring.evaluation import api
 from services.scoring.evaluation.domain import Evaluation, Stage
-from services.scoring.evaluation.handlers import get_sheet_part_titles, list_evaluable_years
+from services.scoring.evaluation.handlers import (
+    abandon_import,
+    agree_to_evaluation_sheet,
+    answer_objection,
+    approve_evaluation_sheet,
+    close_data_reporting,
+    compute_evaluation_scores,
+    file_objection,
+    get_sheet_part_titles,
+    list_evaluable_years,
+    open_evaluations,
+    reopen_evaluation,
+    send_sheet_for_objections,
+)
 from services.scoring.evaluation.objections import load_objection_rules
 from services.scoring.evaluation.stages import build_stage_progress
 from services.scoring.importing import api as imports
@@ -44,7 +56,7 @@ def list_commands_to_open_evaluations(
         years = [{"const": year, "title": str(year)} for year in dict.fromkeys(year for year, *_ in unopened)]
         yield CandidateCommand(
             "open-evaluations",
-            api.open_evaluations_for_year,
+            open_evaluations,
             {},
             schema={
                 "period": {"type": "integer", "default": period, "oneOf": years},
@@ -62,16 +74,14 @@ def list_commands_to_open_evaluations(
 
 def _list_state_body_commands(state_bodies: Sequence[StateBodyResponse]) -> Iterator[CandidateCommand]:
     """Yield the command to register a state body, then a command to rename each existing one."""
-    yield CandidateCommand(
-        "register-body", bodies.register_or_update_state_body, {}, preset_fields={"must_be_new": True}
-    )
+    yield CandidateCommand("register-body", register_state_body, {}, preset_fields={"must_be_new": True})
     for state_body in state_bodies:
         name_fields = {
             code: {"type": "string", "default": name} for code, name in state_body.name.text_by_language.items()
         }
         yield CandidateCommand(
             "rename-body",
-            bodies.register_or_update_state_body,
+            register_state_body,
             {},
             preset_fields={"bin": state_body.bin, "kind": state_body.kind, "must_be_new": False},
             schema={"name": {"type": "object", "required": list(name_fields), "properties": name_fields}},
@@ -103,8 +113,8 @@ def list_evaluation_commands(
         if stage.state == "now":
             step = StepShown(title=stage.title, paragraph=None, due=stage.due, because=[], by_outcome=[])
             yield from (replace(offer, step=step) for offer in stage_commands)
-    yield CandidateCommand("take-up-again", api.reopen_evaluation, path_params)
-    yield CandidateCommand("give-up-file", api.abandon_reported_data_import, path_params)
+    yield CandidateCommand("take-up-again", reopen_evaluation, path_params)
+    yield CandidateCommand("give-up-file", abandon_import, path_params)
 
 
 def _list_commands_before_scores_are_sent(
@@ -123,9 +133,9 @@ def _list_commands_before_scores_are_sent(
     yield build_add_organisation_command(
         evaluation, edition, own_bins, edition.evaluation.act.get_local_date(now), language
     )
-    yield CandidateCommand("close-reporting", api.close_evaluation_data_reporting, path_params)
-    yield CandidateCommand("compute-points", api.compute_evaluation_scores, path_params)
-    yield CandidateCommand("send-sheet", api.send_sheet_for_objections, path_params)
+    yield CandidateCommand("close-reporting", close_data_reporting, path_params)
+    yield CandidateCommand("compute-points", compute_evaluation_scores, path_params)
+    yield CandidateCommand("send-sheet", send_sheet_for_objections, path_params)
 
 
 def _list_answer_objection_commands(evaluation: Evaluation, language: Language) -> Iterator[CandidateCommand]:
@@ -143,7 +153,7 @@ def _list_answer_objection_commands(evaluation: Evaluation, language: Language) 
             labels = {name: value for name, value in details.items() if value}
             yield CandidateCommand(
                 "answer-objection",
-                api.answer_objection,
+                answer_objection,
                 objection_params,
                 item=str(objection.number),
                 summary_values=labels,
@@ -163,7 +173,7 @@ def _list_evaluation_review_commands(
     sheet_url = f"{API_PREFIX}/evaluations/{evaluation.evaluation}/sheet.pdf?lang={language}"
     yield CandidateCommand(
         "approve-sheet",
-        api.approve_evaluation_sheet,
+        approve_evaluation_sheet,
         path_params,
         preset_fields={"digest": sheet_to_sign.digest},
         summary_values={
@@ -172,14 +182,12 @@ def _list_evaluation_review_commands(
         },
         documents_to_sign=[("evaluation-sheet", sheet_url)],
     )
-    yield CandidateCommand("agree-to-sheet", api.agree_to_evaluation_sheet, path_params)
+    yield CandidateCommand("agree-to-sheet", agree_to_evaluation_sheet, path_params)
     rows = {
         row.number: f"{row.number}. {getattr(row.title, language)}" for row in edition.get_scored_rows(evaluation.part)
     }
     grounds = {code: getattr(title, language) for code, title in load_objection_rules().grounds.items()}
-    yield CandidateCommand(
-        "object-to-sheet", api.file_objection_to_sheet, path_params, choices={"ground": grounds, "row": rows}
-    )
+    yield CandidateCommand("object-to-sheet", file_objection, path_params, choices={"ground": grounds, "row": rows})
 
 
 def _build_accept_or_reject_field(language: Language) -> dict[str, object]:

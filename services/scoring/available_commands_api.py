@@ -18,8 +18,8 @@ from services.scoring.body.projections import list_state_bodies
 from services.scoring.edition.adopted import load_scoring_rules_edition
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.projections import list_existing_evaluation_keys
-from services.scoring.reporting.api import BusinessIdPathParam
 from services.scoring.reporting.available_commands import list_organisation_commands
+from services.scoring.reporting.handlers import BusinessIdPathParam
 from services.scoring.sheet.edition import ScoringRulesEdition
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.available_commands import filter_available_commands

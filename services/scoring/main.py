@@ -7,14 +7,17 @@ from services.scoring import available_commands_api
 from services.scoring.access import API_PREFIX
 from services.scoring.aggregates import EVENT_NAMES
 from services.scoring.body import api as bodies
+from services.scoring.body import handlers as body_handlers
 from services.scoring.body.projections import STATE_BODIES_PROJECTION
 from services.scoring.evaluation import api as evaluations
+from services.scoring.evaluation import handlers as evaluation_handlers
 from services.scoring.evaluation import sheet_api as sheets
 from services.scoring.evaluation.projections import EVALUATIONS_PROJECTION
 from services.scoring.importing import api as imports
 from services.scoring.organisation.projections import ORGANISATIONS_PROJECTION
 from services.scoring.publish import publish
 from services.scoring.reporting import api as organisations
+from services.scoring.reporting import handlers as reporting_handlers
 from shared.calendar.clock import Clock
 from shared.kernel.commands.unit_of_work import ServiceDefinition
 from shared.kernel.node import ServiceNode
@@ -43,9 +46,12 @@ def app(node: ServiceNode, public_key: Ed25519PublicKey, secret: bytes) -> FastA
     api.state.node, api.state.readiness = node, node.check_readiness
     for router in (
         bodies.router,
+        body_handlers.router,
         available_commands_api.router,
         evaluations.router,
+        evaluation_handlers.router,
         organisations.router,
+        reporting_handlers.router,
         imports.router,
         sheets.router,
         build_operations_router(API_PREFIX),

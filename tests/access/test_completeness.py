@@ -7,7 +7,7 @@ from shared.identity.roles import AGENCY_ROLES
 from shared.web.access import RoleGuard
 from shared.web.route_inspection import iter_dependencies
 from tests.access.matrix import Operation, find_section, get_expectation, iter_operations, load_expectations
-from tests.architecture.test_services import APPS
+from tests.support.service_apps import APPS
 
 SECRET_PARAMETER_WORDS = {
     "iin",

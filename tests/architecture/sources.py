@@ -7,6 +7,7 @@ from functools import cache, cached_property
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
+PRODUCT_FOLDERS = ("services", "shared", "reglament", "deploy")
 
 
 @dataclass(frozen=True)

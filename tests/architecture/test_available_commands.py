@@ -14,8 +14,9 @@ from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import TrilingualText, load_display_names
 from shared.web.available_commands.form import get_request_body_schema
+from shared.web.command_router import get_declared_function
 from tests.architecture.sources import list_sources
-from tests.architecture.test_services import APPS
+from tests.support.service_apps import APPS
 
 UNLISTED_COMMANDS = {
     r"\w+/v1/(parked|records|views)/.*": "the operator's page lists them with the service's state",
@@ -63,7 +64,7 @@ def command_routes() -> Iterator[tuple[str, Any]]:
     for _, app in APPS:
         for route in iter_route_contexts(app.routes):
             if set(route.methods or ()) - {"GET", "HEAD"}:
-                yield str(route.path).removeprefix("/api/"), route.endpoint
+                yield str(route.path).removeprefix("/api/"), get_declared_function(route.endpoint)
 
 
 def test_every_command_is_listed_as_available_or_exempt() -> None:

@@ -7,9 +7,8 @@ import pytest
 import yaml
 
 from shared.contracts.topics import READERS, SERVICES, TOPICS
-from tests.architecture.sources import ROOT, list_services, list_sources
+from tests.architecture.sources import PRODUCT_FOLDERS, ROOT, list_services, list_sources
 
-PRODUCT_FOLDERS = ("services", "shared", "reglament", "deploy")
 MAX_FUNCTION_LINES = 40
 
 

@@ -10,19 +10,23 @@ from typing import Any
 
 import pytest
 from fastapi import APIRouter
+from fastapi.routing import iter_route_contexts
 
 from shared.kernel.projections.projection import Projection
 from shared.refusal import Refused
+from shared.web.command_router import CommandRouter
 from shared.web.commands import Command
 from tests.architecture.sources import ROOT, Source, list_services, list_sources
+from tests.support.service_apps import APPS
 
 FILE_ROLES = {
     "access": "authorisation: roles, their dependencies, what a caller may read",
-    "api": "routes",
+    "api": "queries, and routes that do more than run one handler",
     "commands": "request models of commands",
     "domain": "rules: aggregates and what they decide",
-    "handlers": "load, decide, save",
-    "main": "wiring of the service",
+    "handlers": "commands with their routes: load, decide, save",
+    "main": "assembly of the service",
+    "wiring": "what an area adds to the service",
     "available_commands": "which commands are available to a caller",
     "publish": "mapping of domain events to integration events",
     "reactions": "reactions to other services' events",
@@ -58,8 +62,18 @@ def find_misplaced(service: str, base_type: type, *file_roles: str) -> list[str]
 
 @pytest.mark.parametrize("service", list_services())
 class TestServiceFileNames:
-    def test_routers_are_defined_in_api_modules(self, service: str) -> None:
-        assert find_misplaced(service, APIRouter, "api") == []
+    def test_only_command_routers_are_defined_outside_api_modules(self, service: str) -> None:
+        assert find_misplaced(service, APIRouter, "api") == find_misplaced(service, CommandRouter, "api")
+
+    def test_every_router_is_included_in_an_app(self, service: str) -> None:
+        served = {id(route.original_route) for _, app in APPS for route in iter_route_contexts(app.routes)}
+        forgotten = [
+            f"{source}: {name}"
+            for source in list_sources(f"services/{service}", containing="Router(")
+            for name, value in defined_in(source).items()
+            if isinstance(value, APIRouter) and not served.intersection(map(id, value.routes))
+        ]
+        assert forgotten == []
 
     def test_command_models_are_defined_in_commands_modules(self, service: str) -> None:
         assert find_misplaced(service, Command, "commands") == []

@@ -1,50 +1,26 @@
 """Tests that every service declares stored names for its events, and roles and idempotency keys for its routes."""
 
 import importlib
-import inspect
 import pickle
-from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from fastapi import FastAPI
+from fastapi.routing import iter_route_contexts
 
 from shared.kernel.commands.unit_of_work import ServiceDefinition
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import DisabledKeyVault, KeyVault
+from shared.kernel.store.vault import DisabledKeyVault
 from shared.web.access import find_routes_without_access_rule
 from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.architecture.sources import list_services, list_sources
+from tests.support.service_apps import APPS, import_main
 from tests.support.stores import FixedClock
-
-
-def import_main(service: str) -> Any:
-    return importlib.import_module(f"services.{service}.main")
 
 
 def service_definition(service: str) -> ServiceDefinition:
     [definition] = [value for value in vars(import_main(service)).values() if isinstance(value, ServiceDefinition)]
     return definition
-
-
-def build_all_apps() -> Iterator[tuple[str, FastAPI]]:
-    """Yield the name and the app of every function in a service's main module that returns a FastAPI app."""
-    pool: Any = None
-    key = Ed25519PrivateKey.generate()
-    for service in list_services():
-        main = import_main(service)
-        node = main.build(EventStore(service, "postgresql:///nowhere"), KeyVault(pool), FixedClock())
-        arguments = {"node": node, "public_key": key.public_key(), "key": key, "secret": b"secret"}
-        for name, make in inspect.getmembers(main, inspect.isfunction):
-            if make.__module__ == main.__name__ and inspect.signature(make).return_annotation is FastAPI:
-                yield (
-                    f"{service}.{name}",
-                    make(**{p: v for p, v in arguments.items() if p in inspect.signature(make).parameters}),
-                )
-
-
-APPS = list(build_all_apps())
 
 
 def declared_event_classes(service: str) -> set[type[Any]]:
@@ -93,3 +69,13 @@ class TestApp:
 
     def test_every_command_requires_an_idempotency_key(self, name: str, app: FastAPI) -> None:
         assert find_routes_without_idempotency_key(app) == []
+
+    def test_no_route_is_hidden_by_an_earlier_one(self, name: str, app: FastAPI) -> None:
+        routes = [route for route in iter_route_contexts(app.routes) if route.methods]
+        hidden = [
+            f"{earlier.path} hides {route.path}"
+            for position, route in enumerate(routes)
+            for earlier in routes[:position]
+            if route.methods & earlier.methods and earlier.path_regex.match(route.path_format)
+        ]
+        assert hidden == []

@@ -13,8 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.architecture.sources import ROOT
-from tests.architecture.test_layout import PRODUCT_FOLDERS
+from tests.architecture.sources import PRODUCT_FOLDERS, ROOT
 
 
 @pytest.fixture(scope="module")

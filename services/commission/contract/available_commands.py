@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.contract import api
+from services.commission.contract import api, handlers
 from services.commission.contract.domain import GrantContract
 from services.commission.contract.requisites import ContractPartyDetails, build_missing_party_details_error
 from services.commission.duties import is_account_barred_from_paying_case
@@ -50,7 +50,7 @@ async def offer_to_enter_missing_contract_details(
         return []
     command = CandidateCommand(
         "complete-contract",
-        api.complete_contract,
+        handlers.complete_contract,
         {"application": case.application},
         preset_fields={} if schema["properties"] else {"requisites": {}},
         schema={"requisites": schema},
@@ -97,5 +97,5 @@ def offer_contract_commands(case: Case, contract: GrantContract, caller: Caller)
             step_kind="sign-contract",
             caution=blanks,
         )
-    yield CandidateCommand("decline-contract", api.decline_contract, path_params, time_fields)
-    yield CandidateCommand("close-case", api.close_unsigned_contract, path_params)
+    yield CandidateCommand("decline-contract", handlers.decline_contract, path_params, time_fields)
+    yield CandidateCommand("close-case", handlers.close_case, path_params)

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import UUID
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.contract.access import SIGN_CONTRACT_STEP, is_contract_visible, should_case_get_contract
 from services.commission.contract.commands import (
@@ -43,7 +44,10 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.refusal import NotFound
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
+
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/contracts/{application}", tags=["contracts"])
 
 
 async def draft_contracts_if_granted(
@@ -94,6 +98,12 @@ def _create_contract(
     return GrantContract(terms, text, digest_of(text), channel, applicant, at, stored.code, incomplete)
 
 
+@router.command(
+    "/requisites",
+    "Fill the blank requisites of a contract that nobody has signed yet",
+    roles=[Role.HEAD, Role.CHANCELLERY, Role.APPLICANT],
+    method="PUT",
+)
 async def complete_contract(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CompleteContract, issuer: DocumentIssuer
 ) -> str:
@@ -201,6 +211,12 @@ async def record_paper_signature(
     return str(application)
 
 
+@router.command(
+    "/decline",
+    "Decline the contract, as the applicant or at the counter for one who filed on paper",
+    roles=[Role.APPLICANT, Role.CHANCELLERY],
+    name="decline",
+)
 async def decline_contract(work: UnitOfWork, acting: ActorContext, application: UUID, command: DeclineContract) -> str:
     """Decline a contract, either as the applicant or as the chancellery for an applicant who filed on paper."""
     at = command.resolve_action_time(work)
@@ -219,6 +235,7 @@ async def decline_contract(work: UnitOfWork, acting: ActorContext, application: 
     return str(application)
 
 
+@router.command("/closure", "Close the case of a contract unsigned after its term", roles=[Role.HEAD], name="close")
 async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, command: CloseCase) -> str:
     """Close the case of a contract that is still unsigned after its deadline. Only the head may do this.
 

@@ -15,7 +15,7 @@ from services.commission.projections import (
     make_agenda_compatibility_key,
     query_cases_awaiting_sitting,
 )
-from services.commission.sitting import api
+from services.commission.sitting import convening
 from services.commission.sitting.access import load_sittings
 from services.commission.sitting.commands import MAX_AGENDA_ITEMS
 from services.commission.sitting.model.domain import Sitting
@@ -55,14 +55,14 @@ async def offer_command_to_convene_sitting(
         work, caller, provider, make_agenda_compatibility_key(body.kind, rules), language
     )
     preset_fields, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
-    place = get_request_body_schema(api.convene_sitting)["properties"]["place"]
+    place = get_request_body_schema(convening.convene_sitting)["properties"]["place"]
     schema = {
         "place": place | await _load_last_sitting_place_as_form_default(work, bodies),
         "agenda": {"type": "array", "minItems": 1, "default": list(agenda)[:MAX_AGENDA_ITEMS]},
     }
     offer = CandidateCommand(
         "convene",
-        api.convene_sitting,
+        convening.convene_sitting,
         {},
         preset_fields,
         {**choices, "agenda": agenda},
@@ -120,18 +120,18 @@ async def offer_agenda_commands(
         offers.append(
             CandidateCommand(
                 "postpone-sitting",
-                api.postpone_sitting,
+                convening.postpone_sitting,
                 path_params,
                 schema=moment,
                 example={"starts_at": EXAMPLE_SITTING_START_FOR_DRY_RUN},
             )
         )
-        offers.append(CandidateCommand("cancel-sitting", api.cancel_sitting, path_params))
+        offers.append(CandidateCommand("cancel-sitting", convening.cancel_sitting, path_params))
     if sitting.roll is None or sitting.accepts_new_agenda_items_after_start:
         terms = make_agenda_compatibility_key(body.kind, sitting.terms)
         if waiting := await _load_choices_of_cases_awaiting_sitting(work, caller, body.provider, terms, language):
             offers.append(
-                CandidateCommand("add-item", api.add_agenda_item, path_params, choices={"application": waiting})
+                CandidateCommand("add-item", convening.add_agenda_item, path_params, choices={"application": waiting})
             )
     return offers + await _offer_to_move_or_remove_agenda_items(work, sitting, items, language)
 
@@ -147,13 +147,13 @@ async def _offer_to_move_or_remove_agenda_items(
             offers.append(
                 CandidateCommand(
                     "move-item",
-                    api.move_item_to_another_sitting,
+                    convening.move_item_to_another_sitting,
                     item_params,
                     choices={"sitting": others},
                     item=item_id,
                 )
             )
-        offers.append(CandidateCommand("take-off-item", api.remove_agenda_item, item_params, item=item_id))
+        offers.append(CandidateCommand("take-off-item", convening.remove_agenda_item, item_params, item=item_id))
     return offers
 
 

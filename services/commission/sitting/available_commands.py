@@ -5,11 +5,24 @@ from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.contract.available_commands import PAPER_SIGNATURE_SCHEMA
-from services.commission.sitting import api
+from services.commission.sitting import api, handlers
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
 from services.commission.sitting.model.voting import MemberVoteChoice
 from services.commission.sitting.protocol import api as protocol_api
+from services.commission.sitting.protocol.corrections import (
+    correct_decision_reasons,
+    correct_discussion_note,
+    correct_roll_call,
+    correct_vote,
+    reopen_vote,
+)
+from services.commission.sitting.protocol.handlers import (
+    approve_protocol,
+    draft_protocol,
+    record_member_did_not_sign,
+    sign_protocol,
+)
 from shared.web.available_commands.offer import CandidateCommand
 
 STRING_LIST_SCHEMA = {"type": "array", "items": {"type": "string"}}
@@ -29,7 +42,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
             step = None if answer else "sign-protocol"  # a member recorded as not signing may still sign
             yield CandidateCommand(
                 "sign-protocol",
-                protocol_api.sign_sitting_protocol,
+                sign_protocol,
                 path_params,
                 digest,
                 step_kind=step,
@@ -38,7 +51,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
         elif answer and answer.scans and not answer.dissent:  # the secretary recorded this signature from paper
             yield CandidateCommand(
                 "add-dissent",
-                protocol_api.sign_sitting_protocol,
+                sign_protocol,
                 path_params,
                 digest,
                 schema={"dissent": {**TEXT_SCHEMA, "send_blank": True}},
@@ -47,7 +60,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
         if account == protocol.approver:
             yield CandidateCommand(
                 "approve-protocol",
-                protocol_api.approve_sitting_protocol,
+                approve_protocol,
                 path_params,
                 digest,
                 step_kind="approve-protocol",
@@ -83,7 +96,7 @@ def offer_secretary_commands(
         present = {"present": members}
         yield CandidateCommand(
             "call-roll",
-            api.record_roll_call,
+            handlers.record_roll_call,
             path_params,
             choices=present,
             step_kind="sit",
@@ -95,9 +108,7 @@ def offer_secretary_commands(
             sitting, item, names, benefit_choices.get(item.application, {})
         )
     if sitting.protocol is None:
-        yield CandidateCommand(
-            "draw-protocol", protocol_api.draft_sitting_protocol, path_params, step_kind="draw-protocol"
-        )
+        yield CandidateCommand("draw-protocol", draft_protocol, path_params, step_kind="draw-protocol")
     else:
         yield from _offer_commands_that_record_signatures(sitting, names, without_account)
     yield _offer_roll_call_correction(sitting, members, titles)
@@ -110,7 +121,7 @@ def _offer_commands_that_record_signatures(
     if unanswered := {str(m): names[m] for m in protocol.pending_signers}:
         yield _offer_to_record_paper_signatures(sitting, unanswered, names)
         yield CandidateCommand(
-            "record-not-signed", protocol_api.record_missing_signature, path_params, choices={"member": unanswered}
+            "record-not-signed", record_member_did_not_sign, path_params, choices={"member": unanswered}
         )
     elif protocol.approver:
         yield _offer_to_record_paper_approval(sitting, names[protocol.approver], protocol.approver in without_account)
@@ -174,7 +185,7 @@ def _offer_roll_call_correction(sitting: Sitting, members: Mapping[str, str], ti
     reasons = {"reasons": {"type": "object", "properties": decided}} if decided else {}
     return CandidateCommand(
         "correct-roll-call",
-        protocol_api.correct_roll_call,
+        correct_roll_call,
         path_params,
         choices={"present": members},
         schema=reasons,
@@ -186,7 +197,7 @@ def _offer_voting_commands(sitting: Sitting, item: AgendaItem, account: UUID) ->
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     if item.vote_count is None and account not in item.votes:
         if sitting.roll and not sitting.terms.competition:
-            yield CandidateCommand("vote", api.vote_on_agenda_item, path_params, step_kind="decide", item=item_id)
+            yield CandidateCommand("vote", handlers.vote_on_agenda_item, path_params, step_kind="decide", item=item_id)
         yield CandidateCommand("recuse", api.record_recusal, {**path_params, "member": account}, item=item_id)
 
 
@@ -196,12 +207,14 @@ def _offer_discuss_and_close_vote_commands(
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     if item.note is None:
         step_kind = None if sitting.terms.competition else "sit"  # closing a ranking notes every discussion
-        yield CandidateCommand("discuss", api.record_discussion, path_params, step_kind=step_kind, item=item_id)
+        yield CandidateCommand(
+            "discuss", handlers.record_agenda_item_discussion, path_params, step_kind=step_kind, item=item_id
+        )
     elif item.vote_count is None and not sitting.terms.competition:
         if benefit_choices and not item.votes:
             yield CandidateCommand(
                 "propose-help",
-                api.record_benefit_proposal,
+                handlers.propose_benefit,
                 path_params,
                 preset_fields={"sum": None},
                 choices={"what": benefit_choices},
@@ -213,7 +226,7 @@ def _offer_discuss_and_close_vote_commands(
         ask_for_silent = bool(silent) and sitting.terms.rules.abstention
         yield CandidateCommand(
             "close-vote",
-            api.close_vote,
+            handlers.close_vote,
             path_params,
             preset_fields={"conclusion": item.conclusion} | ({} if ask_for_silent else {"silent": []}),
             choices={"silent": silent} if ask_for_silent else {},
@@ -231,7 +244,7 @@ def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: Nam
     if item.note:
         yield CandidateCommand(
             "correct-note",
-            protocol_api.correct_discussion,
+            correct_discussion_note,
             path_params,
             item=item_id,
             present_values={"note": item.note.text},
@@ -245,18 +258,18 @@ def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: Nam
         }
         yield CandidateCommand(
             "correct-vote",
-            protocol_api.correct_vote,
+            correct_vote,
             path_params,
             choices={"member": voters},
             example=example,
             item=item_id,
             summary_values=_group_voter_names_by_vote(item, names),
         )
-        yield CandidateCommand("vote-again", protocol_api.reopen_vote, path_params, item=item_id)
+        yield CandidateCommand("vote-again", reopen_vote, path_params, item=item_id)
     if item.vote_count:
         reasons = {"reasons": item.reasons and item.reasons.text}
         yield CandidateCommand(
-            "correct-reasons", protocol_api.correct_decision_reasons, path_params, item=item_id, present_values=reasons
+            "correct-reasons", correct_decision_reasons, path_params, item=item_id, present_values=reasons
         )
 
 

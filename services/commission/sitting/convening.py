@@ -5,6 +5,7 @@ The executor convenes, postpones or cancels it and arranges the agenda. Members 
 
 from uuid import UUID, uuid4
 
+from services.commission.access import AGENDA_ITEM_URL_PATH, COMMISSION_API_PREFIX, SITTING_CONVENER_ROLES, SITTING_PATH
 from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBody
 from services.commission.body.rules import get_sitting_rules
@@ -36,9 +37,15 @@ from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=COMMISSION_API_PREFIX, tags=["sittings"])
 
+
+@router.command(
+    "/sittings", "Convene a sitting over applications", roles=SITTING_CONVENER_ROLES, status_code=201, name="convene"
+)
 async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: ConveneSitting) -> str:
     """Create a sitting with its agenda, time and place, and invite everybody who is a member on that day.
 
@@ -63,6 +70,12 @@ async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: Conve
     return str(sitting_id)
 
 
+@router.command(
+    f"{SITTING_PATH}/postponement",
+    "Postpone the sitting, with or without a new date",
+    roles=SITTING_CONVENER_ROLES,
+    name="postpone",
+)
 async def postpone_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: PostponeSitting) -> str:
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
     await require_caller_handles_case_on_agenda(work, acting, sitting)
@@ -72,6 +85,7 @@ async def postpone_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: U
     return str(sitting_id)
 
 
+@router.command(f"{SITTING_PATH}/cancellation", "Cancel the sitting", roles=SITTING_CONVENER_ROLES, name="cancel")
 async def cancel_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CancelSitting) -> str:
     sitting, _ = await load_sitting_as_convener(work, sitting_id, acting)
     await require_caller_handles_case_on_agenda(work, acting, sitting)
@@ -80,6 +94,9 @@ async def cancel_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUI
     return str(sitting_id)
 
 
+@router.command(
+    f"{SITTING_PATH}/items", "Put another application on the agenda", roles=SITTING_CONVENER_ROLES, name="add_item"
+)
 async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: AddAgendaItem) -> str:
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
@@ -94,6 +111,12 @@ async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UU
     return str(sitting_id)
 
 
+@router.command(
+    f"{AGENDA_ITEM_URL_PATH}/removal",
+    "Take an application off the agenda",
+    roles=SITTING_CONVENER_ROLES,
+    name="take_off",
+)
 async def remove_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID) -> str:
     sitting, _ = await load_sitting_as_convener(work, sitting_id, acting)
     await require_may_schedule_cases(work, acting, [await load_case(work, application)], work.now)
@@ -102,6 +125,12 @@ async def remove_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id:
     return str(sitting_id)
 
 
+@router.command(
+    f"{AGENDA_ITEM_URL_PATH}/transfer",
+    "Move an application to another sitting",
+    roles=SITTING_CONVENER_ROLES,
+    name="move",
+)
 async def move_item_to_another_sitting(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: MoveAgendaItem
 ) -> str:

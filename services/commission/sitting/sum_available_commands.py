@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from services.commission.benefits.entitlement.budget import YearlyBudget
-from services.commission.sitting import api
+from services.commission.sitting import handlers
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
@@ -31,7 +31,7 @@ async def offer_commands_to_propose_grant_sum(
         offers.append(
             CandidateCommand(
                 "propose-sum",
-                api.record_benefit_proposal,
+                handlers.propose_benefit,
                 {"sitting": sitting.sitting, "application": item.application},
                 preset_fields={"what": None, "count": None},
                 schema={"sum": {"type": "string", "default": item.sum or case.requested_amount}},

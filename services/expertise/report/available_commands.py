@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any
 
-from services.expertise.report import api
+from services.expertise.report import corrections, handlers, inquiry_letters
 from services.expertise.report.handlers import (
     COMPUTE_INCOME_STEP_KIND,
     FORWARD_DOCUMENTS_STEP_KIND,
@@ -33,7 +33,7 @@ def list_commands_for_filing_reports(case: Case, caller: Caller, language: Langu
     if step_titles := _get_open_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language):
         yield CandidateCommand(
             "file-report",
-            api.file_report,
+            handlers.file_report,
             path_params,
             step_kind=REPORT_STEP_KIND,
             **_build_report_form(case, step_titles, language),
@@ -41,7 +41,7 @@ def list_commands_for_filing_reports(case: Case, caller: Caller, language: Langu
     if step_titles := _get_open_steps_allowed_for_caller(case, caller, FORWARD_DOCUMENTS_STEP_KIND, language):
         yield CandidateCommand(
             "pass-on",
-            api.forward_documents,
+            handlers.forward_documents,
             path_params,
             *_build_step_field_preset_and_choices(step_titles),
             step_kind=FORWARD_DOCUMENTS_STEP_KIND,
@@ -50,7 +50,7 @@ def list_commands_for_filing_reports(case: Case, caller: Caller, language: Langu
     if _get_open_steps_allowed_for_caller(case, caller, COMPUTE_INCOME_STEP_KIND, language):
         yield CandidateCommand(
             "compute-income",
-            api.compute_household_income,
+            handlers.compute_income,
             path_params,
             step_kind=COMPUTE_INCOME_STEP_KIND,
             **_build_household_income_form(case),
@@ -62,10 +62,10 @@ def _list_inquiry_commands(case: Case, caller: Caller, language: Language) -> It
     path_params, kind = {"application": case.application}, REQUEST_MISSING_DOCUMENT_STEP_KIND
     asked = [done for done in case.progress.done if done.outcome == "asked"]
     if _get_open_steps_allowed_for_caller(case, caller, kind, language):
-        yield CandidateCommand("inquire", api.record_missing_document_request, path_params, step_kind=kind)
-        yield CandidateCommand("write-inquiry", api.write_inquiry_letter, path_params, step_kind=kind)
+        yield CandidateCommand("inquire", handlers.record_missing_document_request, path_params, step_kind=kind)
+        yield CandidateCommand("write-inquiry", inquiry_letters.write_inquiry_letter, path_params, step_kind=kind)
     elif _filter_steps_allowed_for_caller(case, caller, kind, language, asked):
-        yield CandidateCommand("write-inquiry", api.write_inquiry_letter, path_params)
+        yield CandidateCommand("write-inquiry", inquiry_letters.write_inquiry_letter, path_params)
 
 
 def _list_report_correction_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
@@ -73,7 +73,7 @@ def _list_report_correction_commands(case: Case, caller: Caller, language: Langu
     if filed := _filter_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language, case.progress.done):
         yield CandidateCommand(
             "correct-report",
-            api.correct_report,
+            corrections.correct_report,
             path_params,
             present_values=_prefill_report_correction_form(case, filed),
             **_build_report_form(case, filed, language),
@@ -83,7 +83,7 @@ def _list_report_correction_commands(case: Case, caller: Caller, language: Langu
     ):
         yield CandidateCommand(
             "correct-income",
-            api.correct_household_income,
+            corrections.correct_income,
             path_params,
             present_values=_prefill_report_correction_form(case, computed),
             **_build_household_income_form(case),

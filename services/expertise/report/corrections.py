@@ -7,6 +7,7 @@ procedure step; see docs/decisions/0014-pin-the-expert-conclusion.md.
 
 from uuid import UUID
 
+from services.expertise.access import API_PREFIX
 from services.expertise.report.commands import CorrectHouseholdIncome, CorrectOfficialReport
 from services.expertise.report.documents import build_report_document
 from services.expertise.report.domain import OfficialReport, ReportVerdict
@@ -24,11 +25,18 @@ from shared.case.reports import ReportHistory, collect_reports, list_report_atta
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
+from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.format import Procedure, ProcedureStep
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext, BackdatableCommand
 
+router = CommandRouter(prefix=API_PREFIX + "/applications/{application}", tags=["reports"])
 
+
+@router.command(
+    "/reports/corrections", "Correct a report, until the application is decided", roles=OFFICIAL_ROLES, status_code=201
+)
 async def correct_report(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectOfficialReport, issuer: DocumentIssuer
 ) -> str:
@@ -40,6 +48,12 @@ async def correct_report(
     return await _store_corrected_report(work, acting, case, step, command, command.outcome, None, issuer)
 
 
+@router.command(
+    "/income/corrections",
+    "Recalculate the income, until the application is decided",
+    roles=OFFICIAL_ROLES,
+    status_code=201,
+)
 async def correct_income(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectHouseholdIncome, issuer: DocumentIssuer
 ) -> str:

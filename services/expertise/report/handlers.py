@@ -3,6 +3,7 @@
 from datetime import datetime
 from uuid import UUID
 
+from services.expertise.access import API_PREFIX
 from services.expertise.report.commands import (
     ComputeHouseholdIncome,
     RecordDocumentsForwarded,
@@ -21,9 +22,11 @@ from shared.case.refusals import NoSuchStep
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
+from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.figures import get_reference_amount
 from shared.procedure.format import ProcedureStep
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext, BackdatableCommand
 
 REPORT_STEP_KIND = "report"
@@ -31,7 +34,10 @@ FORWARD_DOCUMENTS_STEP_KIND = "pass-on"
 REQUEST_MISSING_DOCUMENT_STEP_KIND = "inquire"
 COMPUTE_INCOME_STEP_KIND = "compute-income"
 
+router = CommandRouter(prefix=API_PREFIX + "/applications/{application}", tags=["reports"])
 
+
+@router.command("/reports", "File a report with findings", roles=OFFICIAL_ROLES, status_code=201, name="file")
 async def file_report(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: SubmitOfficialReport, issuer: DocumentIssuer
 ) -> str:
@@ -41,6 +47,9 @@ async def file_report(
     return await _store_report(work, acting, case, step, at, command.outcome, command, issuer)
 
 
+@router.command(
+    "/passed-papers", "Pass the documents on to the next office", roles=OFFICIAL_ROLES, status_code=201, name="pass_on"
+)
 async def forward_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RecordDocumentsForwarded
 ) -> str:
@@ -51,6 +60,13 @@ async def forward_documents(
     return str(application)
 
 
+@router.command(
+    "/inquiries",
+    "Record whether a missing document was requested elsewhere",
+    roles=OFFICIAL_ROLES,
+    status_code=201,
+    name="inquire",
+)
 async def record_missing_document_request(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RecordMissingDocumentInquiry
 ) -> str:
@@ -63,6 +79,7 @@ async def record_missing_document_request(
     return case.subject
 
 
+@router.command("/income", "Calculate the household's income per head", roles=OFFICIAL_ROLES, status_code=201)
 async def compute_income(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: ComputeHouseholdIncome, issuer: DocumentIssuer
 ) -> str:

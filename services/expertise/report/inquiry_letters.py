@@ -3,6 +3,7 @@
 from datetime import datetime
 from uuid import UUID
 
+from services.expertise.access import API_PREFIX
 from services.expertise.report.commands import WriteInquiryLetter
 from services.expertise.report.domain import InquiryLetter, OfficialReport
 from services.expertise.report.handlers import REQUEST_MISSING_DOCUMENT_STEP_KIND
@@ -19,15 +20,27 @@ from shared.documents.values import (
     format_document_date,
     to_bilingual_text,
 )
+from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.texts.paragraphs import format_paragraph_reference
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
 INQUIRY_DOCUMENT_KIND = "inquiry"
 MAX_INQUIRY_LETTERS_PER_CASE = 20
 
+router = CommandRouter(prefix=API_PREFIX + "/applications/{application}", tags=["reports"])
 
+
+@router.command(
+    "/inquiries/letters",
+    "Write a letter that asks another body for information",
+    roles=OFFICIAL_ROLES,
+    status_code=201,
+    description="The case's first letter also completes the inquiry step. The response's `id` numbers the case's "
+    "letters from 1.",
+)
 async def write_inquiry_letter(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: WriteInquiryLetter, issuer: DocumentIssuer
 ) -> str:

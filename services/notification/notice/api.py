@@ -6,44 +6,24 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.notification.notice import handlers
-from services.notification.notice.commands import RecordApplicantNotification
+from services.notification.notice.handlers import APPLICATION_URL_PREFIX
 from services.notification.result_mail.available_commands import build_choose_result_by_email_command
 from shared.case.loading import load_case
 from shared.case.people.notice_channels import build_notice_channel_choices
-from shared.identity.roles import ACCOUNT_ROLES, Role
+from shared.identity.roles import ACCOUNT_ROLES
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse
-from shared.web.command_execution import CommandAcceptedResponse, get_service_node
-from shared.web.command_request import CommandRequest, command_request_for_roles
+from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-APPLICATION_URL_PREFIX = "/api/notification/v1/applications/{application}"
-ROLES_THAT_NOTIFY_APPLICANTS = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
-"""All roles that notify applicants in at least one procedure.
-
-In a given case, the current step decides which role may do it.
-"""
-
-router = APIRouter(prefix=APPLICATION_URL_PREFIX, tags=["notices"])
-available_commands_router = APIRouter(
-    prefix=APPLICATION_URL_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())]
-)
+router = APIRouter(prefix=APPLICATION_URL_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
 
-@router.post("/notices", name="give_notice", status_code=201, summary="Notify the applicant of the outcome")
-async def send_notice_to_applicant(
-    application: UUID,
-    command: RecordApplicantNotification,
-    by: Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_NOTIFY_APPLICANTS)],
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.notify_applicant, application, command, by.document_issuer)
-
-
-@available_commands_router.get("/commands", name="of_application", summary="The notice commands available to me now")
+@router.get("/commands", name="of_application", summary="The notice commands available to me now")
 async def list_application_commands(
     request: Request,
     application: UUID,
@@ -55,7 +35,7 @@ async def list_application_commands(
     is_open = any(opened.step.kind == handlers.NOTIFY_STEP_KIND for opened in case.progress.open_steps)
     choices = {"channel": await build_notice_channel_choices(work, case, language)} if is_open else {}
     command_offer = CandidateCommand(
-        "notify", send_notice_to_applicant, {"application": application}, choices=choices, step_kind="notify"
+        "notify", handlers.notify_applicant, {"application": application}, choices=choices, step_kind="notify"
     )
     mailing = (
         [await build_choose_result_by_email_command(work, case)] if "mail" in get_service_node(request).loops else []

@@ -20,14 +20,31 @@ from shared.contracts.notification import ApplicantNotified
 from shared.documents.complaint_notes import does_document_say_how_to_complain
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.samples import build_sample_document
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.format import ProcedureStep
 from shared.procedure.kinds import DECISION_OUTCOMES, NOTIFIABLE_STEP_KINDS
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
 NOTIFY_STEP_KIND = "notify"
 
+ROLES_THAT_NOTIFY_APPLICANTS = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
+"""All roles that notify applicants in at least one procedure.
 
+In a given case, the current step decides which role may do it.
+"""
+APPLICATION_URL_PREFIX = "/api/notification/v1/applications/{application}"
+router = CommandRouter(prefix=APPLICATION_URL_PREFIX, tags=["notices"])
+
+
+@router.command(
+    "/notices",
+    "Notify the applicant of the outcome",
+    roles=ROLES_THAT_NOTIFY_APPLICANTS,
+    status_code=201,
+    name="give_notice",
+)
 async def notify_applicant(
     work: UnitOfWork,
     acting: ActorContext,

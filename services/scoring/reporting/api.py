@@ -3,21 +3,18 @@
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Path, Query, Request, Response
-from pydantic import AfterValidator
+from fastapi import APIRouter, Depends, Query, Request, Response
 
 from services.scoring.access import (
     API_PREFIX,
     CallerWithReadAccess,
     DataReporterCommandRequest,
-    EvaluatorCommandRequest,
     get_visible_organisations,
     require_organisation_access,
     require_visible_evaluation,
 )
 from services.scoring.aggregates import load_evaluation, load_organisation
 from services.scoring.edition.adopted import load_scoring_rules_edition, require_scored_sheet_row
-from services.scoring.evaluation.commands import CommandWithReason
 from services.scoring.fresh import WAIT_FOR_PROJECTIONS_IF_REQUESTED
 from services.scoring.organisation import projections
 from services.scoring.organisation.domain import ManagedOrganisation
@@ -31,7 +28,7 @@ from services.scoring.organisation.schemas import (
 from services.scoring.organisation.standings import CriterionResultFilter
 from services.scoring.reporting import commands, handlers
 from services.scoring.reporting.effects import SimulatedRowChangeResponse, simulate_reported_data_change
-from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_bin
+from services.scoring.reporting.handlers import ORGANISATION_PATH, BusinessIdPathParam
 from shared.pagination import Cursor, Page, PageSize
 from shared.tables.check import TableHasInvalidRows
 from shared.web.command_execution import CommandAcceptedResponse
@@ -42,25 +39,7 @@ from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.table_uploads import build_cell_errors_response
 
-ORGANISATION_PATH = "/organisations/{bin}"
-
-BusinessIdPathParam = Annotated[
-    str,
-    AfterValidator(parse_bin),
-    Path(json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}, examples=["990140000384"]),
-]
 router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}", tags=["organisations"])
-
-
-@router.post(
-    ORGANISATION_PATH,
-    name="report",
-    summary="Report facts of an organisation; they replace your side's earlier report from the same source",
-)
-async def report_organisation_data(
-    evaluation: UUID, bin: BusinessIdPathParam, by: DataReporterCommandRequest, command: commands.ReportOrganisationData
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.report_organisation_data, evaluation, bin, command)
 
 
 @router.post(
@@ -79,33 +58,6 @@ async def report_organisation_data_as_table_row(
         return await by.execute(handlers.report_organisation_data_as_table_row, evaluation, command)
     except TableHasInvalidRows as invalid:
         return build_cell_errors_response(request, OrganisationFormHasInvalidValues(), invalid, "cells")  # type: ignore[return-value]
-
-
-@router.post(
-    f"{ORGANISATION_PATH}/settlements",
-    name="settle",
-    summary="Settle a missing or contradictory fact, overruling all reports of it",
-)
-async def set_final_value_of_reported_fact(
-    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: commands.SetFinalReportedValue
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.set_final_value_of_reported_fact, evaluation, bin, command)
-
-
-@router.post(
-    f"{ORGANISATION_PATH}/exclusion", name="leave_out", summary="Exclude an organisation that the body does not manage"
-)
-async def exclude_organisation(
-    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: CommandWithReason
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.exclude_organisation, evaluation, bin, command)
-
-
-@router.post(f"{ORGANISATION_PATH}/inclusion", name="count_again", summary="Include an excluded organisation again")
-async def reinclude_organisation(
-    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: CommandWithReason
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.reinclude_organisation, evaluation, bin, command)
 
 
 @router.get(

@@ -16,7 +16,7 @@ from services.scoring.organisation.fact_formatting import (
     format_reported_fact_source,
 )
 from services.scoring.organisation.required_facts import list_facts_required_for_scoring
-from services.scoring.reporting import api
+from services.scoring.reporting import api, handlers
 from services.scoring.sheet.edition import ScoringRulesEdition
 from services.scoring.sheet.facts import ReportedFact
 from services.scoring.table.columns import ImportTableColumn, get_columns_by_reported_fact_key, load_table_format
@@ -88,8 +88,8 @@ def list_organisation_commands(
         schema=detail_fields | _build_reported_data_form_schema(evaluation, edition, current_facts, today, language),
     )
     yield from _list_commands_to_resolve_data_conflicts(organisation, path_params, language)
-    yield CandidateCommand("leave-out", api.exclude_organisation, path_params)
-    yield CandidateCommand("count-again", api.reinclude_organisation, path_params)
+    yield CandidateCommand("leave-out", handlers.exclude_organisation, path_params)
+    yield CandidateCommand("count-again", handlers.reinclude_organisation, path_params)
 
 
 def _list_commands_to_resolve_data_conflicts(
@@ -113,7 +113,7 @@ def _list_commands_to_resolve_data_conflicts(
             chosen = {"type": "object", "oneOf": options}
             yield CandidateCommand(
                 "settle-fact",
-                api.set_final_value_of_reported_fact,
+                handlers.set_final_value_of_reported_fact,
                 path_params,
                 schema={"fact": chosen},
                 item=key,

@@ -2,9 +2,13 @@
 
 from collections.abc import Sequence
 from datetime import datetime
+from typing import Annotated
 from uuid import UUID
 
-from services.scoring.access import find_role_grant_for_reporting
+from fastapi import Path
+from pydantic import AfterValidator
+
+from services.scoring.access import API_PREFIX, ROLES_THAT_REPORT_ORGANISATION_DATA, find_role_grant_for_reporting
 from services.scoring.aggregates import load_evaluation, load_organisation
 from services.scoring.edition.adopted import load_scoring_rules_edition
 from services.scoring.evaluation.commands import CommandWithReason
@@ -28,15 +32,30 @@ from services.scoring.sheet.fact_validation import find_reported_fact_period_err
 from services.scoring.sheet.facts import ReportedFact
 from services.scoring.sheet.scope import does_fact_exclude_organisation
 from services.scoring.table.form_row import parse_organisation_form
-from shared.identity.number import Bin
+from shared.identity.number import TWELVE_DIGITS_PATTERN, Bin, parse_bin
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 from shared.web.etag import require_expected_version
 
+ORGANISATION_PATH = "/organisations/{bin}"
+BusinessIdPathParam = Annotated[
+    str,
+    AfterValidator(parse_bin),
+    Path(json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}, examples=["990140000384"]),
+]
+router = CommandRouter(prefix=API_PREFIX + "/evaluations/{evaluation}", tags=["organisations"])
 
+
+@router.command(
+    ORGANISATION_PATH,
+    "Report facts of an organisation; they replace your side's earlier report from the same source",
+    roles=ROLES_THAT_REPORT_ORGANISATION_DATA,
+    name="report",
+)
 async def report_organisation_data(
-    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: ReportOrganisationData
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: BusinessIdPathParam, command: ReportOrganisationData
 ) -> str:
     """Record an organisation's details and facts, and return its BIN."""
     aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, bin)
@@ -71,8 +90,14 @@ async def _report_single_organisation(
     )
 
 
+@router.command(
+    f"{ORGANISATION_PATH}/settlements",
+    "Settle a missing or contradictory fact, overruling all reports of it",
+    roles=[Role.EVALUATOR],
+    name="settle",
+)
 async def set_final_value_of_reported_fact(
-    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: SetFinalReportedValue
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: BusinessIdPathParam, command: SetFinalReportedValue
 ) -> str:
     """Set the final value of a fact. It overrides all reported values, which resolves any conflict between them."""
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
@@ -83,16 +108,28 @@ async def set_final_value_of_reported_fact(
     return _save_if_changed(work, acting, aggregate, organisation)
 
 
+@router.command(
+    f"{ORGANISATION_PATH}/exclusion",
+    "Exclude an organisation that the body does not manage",
+    roles=[Role.EVALUATOR],
+    name="leave_out",
+)
 async def exclude_organisation(
-    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: CommandWithReason
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: BusinessIdPathParam, command: CommandWithReason
 ) -> str:
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
     organisation.exclude_from_evaluation(command.reason, work.now)
     return _save_if_changed(work, acting, aggregate, organisation)
 
 
+@router.command(
+    f"{ORGANISATION_PATH}/inclusion",
+    "Include an excluded organisation again",
+    roles=[Role.EVALUATOR],
+    name="count_again",
+)
 async def reinclude_organisation(
-    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: CommandWithReason
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: BusinessIdPathParam, command: CommandWithReason
 ) -> str:
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
     organisation.reinclude_in_evaluation(command.reason, work.now)

@@ -16,6 +16,7 @@ from shared.web.access import RoleGuard, get_optional_caller
 from shared.web.available_commands.example import build_example_from_schema, encode_request_body
 from shared.web.available_commands.form import JsonSchemaDict, build_command_form_schema, get_request_body_media_type
 from shared.web.available_commands.offer import CandidateCommand
+from shared.web.command_router import get_declared_function
 from shared.web.idempotency import DRY_RUN_HEADER
 from shared.web.route_inspection import iter_dependencies
 
@@ -76,7 +77,9 @@ def _index_routes_by_function(app: FastAPI) -> Mapping[Callable[..., Any], _Rout
     """Return the app's routes by their functions. The first call stores them in the app."""
     if not hasattr(app.state, "routes_by_endpoint"):
         app.state.routes_by_endpoint = {
-            r.endpoint: _RouteWithRoleGuards(r, [d for d in iter_dependencies(r.dependant) if isinstance(d, RoleGuard)])
+            get_declared_function(r.original_route.endpoint): _RouteWithRoleGuards(
+                r, [d for d in iter_dependencies(r.dependant) if isinstance(d, RoleGuard)]
+            )
             for r in iter_route_contexts(app.routes)
             if isinstance(r.original_route, APIRoute)
         }

@@ -17,6 +17,7 @@ class CandidateCommand:
     """A command that a user might be able to run on one resource. A dry run decides whether the user sees it.
 
     - `name`: identifies the command for translations and frontends.
+    - `endpoint`: the function on which the route is declared, usually the command's handler.
     - `path_params`: the parameters of the route's path.
     - `preset_fields`: values of the fields that have only one valid value. The user is not asked for them.
     - `omitted_fields`: optional fields of the route that do not apply here. The form leaves them out.

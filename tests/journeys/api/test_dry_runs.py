@@ -9,10 +9,10 @@ from fastapi.routing import iter_route_contexts
 
 from reglament.demo.people import DEMO_USERNAME_BY_ROLE
 from shared.identity.roles import AccountRoleGrant, Role
-from tests.architecture.test_services import APPS
 from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.filing import REGISTERED_AT, ApplicationDriver, build_registration_request
 from tests.journeys.installation import Installation
+from tests.support.service_apps import APPS
 from tests.support.whole_system import EMBEDDED_ONLY
 
 DRY_RUN_HEADERS = {"Reglament-Trial": "1"}

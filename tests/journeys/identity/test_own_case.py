@@ -16,8 +16,8 @@ from shared.web.access import RoleGuard
 from shared.web.available_commands.example import build_example_from_schema, encode_request_body
 from shared.web.available_commands.form import get_request_body_media_type, get_request_body_schema
 from shared.web.available_commands.offer import CandidateCommand
+from shared.web.command_router import get_declared_function
 from shared.web.route_inspection import iter_dependencies
-from tests.architecture.test_services import APPS
 from tests.journeys.filing import (
     COMMISSION,
     CONVENED_AT,
@@ -46,6 +46,7 @@ from tests.journeys.officials import (
     play_between,
     prepare_example_case,
 )
+from tests.support.service_apps import APPS
 from tests.support.whole_system import EMBEDDED_ONLY
 
 OWN_CASE: dict[str, Any] = {"code": "own-case", "status": 403}
@@ -97,7 +98,7 @@ def iter_case_commands() -> Iterator[Any]:
 
 async def send_example_command(installation: Installation, sender: Client, route: Any, application: str) -> str:
     """Send a well-formed command about the case, and return the code of the refusal."""
-    form = get_request_body_schema(route.endpoint)
+    form = get_request_body_schema(get_declared_function(route.endpoint))
     example = build_example_from_schema({**form, "type": "object"})
     values = {name: VALID_FIELDS.get(name, value) for name, value in example.items()}
     if route.path.endswith("/correction-requests"):
@@ -105,7 +106,7 @@ async def send_example_command(installation: Installation, sender: Client, route
     if route.path.endswith("{complaint}/decisions"):
         values |= {"outcome": "dismissed", "scans": ["0" * 64]}
     content, media_type = encode_request_body(
-        values, form, get_request_body_media_type(CandidateCommand("", route.endpoint, {}))
+        values, form, get_request_body_media_type(CandidateCommand("", get_declared_function(route.endpoint), {}))
     )
     if route.path.endswith("}/documents"):
         content, media_type = encode_request_body(

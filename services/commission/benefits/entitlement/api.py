@@ -5,8 +5,8 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Path, Request
 
-from services.commission.access import COMMISSION_API_PREFIX, OfficeHeadCommandRequest
-from services.commission.benefits.entitlement import handlers, payment_handlers
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.benefits.entitlement import payment_handlers
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.commands import (
     CancelLastRepayment,
@@ -15,9 +15,9 @@ from services.commission.benefits.entitlement.commands import (
     RecordPayment,
     RecordPaymentReturnedByBank,
     SetBankAccount,
-    SetBudget,
 )
 from services.commission.benefits.entitlement.four_eyes import run_or_queue_for_confirmation
+from services.commission.benefits.entitlement.handlers import BudgetYear
 from services.commission.benefits.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from shared.case.people.read_access import (
     READER_ROLES_BY_CASE_PART,
@@ -37,15 +37,8 @@ ExecutorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Rol
 EntitlementId = Annotated[
     UUID, Path(description="The application id or, for a person on a list, the id in `ShareChanged`")
 ]
-BudgetYear = Annotated[int, Path(ge=2000, le=2098)]
+
 OfficialOrAuditorCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.PAYMENTS]))]
-
-
-@router.put("", summary="Set a provider's budget for a year")
-async def set_budget(
-    provider: str, year: BudgetYear, by: OfficeHeadCommandRequest, command: SetBudget
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.set_budget, provider, year, command)
 
 
 @router.get("", name="budget", summary="A provider's budget for a year and the remaining amount")

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from services.commission.benefits.entitlement import api
+from services.commission.benefits.entitlement import handlers
 from shared.web.available_commands.offer import CandidateCommand
 
 EXAMPLE_BUDGET_FOR_DRY_RUN = {"amount": "1" + "0" * 12}
@@ -13,7 +13,7 @@ def offer_budget_commands(provider: str, years: Iterable[int]) -> Iterator[Candi
     for year in map(str, years):
         yield CandidateCommand(
             "set-budget",
-            api.set_budget,
+            handlers.set_budget,
             {"provider": provider, "year": year},
             example=EXAMPLE_BUDGET_FOR_DRY_RUN,
             item=year,

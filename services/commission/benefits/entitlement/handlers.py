@@ -6,7 +6,11 @@ Granting checks for earlier grants, calculates the amount and reserves it in the
 from contextlib import suppress
 from datetime import date, datetime
 from decimal import Decimal
+from typing import Annotated
 
+from fastapi import Path
+
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.commands import SetBudget
 from services.commission.benefits.entitlement.domain import Entitlement
@@ -38,10 +42,17 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitRules
 from shared.procedure.figures import ReferenceAmountNotSet
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+BudgetYear = Annotated[int, Path(ge=2000, le=2098)]
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/budgets/{provider}/{year}", tags=["budgets"])
 
-async def set_budget(work: UnitOfWork, acting: ActorContext, provider: str, year: int, command: SetBudget) -> str:
+
+@router.command("", "Set a provider's budget for a year", roles=[Role.HEAD], method="PUT")
+async def set_budget(
+    work: UnitOfWork, acting: ActorContext, provider: str, year: BudgetYear, command: SetBudget
+) -> str:
     acting.caller.require_service_provider_role(Role.HEAD, provider=provider)
     acting.set_actor_role(work, Role.HEAD, provider=provider)
     stream = YearlyBudget.create_id(provider, year)

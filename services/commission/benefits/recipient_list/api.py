@@ -6,10 +6,8 @@ from uuid import UUID
 from fastapi import APIRouter, Query, Request, Response
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.benefits.entitlement.api import ExecutorCommandRequest, OfficialOrAuditorCaller
-from services.commission.benefits.recipient_list import handlers
+from services.commission.benefits.entitlement.api import OfficialOrAuditorCaller
 from services.commission.benefits.recipient_list.bank_table import build_bank_spreadsheet_response
-from services.commission.benefits.recipient_list.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.benefits.recipient_list.pay_list import load_payments_of_recipient_list
 from services.commission.benefits.recipient_list.progress import (
     GrantingProgressResponse,
@@ -18,39 +16,15 @@ from services.commission.benefits.recipient_list.progress import (
 from services.commission.benefits.recipient_list.schemas import UnbankedPeopleResponse, build_unbanked_people_response
 from shared.case.loading import load_case
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
-from shared.identity.roles import OFFICIAL_ROLES
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
-from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import (
-    CommandRequest,
     begin_unit_of_work_for_reading,
-    command_request_for_roles,
     log_data_access,
 )
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/lists/{application}", tags=["lists"])
-
-
-@router.post("/payment", name="pay", status_code=201, summary="Pay the list and finalise its table for the bank")
-async def pay_recipient_list(
-    application: UUID,
-    by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)],
-    command: PayListedRecipients,
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.pay_list_or_queue_for_confirmation, application, command)
-
-
-@router.post(
-    "/sent-back", name="send_back", status_code=201, summary="Record that the bank sent back a person's payment"
-)
-async def record_payment_returned_by_bank(
-    application: UUID, request: Request, by: ExecutorCommandRequest, command: RecordRecipientPaymentReturned
-) -> CommandAcceptedResponse:
-    return await by.execute(
-        handlers.record_list_payment_returned_by_bank, request.app.state.secret, application, command
-    )
 
 
 @router.get(

@@ -7,6 +7,7 @@ from functools import partial
 from typing import NamedTuple
 from uuid import UUID, uuid4
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
     close_duplicate_confirmation_requests,
@@ -49,10 +50,14 @@ from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import ListedPerson, PeopleProposed, UnbankedPeopleRule
 from shared.contracts.personal import Personal
 from shared.identity.digests import compute_person_pseudonym
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
 PAYMENT_STEP_KIND = "pay"
+
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/lists/{application}", tags=["lists"])
 
 
 class RecipientListAmountsDue(NamedTuple):
@@ -80,6 +85,9 @@ class RecipientListAmountsDue(NamedTuple):
         return chosen or ("stay-due" if 0 < len(self.unbanked) < self.people else None)
 
 
+@router.command(
+    "/payment", "Pay the list and finalise its table for the bank", roles=OFFICIAL_ROLES, status_code=201, name="pay"
+)
 async def pay_list_or_queue_for_confirmation(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: PayListedRecipients
 ) -> str:
@@ -155,6 +163,13 @@ async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> Reci
     return RecipientListAmountsDue(people, Decimal(determined.gives.sum), unbanked, returned)
 
 
+@router.command(
+    "/sent-back",
+    "Record that the bank sent back a person's payment",
+    roles=[Role.EXECUTOR],
+    status_code=201,
+    name="send_back",
+)
 async def record_list_payment_returned_by_bank(
     work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: RecordRecipientPaymentReturned
 ) -> str:

@@ -9,8 +9,7 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.benefits.entitlement.commands import ResumePayments, StopPayments
 from services.commission.benefits.entitlement.four_eyes import run_or_queue_for_confirmation
-from services.commission.benefits.stop import handlers, manual_stops, registry, upload
-from services.commission.benefits.stop.commands import CancelReasonToStopBenefits, RecordReasonToStopBenefits
+from services.commission.benefits.stop import manual_stops, registry, upload
 from services.commission.benefits.stop.refusals import InvalidRowsInBenefitStopTable
 from services.commission.benefits.stop.schemas import RegistryImportResponse
 from shared.case.people.read_access import CaseAccessScope, CasePart, require_may_read_case_part
@@ -28,13 +27,6 @@ UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/payments/{provider}/circumstances", tags=["payments"])
 entitlement_router = APIRouter(prefix=COMMISSION_API_PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
-
-
-@router.post("", name="tell", status_code=201, summary="Record that a person died or left, and stop all their benefits")
-async def report_reason_to_stop_benefits(
-    provider: str, request: Request, by: ExecutorCommandRequest, command: RecordReasonToStopBenefits
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.record_reason_to_stop_benefits, request.app.state.secret, provider, command)
 
 
 @router.post(
@@ -61,17 +53,6 @@ async def import_benefit_stop_reason_table(
         return build_cell_errors_response(
             request, InvalidRowsInBenefitStopTable(problems=len(wrong.checked.problems)), wrong
         )  # type: ignore[return-value]
-
-
-@router.post(
-    "/lifted", name="lift", status_code=201, summary="Lift a circumstance that was a mistake or no longer applies"
-)
-async def cancel_reason_to_stop_benefits(
-    provider: str, request: Request, by: ExecutorCommandRequest, command: CancelReasonToStopBenefits
-) -> CommandAcceptedResponse:
-    return await by.execute(
-        handlers.cancel_stop_reason_or_queue_for_confirmation, request.app.state.secret, provider, command
-    )
 
 
 @router.get(

@@ -7,6 +7,7 @@ from collections.abc import AsyncIterator, Sequence
 from functools import partial
 from uuid import uuid4
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.benefits.confirmation.handlers import (
     is_confirmation_required,
@@ -41,10 +42,21 @@ from shared.case.case import Case
 from shared.case.refusals import UnknownRefusalGround
 from shared.identity.digests import compute_person_pseudonym
 from shared.identity.names import hash_name_words_for_same_person_check
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/payments/{provider}/circumstances", tags=["payments"])
 
+
+@router.command(
+    "",
+    "Record that a person died or left, and stop all their benefits",
+    roles=[Role.EXECUTOR],
+    status_code=201,
+    name="tell",
+)
 async def record_reason_to_stop_benefits(
     work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: RecordReasonToStopBenefits
 ) -> str:
@@ -103,6 +115,13 @@ async def stop_all_entitlements(
     return has_stopped
 
 
+@router.command(
+    "/lifted",
+    "Lift a circumstance that was a mistake or no longer applies",
+    roles=[Role.EXECUTOR],
+    status_code=201,
+    name="lift",
+)
 async def cancel_stop_reason_or_queue_for_confirmation(
     work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: CancelReasonToStopBenefits
 ) -> str:

@@ -6,13 +6,12 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request, Response
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.decisions.determination import handlers, hearing, referral
+from services.commission.decisions.determination import handlers
 from services.commission.decisions.determination.commands import (
     GrantApplication,
     RefuseApplication,
     ReplaceDecisionWithGrant,
     ReplaceDecisionWithRefusal,
-    SendApplicationBack,
 )
 from services.commission.decisions.determination.corrections import list_official_decisions
 from services.commission.decisions.determination.domain import OfficialDecision
@@ -43,7 +42,6 @@ from shared.web.command_request import (
     log_data_access,
 )
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
-from shared.web.hearing_routes import AnnounceRefusal
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
 OfficialCommandRequest = Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)]
@@ -64,20 +62,6 @@ async def refuse_application(
     application: UUID, by: OfficialCommandRequest, command: RefuseApplication
 ) -> CommandAcceptedResponse:
     return await by.execute(handlers.refuse_application, application, command, by.document_issuer)
-
-
-@router.post("/announcements", summary="Announce that the application is going to be refused")
-async def announce_refusal(
-    application: UUID, by: OfficialCommandRequest, command: AnnounceRefusal
-) -> CommandAcceptedResponse:
-    return await by.execute(hearing.announce_refusal, application, command, by.document_issuer)
-
-
-@router.post("/referral", status_code=201, summary="Send the application back to the body, for another sitting")
-async def send_application_back(
-    application: UUID, by: OfficialCommandRequest, command: SendApplicationBack
-) -> CommandAcceptedResponse:
-    return await by.execute(referral.send_application_back, application, command)
 
 
 @router.post(

@@ -8,7 +8,6 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from services.commission.benefits.entitlement import api as entitlements
 from services.commission.benefits.entitlement.available_commands import EXAMPLE_BUDGET_FOR_DRY_RUN
 from services.commission.benefits.entitlement.budget import YearlyBudget
 from services.commission.benefits.entitlement.calculation import (
@@ -16,17 +15,17 @@ from services.commission.benefits.entitlement.calculation import (
     validate_benefit_proposal,
 )
 from services.commission.benefits.entitlement.earlier_grants import calculate_benefit_of_case, find_earlier_grants
-from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id
+from services.commission.benefits.entitlement.handlers import get_yearly_budget_stream_id, set_budget
 from services.commission.benefits.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.benefits.entitlement.updates import load_benefit_recipients
 from services.commission.benefits.recipient_list.granting import get_benefit_occasion_date
-from services.commission.decisions.determination import api
+from services.commission.decisions.determination import api, hearing
 from services.commission.decisions.determination.handlers import (
     NOT_A_RENEWAL_CHOICE,
     OFFICIAL_DECISION_STEP_KIND,
     get_benefit_proposed_by_commission,
 )
-from services.commission.decisions.determination.referral import find_advisory_commission_sitting
+from services.commission.decisions.determination.referral import find_advisory_commission_sitting, send_application_back
 from shared.case.case import Case
 from shared.case.disputes.refusal_grounds import get_applicable_refusal_ground_titles
 from shared.case.money.benefit_texts import (
@@ -94,7 +93,7 @@ async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language:
     )
     offers = [_add_benefit_renewal_choice(grant, rights, language), refuse]
     if find_advisory_commission_sitting(case):
-        offers.append(CandidateCommand("send-back", api.send_application_back, path_params, step_kind=grant.step_kind))
+        offers.append(CandidateCommand("send-back", send_application_back, path_params, step_kind=grant.step_kind))
     return _add_set_budget_command(offers, case, day.year, summary) if gives and gives.budget else offers
 
 
@@ -102,8 +101,8 @@ def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
     path_params = {"application": case.application}
     return RefusalAnnouncementCommands(
         OFFICIAL_DECISION_STEP_KIND,
-        CandidateCommand("intend-refusal", api.announce_refusal, path_params),
-        CandidateCommand("intend-refusal-again", api.announce_refusal, path_params),
+        CandidateCommand("intend-refusal", hearing.announce_refusal, path_params),
+        CandidateCommand("intend-refusal-again", hearing.announce_refusal, path_params),
     )
 
 
@@ -119,17 +118,17 @@ def _add_set_budget_command(
         summary.get("left"),
         Decimal(calculate_increase_over_earlier_grants(case, str(summary.get("total", 0)))),
     )
-    set_budget = CandidateCommand(
+    budget_command = CandidateCommand(
         "set-budget",
-        entitlements.set_budget,
+        set_budget,
         {"provider": case.registered.provider, "year": year},
         example=EXAMPLE_BUDGET_FOR_DRY_RUN,
         summary_values={"budget_year": str(year), **({"left": left} if left else {})},
     )
     can_be_granted = not case.procedure.body or get_benefit_proposed_by_commission(case)
     if can_be_granted and (left is None or Decimal(str(left)) < needed):
-        return [replace(set_budget, step_kind=OFFICIAL_DECISION_STEP_KIND), *offers]
-    return [*offers, set_budget]
+        return [replace(budget_command, step_kind=OFFICIAL_DECISION_STEP_KIND), *offers]
+    return [*offers, budget_command]
 
 
 def _add_benefit_renewal_choice(

@@ -2,6 +2,7 @@
 
 from uuid import UUID
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.decisions.determination.corrections import (
     get_correctable_official_decision,
     list_official_decisions,
@@ -10,11 +11,16 @@ from services.commission.decisions.determination.handlers import OFFICIAL_DECISI
 from services.commission.duties import require_not_barred_from_deciding_case
 from shared.case.loading import load_case
 from shared.documents.issuing import DocumentIssuer
+from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 from shared.web.hearing_routes import AnnounceRefusal, announce_refusal_in_step
 
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
 
+
+@router.command("/announcements", "Announce that the application is going to be refused", roles=OFFICIAL_ROLES)
 async def announce_refusal(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: AnnounceRefusal, issuer: DocumentIssuer
 ) -> str:

@@ -6,6 +6,7 @@ mistake in a final protocol would force the official either to grant wrongly or 
 
 from uuid import UUID
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.decisions.determination.commands import SendApplicationBack
 from services.commission.decisions.determination.handlers import OFFICIAL_DECISION_STEP_KIND
@@ -16,10 +17,17 @@ from services.commission.sitting.access import load_sitting
 from services.commission.steps import require_no_later_step_done
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
 
+
+@router.command(
+    "/referral", "Send the application back to the body, for another sitting", roles=OFFICIAL_ROLES, status_code=201
+)
 async def send_application_back(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: SendApplicationBack
 ) -> str:

@@ -24,7 +24,6 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.access import allow_roles
-from shared.web.command_request import CommandRequest, command_request_for_roles
 
 CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 
@@ -34,7 +33,6 @@ ROLES_THAT_HANDLE_RESULT_DOCUMENTS = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
 For a particular case, the step in its procedure names the one role that does so.
 """
 
-ResultDocumentCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_HANDLE_RESULT_DOCUMENTS)]
 ResultDocumentReaderCaller = Annotated[
     Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.RESULT_DOCUMENTS], Role.APPLICANT))
 ]

@@ -6,18 +6,10 @@ from uuid import UUID
 from fastapi import APIRouter, Path, Request, Response
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.decisions.result import handlers
 from services.commission.decisions.result.access import (
-    ResultDocumentCommandRequest,
     ResultDocumentReaderCaller,
     load_result_documents,
     require_result_document_access,
-)
-from services.commission.decisions.result.commands import (
-    IssueResultDocuments,
-    PrepareResultDocuments,
-    RegisterResultDocuments,
-    SignResultDocuments,
 )
 from services.commission.decisions.result.documents import build_result_document
 from services.commission.decisions.result.domain import ResultDocuments
@@ -32,7 +24,6 @@ from shared.documents.published import load_act_document_settings
 from shared.documents.rendering import PdfDocument
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf_with_verification_code
 from shared.web.etag import format_etag
@@ -76,34 +67,6 @@ async def build_printable_result_document(
     signed_by = await load_official_name(work, result.signed_by)
     document_settings = await load_act_document_settings(work, case.edition.act.code)
     return build_result_document(case, document_settings, result, kind, signed_by, specimen)
-
-
-@router.post("", name="prepare", status_code=201, summary="Prepare the result documents from the protocol")
-async def prepare_result_documents(
-    application: UUID, by: ResultDocumentCommandRequest, command: PrepareResultDocuments
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.prepare_result_documents, application, command, by.document_issuer)
-
-
-@router.post("/signature", name="sign", summary="Sign the result documents, identified by their digests")
-async def sign_result_documents(
-    application: UUID, by: ResultDocumentCommandRequest, command: SignResultDocuments
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.sign_result_documents, application, command, by.document_issuer)
-
-
-@router.post("/registration", name="register", summary="Register the result documents; each gets a number")
-async def register_result_documents(
-    application: UUID, by: ResultDocumentCommandRequest, command: RegisterResultDocuments
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.register_result_documents, application, command)
-
-
-@router.post("/issue", name="issue", summary="Give the result to the applicant")
-async def issue_result_documents(
-    application: UUID, by: ResultDocumentCommandRequest, command: IssueResultDocuments
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.issue_result_documents, application, command)
 
 
 async def _load_result_documents_for_reader(

@@ -3,7 +3,7 @@
 from collections.abc import AsyncIterator
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.decisions.result import api
+from services.commission.decisions.result import handlers
 from services.commission.decisions.result.documents import load_contract_party_details
 from services.commission.decisions.result.domain import ResultDocuments, result_stream_id
 from shared.case.case import Case
@@ -27,7 +27,7 @@ async def offer_result_document_commands(
         ]
         yield CandidateCommand(
             "sign-result",
-            api.sign_result_documents,
+            handlers.sign_result_documents,
             path_params,
             {"papers": dict(result.digests)},
             step_kind="sign-result",
@@ -35,12 +35,12 @@ async def offer_result_document_commands(
         )
     if "register-result" in open_kinds:
         yield CandidateCommand(
-            "register-result", api.register_result_documents, path_params, step_kind="register-result"
+            "register-result", handlers.register_result_documents, path_params, step_kind="register-result"
         )
     if "issue" in open_kinds:
         choices = {"channel": await build_notice_channel_choices(work, case, language)}
         yield CandidateCommand(
-            "issue-result", api.issue_result_documents, path_params, choices=choices, step_kind="issue"
+            "issue-result", handlers.issue_result_documents, path_params, choices=choices, step_kind="issue"
         )
 
 
@@ -56,7 +56,7 @@ async def _build_prepare_documents_command(
     signed_later = {"signature": None} if case.get_steps_of_kind("sign-result") else {}
     return CandidateCommand(
         "prepare-result",
-        api.prepare_result_documents,
+        handlers.prepare_result_documents,
         {"application": case.application},
         preset_fields={**signed_later, **({} if incomplete else {"requisites": {}})},
         schema={"requisites": requisites.build_missing_details_form_schema(incomplete, (), language)}

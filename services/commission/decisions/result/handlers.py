@@ -3,6 +3,7 @@
 from datetime import datetime
 from uuid import UUID
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.contract.requisites import (
     merge_party_details,
     require_complete_party_details,
@@ -10,6 +11,7 @@ from services.commission.contract.requisites import (
 )
 from services.commission.decisions.result import documents
 from services.commission.decisions.result.access import (
+    ROLES_THAT_HANDLE_RESULT_DOCUMENTS,
     get_latest_case_event_or_raise,
     load_result_documents,
     require_secretary_of_deciding_body,
@@ -36,9 +38,19 @@ from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext, BackdatableCommand
 
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/results/{application}", tags=["results"])
 
+
+@router.command(
+    "",
+    "Prepare the result documents from the protocol",
+    roles=ROLES_THAT_HANDLE_RESULT_DOCUMENTS,
+    status_code=201,
+    name="prepare",
+)
 async def prepare_result_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: PrepareResultDocuments, issuer: DocumentIssuer
 ) -> str:
@@ -71,6 +83,12 @@ async def prepare_result_documents(
     return _save_result_documents(work, result)
 
 
+@router.command(
+    "/signature",
+    "Sign the result documents, identified by their digests",
+    roles=ROLES_THAT_HANDLE_RESULT_DOCUMENTS,
+    name="sign",
+)
 async def sign_result_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: SignResultDocuments, issuer: DocumentIssuer
 ) -> str:
@@ -84,6 +102,12 @@ async def sign_result_documents(
     return _save_result_documents(work, result)
 
 
+@router.command(
+    "/registration",
+    "Register the result documents; each gets a number",
+    roles=ROLES_THAT_HANDLE_RESULT_DOCUMENTS,
+    name="register",
+)
 async def register_result_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RegisterResultDocuments
 ) -> str:
@@ -98,6 +122,7 @@ async def register_result_documents(
     return _save_result_documents(work, result)
 
 
+@router.command("/issue", "Give the result to the applicant", roles=ROLES_THAT_HANDLE_RESULT_DOCUMENTS, name="issue")
 async def issue_result_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: IssueResultDocuments
 ) -> str:

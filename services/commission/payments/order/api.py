@@ -48,7 +48,6 @@ COUNT_ORDER_LINES_BY_OUTCOME_SQL = """select outcome, count(*) from (
   ) latest group by 1"""
 
 PayerCaller = Annotated[Caller, Depends(allow_roles(Role.PAYER))]
-PayerCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.PAYER)]
 
 
 async def get_contract_payment_order_loader(application: UUID) -> PaymentOrderLoader:
@@ -86,7 +85,9 @@ def build_payment_order_router(
 
     @router.post("/outcomes", status_code=201, summary=f"Report which payments of {kind} were paid or returned")
     async def report_outcomes(
-        by: PayerCommandRequest, command: ReportOutcomes, load: PaymentOrderLoader = selected
+        by: Annotated[CommandRequest, command_request_for_roles(Role.PAYER)],
+        command: ReportOutcomes,
+        load: PaymentOrderLoader = selected,
     ) -> CommandAcceptedResponse:
         return await by.execute(handlers.report_outcomes, load, command)
 

@@ -6,6 +6,10 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.entitlement.available_commands import offer_budget_commands
 from services.commission.benefits.entitlement.payer import PayingProvider
 from services.commission.benefits.stop import api as circumstances
+from services.commission.benefits.stop.handlers import (
+    cancel_stop_reason_or_queue_for_confirmation,
+    record_reason_to_stop_benefits,
+)
 from services.commission.payments.payment import api
 from services.commission.payments.payment.commands import MAX_PAY_LIST_LINES
 from services.commission.payments.payment.schemas import PayerTotalsResponse
@@ -42,12 +46,10 @@ def _offer_commands_that_stop_benefits(payer: PayingProvider, language: Language
         "table": table_uploads.build_spreadsheet_field_schema(template_url),
         "same_people": table_uploads.CONFIRMED_IINS_FIELD_SCHEMA,
     }
-    yield CandidateCommand(
-        "tell-circumstance", circumstances.report_reason_to_stop_benefits, path_params, choices=grounds
-    )
+    yield CandidateCommand("tell-circumstance", record_reason_to_stop_benefits, path_params, choices=grounds)
     yield CandidateCommand(
         "send-registry", circumstances.import_benefit_stop_reason_table, path_params, choices=grounds, schema=table
     )
     yield CandidateCommand(
-        "lift-circumstance", circumstances.cancel_reason_to_stop_benefits, path_params, choices=grounds
+        "lift-circumstance", cancel_stop_reason_or_queue_for_confirmation, path_params, choices=grounds
     )

@@ -9,8 +9,6 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.domain import ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import load_confirmation_queue, load_confirmation_request
 from services.commission.benefits.entitlement.payer import load_payer
-from services.commission.payments.payment import confirming
-from services.commission.payments.payment.commands import ConfirmRequest, RejectRequest
 from services.commission.payments.payment.confirmation_schemas import (
     ConfirmationQueueResponse,
     ConfirmationResponse,
@@ -25,11 +23,8 @@ from shared.case.people.read_access import (
 )
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
-from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import (
-    CommandRequest,
     begin_unit_of_work_for_reading,
-    command_request_for_roles,
     log_data_access,
 )
 from shared.web.language import RequestLanguage
@@ -38,9 +33,6 @@ MAX_LISTED_CONFIRMATION_REQUESTS = 200
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["confirmations"])
 BankAccountReaderCaller = Annotated[Caller, Depends(allow_roles(*READER_ROLES_BY_CASE_PART[CasePart.BANK_ACCOUNTS]))]
-SecondOfficialCommandRequest = Annotated[
-    CommandRequest, command_request_for_roles(*confirming.ROLES_THAT_CONFIRM_QUEUED_COMMANDS)
-]
 
 
 @router.get("/payments/{provider}/confirmations", summary="The commands that wait for a second official")
@@ -79,20 +71,3 @@ async def get_confirmation_request(
     applications = {response.application, *(line.application for line in response.lines)}
     await log_data_access(request, caller, filter(None, applications))
     return response
-
-
-@router.post(
-    "/confirmations/{confirmation}/approval", status_code=201, summary="Confirm another official's command about money"
-)
-async def confirm_request(
-    confirmation: UUID, by: SecondOfficialCommandRequest, command: ConfirmRequest
-) -> CommandAcceptedResponse:
-    """Runs the queued command, and returns the response that the command gives when it needs no confirmation."""
-    return await by.execute(confirming.confirm_request, confirmation, command)
-
-
-@router.post("/confirmations/{confirmation}/rejection", status_code=201, summary="Reject or withdraw a queued command")
-async def reject_request(
-    confirmation: UUID, by: SecondOfficialCommandRequest, command: RejectRequest
-) -> CommandAcceptedResponse:
-    return await by.execute(confirming.reject_request, confirmation, command)

@@ -13,7 +13,7 @@ from services.commission.benefits.confirmation.handlers import (
     load_confirmation_request,
 )
 from services.commission.benefits.recipient_list.handlers import PAYMENT_STEP_KIND
-from services.commission.payments.payment import confirmation_api
+from services.commission.payments.payment import confirming
 from services.commission.payments.payment.confirmation_values import describe_queued_command
 from services.commission.payments.payment.confirming import ROLES_THAT_CONFIRM_QUEUED_COMMANDS
 from shared.case.loading import load_case
@@ -80,7 +80,7 @@ async def offer_confirm_and_reject_commands(
     needs_reference = proposal.kind == "sent-back"
     confirm = CandidateCommand(
         "confirm-request",
-        confirmation_api.confirm_request,
+        confirming.confirm_request,
         path_params,
         preset_fields={} if needs_reference else {"reference": None},
         schema={"reference": {"type": "string", "minLength": 1, "maxLength": 200}} if needs_reference else {},
@@ -90,6 +90,6 @@ async def offer_confirm_and_reject_commands(
         explain_any_refusal=True,
     )
     reject = CandidateCommand(
-        "reject-request", confirmation_api.reject_request, path_params, item=confirm.item, summary_values=values
+        "reject-request", confirming.reject_request, path_params, item=confirm.item, summary_values=values
     )
     return [confirm, reject]

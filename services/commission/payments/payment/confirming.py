@@ -6,6 +6,7 @@ A confirmed command runs through its ordinary handler, so every rule is checked 
 from typing import Any
 from uuid import UUID
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.confirmation.domain import ConfirmationKind, ConfirmationRequest
 from services.commission.benefits.confirmation.handlers import (
     ConfirmingOfficialContext,
@@ -31,6 +32,7 @@ from shared.contracts.personal import Personal, derive_provider_encryption_key_i
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import STORED_INPUT_VALIDATION_CONTEXT, ActorContext
 
 ROLES_THAT_CONFIRM_QUEUED_COMMANDS = (Role.EXECUTOR, Role.HEAD)
@@ -49,6 +51,8 @@ HANDLER_BY_CONFIRMATION_KIND: dict[ConfirmationKind, EntitlementHandler[Any]] = 
     "resumption": resume_payments,
 }
 
+router = CommandRouter(prefix=COMMISSION_API_PREFIX, tags=["confirmations"])
+
 
 def parse_queued_command(request: ConfirmationRequest) -> Any:
     """Parse the request body of a queued command. Return None for a pay list, or if the recipient's data was erased."""
@@ -60,13 +64,23 @@ def parse_queued_command(request: ConfirmationRequest) -> Any:
     )
 
 
-async def confirm_request(work: UnitOfWork, acting: ActorContext, request_id: UUID, command: ConfirmRequest) -> str:
+@router.command(
+    "/confirmations/{confirmation}/approval",
+    "Confirm another official's command about money",
+    roles=ROLES_THAT_CONFIRM_QUEUED_COMMANDS,
+    status_code=201,
+    description="Runs the queued command, and returns the response that the command gives when it needs no "
+    "confirmation.",
+)
+async def confirm_request(
+    work: UnitOfWork, acting: ActorContext, confirmation_id: UUID, command: ConfirmRequest
+) -> str:
     """Confirm, as the second official, a command that waits for confirmation. Run it and return its result.
 
     Raises SecondOfficialNeeded, ConfirmationAlreadyClosed, ConfirmationOutdated, BankReferenceMissing or any refusal of
     the command itself.
     """
-    request = await _load_queued_command_for_official(work, acting, request_id)
+    request = await _load_queued_command_for_official(work, acting, confirmation_id)
     request.require_may_confirm(acting.account)
     confirming = ConfirmingOfficialContext(acting.caller, None, acting.secret, author=request.requested_by)
     result = await _run_queued_command(work, confirming, request)
@@ -78,21 +92,27 @@ async def confirm_request(work: UnitOfWork, acting: ActorContext, request_id: UU
     return result
 
 
-async def reject_request(work: UnitOfWork, acting: ActorContext, request_id: UUID, command: RejectRequest) -> str:
+@router.command(
+    "/confirmations/{confirmation}/rejection",
+    "Reject or withdraw a queued command",
+    roles=ROLES_THAT_CONFIRM_QUEUED_COMMANDS,
+    status_code=201,
+)
+async def reject_request(work: UnitOfWork, acting: ActorContext, confirmation_id: UUID, command: RejectRequest) -> str:
     """Remove a queued command from the queue without running it. Raises ConfirmationAlreadyClosed."""
-    request = await _load_queued_command_for_official(work, acting, request_id)
+    request = await _load_queued_command_for_official(work, acting, confirmation_id)
     request.require_awaiting_confirmation()
     await close_confirmation_request(
         work, request, "rejected", await _wrap_note_as_personal_data(work, request, command.reason), acting.account
     )
-    return str(request_id)
+    return str(confirmation_id)
 
 
 async def _load_queued_command_for_official(
-    work: UnitOfWork, acting: ActorContext, request_id: UUID
+    work: UnitOfWork, acting: ActorContext, confirmation_id: UUID
 ) -> ConfirmationRequest:
     """Load a queued command. The caller must be an executor or the head at its provider, and not a party to its case."""
-    request = await load_confirmation_request(work, request_id)
+    request = await load_confirmation_request(work, confirmation_id)
     work.actor = build_event_actor(
         acting.caller, *ROLES_THAT_CONFIRM_QUEUED_COMMANDS, provider=request.proposal.provider
     )

@@ -1,7 +1,11 @@
 """The commands that are available on an approved list of people."""
 
-from services.commission.benefits.recipient_list import api
-from services.commission.benefits.recipient_list.handlers import PAYMENT_STEP_KIND, calculate_recipient_list_payment
+from services.commission.benefits.recipient_list.handlers import (
+    PAYMENT_STEP_KIND,
+    calculate_recipient_list_payment,
+    pay_list_or_queue_for_confirmation,
+    record_list_payment_returned_by_bank,
+)
 from shared.case.case import Case
 from shared.case.money.payment_status import is_granted_in_kind
 from shared.contracts.people import ListPaid
@@ -20,7 +24,7 @@ async def offer_recipient_list_commands(work: UnitOfWork, case: Case) -> list[Ca
         return [
             CandidateCommand(
                 "pay-list",
-                api.pay_recipient_list,
+                pay_list_or_queue_for_confirmation,
                 path_params,
                 preset_fields={} if unbanked else {"unbanked": None},
                 schema={"unbanked": {"type": "string", "enum": ["stay-due", "cash"]}} if unbanked else {},
@@ -30,5 +34,5 @@ async def offer_recipient_list_commands(work: UnitOfWork, case: Case) -> list[Ca
         ]
     if (paid := case.get_latest_event(ListPaid)) and not is_granted_in_kind(case):
         preset = {"sent_on": case.calendar.to_local_date(paid.happened_at).isoformat()}
-        return [CandidateCommand("record-share-sent-back", api.record_payment_returned_by_bank, path_params, preset)]
+        return [CandidateCommand("record-share-sent-back", record_list_payment_returned_by_bank, path_params, preset)]
     return []

@@ -7,8 +7,6 @@ from fastapi import APIRouter, Depends, Request
 
 from services.commission.access import (
     COMMISSION_API_PREFIX,
-    ParticipantCommandRequest,
-    SecretaryCommandRequest,
     SittingParticipantCaller,
     SittingViewerCaller,
 )
@@ -20,7 +18,7 @@ from services.commission.benefits.grant_budget.calls import (
     load_latest_call_definitions,
 )
 from services.commission.sitting.access import load_sitting_for_reader
-from services.commission.sitting.competition import commands, handlers, queries
+from services.commission.sitting.competition import queries
 from services.commission.sitting.competition.schemas import (
     CallLineResponse,
     CallMoneyResponse,
@@ -37,7 +35,6 @@ from shared.case.people.read_access import (
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
-from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
 
@@ -56,38 +53,6 @@ async def get_own_points(
     return response
 
 
-@router.post("/sittings/{sitting}/items/{application}/points", summary="Score an application, as a member")
-async def give_points(
-    sitting: UUID, application: UUID, by: ParticipantCommandRequest, command: commands.GivePoints
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.give_points, sitting, application, command)
-
-
-@router.post("/sittings/{sitting}/points", summary="Record the members' points from paper, all or none")
-async def record_paper_points(
-    sitting: UUID, by: SecretaryCommandRequest, command: commands.RecordPaperPoints
-) -> CommandAcceptedResponse:
-    """Record the points from commission members' paper score sheets.
-
-    Each invalid entry of `rows` is listed in `errors`, with a pointer such as `/rows/3/points/plan`.
-    """
-    return await by.execute(handlers.record_paper_points, sitting, command)
-
-
-@router.post("/sittings/{sitting}/items/{application}/added-points", summary="Add the points that the rules prescribe")
-async def add_prescribed_points(
-    sitting: UUID, application: UUID, by: SecretaryCommandRequest, command: commands.AddPrescribedPoints
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.add_prescribed_points, sitting, application, command, by.document_issuer)
-
-
-@router.post("/sittings/{sitting}/corrections/{application}/points", summary="Correct a member's points")
-async def correct_points(
-    sitting: UUID, application: UUID, by: SecretaryCommandRequest, command: commands.CorrectPoints
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.correct_points, sitting, application, command, by.document_issuer)
-
-
 @router.get("/sittings/{sitting}/ranking", summary="The ranking of a competition, with the call's money")
 async def get_ranking(
     sitting: UUID, request: Request, caller: SittingViewerCaller, language: RequestLanguage
@@ -99,17 +64,6 @@ async def get_ranking(
     response = await queries.load_ranking(work, loaded_sitting, body, language, is_secretary=is_secretary)
     await log_data_access(request, caller, [row.application for row in response.rows])
     return response
-
-
-@router.post("/sittings/{sitting}/ranking", summary="Close the ranking, and decide every application of the call")
-async def close_ranking(
-    sitting: UUID, by: SecretaryCommandRequest, language: RequestLanguage, command: commands.CloseRanking
-) -> CommandAcceptedResponse:
-    """Rank a competition's applications by points, and grant or refuse each application on the agenda.
-
-    An error names only the first reason why the ranking cannot be closed. `GET /ranking` lists all as `obstacles`.
-    """
-    return await by.execute(handlers.close_ranking, sitting, command, language, by.document_issuer)
 
 
 @router.get("/calls", summary="My providers' calls that are ranked by points or state money, the latest first")

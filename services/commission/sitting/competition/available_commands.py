@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 from uuid import UUID
 
-from services.commission.sitting.competition import api
+from services.commission.sitting.competition import handlers
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.state import AgendaItem
 from shared.case.loading import load_case
@@ -22,7 +22,7 @@ async def offer_scoring_commands(
     return [
         CandidateCommand(
             "score",
-            api.give_points,
+            handlers.give_points,
             {"sitting": sitting.sitting, "application": item.application},
             step_kind=None if account in item.sheets else "decide",
             item=str(item.application),
@@ -54,7 +54,7 @@ async def offer_ranking_commands(
     return [
         CandidateCommand(
             "close-ranking",
-            api.close_ranking,
+            handlers.close_ranking,
             {"sitting": sitting.sitting},
             preset_fields={} if asks_for_silent else {"silent": []},
             choices={"silent": awaited} if asks_for_silent else {},
@@ -70,7 +70,7 @@ def _offer_commands_that_change_points(
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     yield CandidateCommand(
         "add-points",
-        api.add_prescribed_points,
+        handlers.add_prescribed_points,
         path_params,
         item=item_id,
         example={"points": 0 if item.added else 1},
@@ -79,7 +79,7 @@ def _offer_commands_that_change_points(
     if members := sitting.list_voters(item):
         yield CandidateCommand(
             "correct-points",
-            api.correct_points,
+            handlers.correct_points,
             path_params,
             choices={"member": {str(member): names[member] for member in members}},
             item=item_id,

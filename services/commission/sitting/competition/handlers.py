@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.access import SITTING_PARTICIPANT_ROLES
+from services.commission.access import COMMISSION_API_PREFIX, SITTING_PARTICIPANT_ROLES
 from services.commission.duties import require_not_barred_from_deciding_case
 from services.commission.sitting.access import (
     load_sitting_as_participant,
@@ -39,13 +39,23 @@ from services.commission.sitting.model.state import AgendaItem
 from services.commission.steps import require_no_later_step_done
 from shared.case.loading import load_case
 from shared.documents.issuing import DocumentIssuer
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused, raise_combined_request_errors
 from shared.texts.languages import Language, choose_official_language
 from shared.texts.texts import get_display_name_for_code, load_display_names
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
+from shared.web.language import RequestLanguage
+
+router = CommandRouter(prefix=COMMISSION_API_PREFIX, tags=["competitions"])
 
 
+@router.command(
+    "/sittings/{sitting}/items/{application}/points",
+    "Score an application, as a member",
+    roles=SITTING_PARTICIPANT_ROLES,
+)
 async def give_points(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: GivePoints
 ) -> str:
@@ -59,6 +69,13 @@ async def give_points(
     return str(sitting_id)
 
 
+@router.command(
+    "/sittings/{sitting}/points",
+    "Record the members' points from paper, all or none",
+    roles=[Role.SECRETARY],
+    description="Record the points from commission members' paper score sheets.\n\nEach invalid entry of `rows` is "
+    "listed in `errors`, with a pointer such as `/rows/3/points/plan`.",
+)
 async def record_paper_points(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordPaperPoints
 ) -> str:
@@ -79,6 +96,9 @@ async def record_paper_points(
     return str(sitting_id)
 
 
+@router.command(
+    "/sittings/{sitting}/corrections/{application}/points", "Correct a member's points", roles=[Role.SECRETARY]
+)
 async def correct_points(
     work: UnitOfWork,
     acting: ActorContext,
@@ -93,6 +113,11 @@ async def correct_points(
     return str(sitting_id)
 
 
+@router.command(
+    "/sittings/{sitting}/items/{application}/added-points",
+    "Add the points that the rules prescribe",
+    roles=[Role.SECRETARY],
+)
 async def add_prescribed_points(
     work: UnitOfWork,
     acting: ActorContext,
@@ -107,12 +132,20 @@ async def add_prescribed_points(
     return str(sitting_id)
 
 
+@router.command(
+    "/sittings/{sitting}/ranking",
+    "Close the ranking, and decide every application of the call",
+    roles=[Role.SECRETARY],
+    description="Rank a competition's applications by points, and grant or refuse each application on the agenda.\n\nAn"
+    " error names only the first reason why the ranking cannot be closed. `GET /ranking` lists all as "
+    "`obstacles`.",
+)
 async def close_ranking(
     work: UnitOfWork,
     acting: ActorContext,
     sitting_id: UUID,
     command: CloseRanking,
-    language: Language,
+    language: RequestLanguage,
     issuer: DocumentIssuer,
 ) -> str:
     """Rank the call's applications by points, and grant or refuse each item on the sitting's agenda.

@@ -1,6 +1,6 @@
 """Lists the secretary's actions for an applicant's hearing: announce the refusal, answer objections, defer the item."""
 
-from services.commission.sitting.hearings import api as hearing_api
+from services.commission.sitting.hearings import handlers
 from services.commission.sitting.hearings.rules import (
     find_open_hearing_for_current_vote,
     is_hearing_required_before_refusal,
@@ -22,12 +22,12 @@ async def offer_refusal_hearing_commands(
     hearing, offers = find_open_hearing_for_current_vote(case), []
     needs_hearing = await is_hearing_required_before_refusal(work, item, case, work.now)
     if needs_hearing and item.ground and hearing is None:
-        offers.append(CandidateCommand("announce-vote", hearing_api.announce_vote, path_params, item=item_id))
+        offers.append(CandidateCommand("announce-vote", handlers.announce_vote, path_params, item=item_id))
     if hearing and hearing.objections:
         offers.append(
             CandidateCommand(
                 "answer-objections",
-                hearing_api.answer_objections,
+                handlers.answer_objections,
                 path_params,
                 schema=build_schema_for_answering_objections(case, hearing, language, is_required=True),
                 example={"answers": {str(hearing.objections[0].id): "Example"}},
@@ -36,5 +36,5 @@ async def offer_refusal_hearing_commands(
             )
         )
     if (needs_hearing or hearing) and not sitting.terms.competition:  # a ranking decides the whole call at once
-        offers.append(CandidateCommand("defer-item", hearing_api.defer_item, path_params, item=item_id))
+        offers.append(CandidateCommand("defer-item", handlers.defer_item, path_params, item=item_id))
     return offers

@@ -2,6 +2,7 @@
 
 from uuid import UUID
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.sitting.access import load_sitting_as_secretary
 from services.commission.sitting.commands import AnswerObjections, DeferAgendaItem
@@ -16,10 +17,22 @@ from shared.case.disputes.hearing_refusals import HearingNotRequired, UnknownObj
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests
 from shared.documents.issuing import DocumentIssuer
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/sittings/{sitting}", tags=["sittings"])
 
+
+@router.command(
+    "/items/{application}/announcement",
+    "Announce a vote against that was closed without a hearing",
+    roles=[Role.SECRETARY],
+    description="Notify the applicant that the commission voted to refuse the application, so that they can object.\n\n"
+    "This is needed only for a vote that was closed before the policy `hearing` was switched on. Later "
+    "votes are announced automatically.",
+)
 async def announce_vote(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, issuer: DocumentIssuer
 ) -> str:
@@ -38,6 +51,9 @@ async def announce_vote(
     return str(sitting_id)
 
 
+@router.command(
+    "/items/{application}/answers", "Record the body's answers to the applicant's objections", roles=[Role.SECRETARY]
+)
 async def answer_objections(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: AnswerObjections
 ) -> str:
@@ -52,6 +68,13 @@ async def answer_objections(
     return str(sitting_id)
 
 
+@router.command(
+    "/items/{application}/deferral",
+    "Undo the vote on an item, and leave it to another sitting",
+    roles=[Role.SECRETARY],
+    description="Undo the vote on an agenda item and take the item off the agenda.\n\nSignatures on a drafted protocol "
+    "become void. The other agenda items keep their decisions and their hearings.",
+)
 async def defer_item(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: DeferAgendaItem
 ) -> str:

@@ -8,16 +8,15 @@ from fastapi import APIRouter, File, Form, Request, Response
 
 from services.commission.access import (
     COMMISSION_API_PREFIX,
-    ParticipantCommandRequest,
     SecretaryCommandRequest,
     SittingViewerCaller,
 )
 from services.commission.body.domain import DecidingBody
-from services.commission.sitting import commands, handlers
+from services.commission.sitting import commands
 from services.commission.sitting.access import load_cases, load_sitting_for_reader
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.protocol_text import build_protocol_json_to_sign
-from services.commission.sitting.protocol import corrections, documents
+from services.commission.sitting.protocol import documents
 from services.commission.sitting.protocol import paper as paper_protocol
 from services.commission.sitting.schemas import SittingProtocolResponse, build_protocol_response
 from shared.contracts.personal import derive_provider_encryption_key_id
@@ -37,13 +36,6 @@ from shared.web.etag import format_etag
 from shared.web.openapi import describe_file_response
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/sittings/{sitting}", tags=["protocols"])
-
-
-@router.post("/protocol", name="draw", summary="Draft the protocol from the sitting's record")
-async def draft_sitting_protocol(
-    sitting: UUID, by: SecretaryCommandRequest, command: commands.DraftSittingProtocol
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.draft_protocol, sitting, command, by.document_issuer)
 
 
 @router.get("/protocol", name="protocol", summary="The protocol: its text, digest and signatures")
@@ -105,13 +97,6 @@ async def build_printable_protocol_or_annex(
     return documents.build_annex_document(sitting, protocol, body, case, specimen)
 
 
-@router.post("/protocol/signatures", name="sign", summary="Sign the protocol, as a member")
-async def sign_sitting_protocol(
-    sitting: UUID, by: ParticipantCommandRequest, command: commands.SignProtocol
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.sign_protocol, sitting, command, by.document_issuer)
-
-
 @router.post(
     "/protocol/paper-signatures",
     summary="Record the signatures and the approval on the printed protocol, with its scan",
@@ -168,52 +153,3 @@ async def download_signatures_scan(sitting: UUID, file: str, request: Request, c
     await work.load_person_keys([office])
     attachment = await load_document(work.store.pool, work.key_ring, office, file)
     return Response(attachment.content, media_type=attachment.media_type)
-
-
-@router.post("/protocol/refusals", name="not_signed", summary="Record that a member refuses or isn't able to sign")
-async def record_missing_signature(
-    sitting: UUID, by: SecretaryCommandRequest, command: commands.RecordMemberDidNotSign
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.record_member_did_not_sign, sitting, command, by.document_issuer)
-
-
-@router.post("/protocol/approval", name="approve", summary="Approve the protocol after all signatures")
-async def approve_sitting_protocol(
-    sitting: UUID, by: ParticipantCommandRequest, command: commands.ApproveProtocol
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.approve_protocol, sitting, command, by.document_issuer)
-
-
-@router.post("/corrections/roll-call", name="roll_call", summary="Correct the roll call")
-async def correct_roll_call(
-    sitting: UUID, by: SecretaryCommandRequest, command: commands.CorrectRollCall
-) -> CommandAcceptedResponse:
-    return await by.execute(corrections.correct_roll_call, sitting, command, by.document_issuer)
-
-
-@router.post("/corrections/{application}/note", name="note", summary="Correct the note of a discussion")
-async def correct_discussion(
-    sitting: UUID, application: UUID, by: SecretaryCommandRequest, command: commands.CorrectDiscussionNote
-) -> CommandAcceptedResponse:
-    return await by.execute(corrections.correct_discussion_note, sitting, application, command)
-
-
-@router.post("/corrections/{application}/vote", name="vote", summary="Correct a recorded vote")
-async def correct_vote(
-    sitting: UUID, application: UUID, by: SecretaryCommandRequest, command: commands.CorrectVote
-) -> CommandAcceptedResponse:
-    return await by.execute(corrections.correct_vote, sitting, application, command, by.document_issuer)
-
-
-@router.post("/items/{application}/revote", summary="Clear the votes on an item, to vote on it again")
-async def reopen_vote(
-    sitting: UUID, application: UUID, by: SecretaryCommandRequest, command: commands.ReopenVote
-) -> CommandAcceptedResponse:
-    return await by.execute(corrections.reopen_vote, sitting, application, command)
-
-
-@router.post("/corrections/{application}/reasons", name="reasons", summary="Correct the reasons of a decision")
-async def correct_decision_reasons(
-    sitting: UUID, application: UUID, by: SecretaryCommandRequest, command: commands.CorrectDecisionReasons
-) -> CommandAcceptedResponse:
-    return await by.execute(corrections.correct_decision_reasons, sitting, application, command, by.document_issuer)

@@ -2,6 +2,7 @@
 
 from uuid import UUID
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.benefits.grant_budget.budget import release_money_if_no_longer_granted
 from services.commission.sitting.access import load_sitting_as_secretary, require_benefit_proposed_for_granted_items
 from services.commission.sitting.commands import (
@@ -18,10 +19,15 @@ from services.commission.steps import require_no_later_step_done
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests
 from shared.documents.issuing import DocumentIssuer
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/sittings/{sitting}", tags=["protocols"])
 
+
+@router.command("/corrections/roll-call", "Correct the roll call", roles=[Role.SECRETARY], name="roll_call")
 async def correct_roll_call(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CorrectRollCall, issuer: DocumentIssuer
 ) -> str:
@@ -42,6 +48,9 @@ async def correct_roll_call(
     return str(sitting_id)
 
 
+@router.command(
+    "/corrections/{application}/note", "Correct the note of a discussion", roles=[Role.SECRETARY], name="note"
+)
 async def correct_discussion_note(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectDiscussionNote
 ) -> str:
@@ -53,6 +62,7 @@ async def correct_discussion_note(
     return str(sitting_id)
 
 
+@router.command("/corrections/{application}/vote", "Correct a recorded vote", roles=[Role.SECRETARY], name="vote")
 async def correct_vote(
     work: UnitOfWork,
     acting: ActorContext,
@@ -70,6 +80,9 @@ async def correct_vote(
     return str(sitting_id)
 
 
+@router.command(
+    "/corrections/{application}/reasons", "Correct the reasons of a decision", roles=[Role.SECRETARY], name="reasons"
+)
 async def correct_decision_reasons(
     work: UnitOfWork,
     acting: ActorContext,
@@ -86,6 +99,9 @@ async def correct_decision_reasons(
     return str(sitting_id)
 
 
+@router.command(
+    "/items/{application}/revote", "Clear the votes on an item, to vote on it again", roles=[Role.SECRETARY]
+)
 async def reopen_vote(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: ReopenVote
 ) -> str:

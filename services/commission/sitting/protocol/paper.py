@@ -8,7 +8,7 @@ from services.commission.body.members_without_account import wrap_member_texts_a
 from services.commission.sitting.access import load_cases, load_sitting_as_secretary
 from services.commission.sitting.commands import RecordPaperSignatures
 from services.commission.sitting.conflicts import find_conflicts_of_interest, get_people_barred_from_signing_protocol
-from services.commission.sitting.handlers import check_cases_and_save_sitting, draft_contracts_if_protocol_is_final
+from services.commission.sitting.handlers import check_cases_and_save_sitting
 from services.commission.sitting.model.domain import Sitting
 from services.commission.sitting.model.refusals import (
     ApproverIsBarred,
@@ -18,6 +18,7 @@ from services.commission.sitting.model.refusals import (
     ProtocolNeedsNoApproval,
     ProtocolNotSignedOnPaper,
 )
+from services.commission.sitting.protocol.handlers import draft_contracts_if_protocol_is_final
 from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.documents.issuing import DocumentIssuer
 from shared.documents.scans import check_and_hash_scans

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.commission.access import COMMISSION_API_PREFIX, SecretaryCommandRequest
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.sitting.access import load_sitting_as_secretary
 from services.commission.sitting.commands import RecordSittingResults
 from services.commission.sitting.results_table import handlers as results
@@ -16,7 +16,6 @@ from services.commission.sitting.results_table.table import (
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
-from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.commands import ActorContext
 from shared.web.idempotency import allow_without_idempotency_key
@@ -52,14 +51,3 @@ async def preview_sitting_results(
     previewed = await results.apply_results_table_to_sitting(work, ActorContext(caller), sitting, command, language)
     await log_data_access(request, caller, previewed.items)
     return await load_table_for_entering_sitting_results(work, previewed, language)
-
-
-@router.post("", summary="Record the results of several items, all or none")
-async def record_sitting_results(
-    sitting: UUID, by: SecretaryCommandRequest, language: RequestLanguage, command: RecordSittingResults
-) -> CommandAcceptedResponse:
-    """Record the voting results of several agenda items at once. If one row is invalid, none is recorded.
-
-    Each invalid row is listed in `errors`, with a pointer such as `/items/3/count`.
-    """
-    return await by.execute(results.record_results, sitting, command, language, by.document_issuer)

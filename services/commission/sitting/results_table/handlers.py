@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.body.access import load_deciding_body
 from services.commission.body.members_without_account import wrap_member_texts_as_personal_data
 from services.commission.sitting.access import load_sitting_as_secretary, require_benefit_proposed_for_granted_items
@@ -31,19 +32,32 @@ from services.commission.sitting.proposal import set_proposed_benefit_or_sum_on_
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.documents.issuing import DocumentIssuer
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused, raise_combined_request_errors
 from shared.texts.languages import Language, choose_official_language
 from shared.texts.texts import get_display_name_for_code
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
+from shared.web.language import RequestLanguage
+
+router = CommandRouter(prefix=COMMISSION_API_PREFIX + "/sittings/{sitting}/results", tags=["sittings"])
 
 
+@router.command(
+    "",
+    "Record the results of several items, all or none",
+    roles=[Role.SECRETARY],
+    name="record_sitting_results",
+    description="Record the voting results of several agenda items at once. If one row is invalid, none is recorded."
+    "\n\nEach invalid row is listed in `errors`, with a pointer such as `/items/3/count`.",
+)
 async def record_results(
     work: UnitOfWork,
     acting: ActorContext,
     sitting_id: UUID,
     command: RecordSittingResults,
-    language: Language,
+    language: RequestLanguage,
     issuer: DocumentIssuer,
 ) -> str:
     sitting = await apply_results_table_to_sitting(work, acting, sitting_id, command, language)

@@ -43,27 +43,10 @@ async def get_agency(
     return (await describe_agencies_with_delivery_status(work.store, [agency]))[0]
 
 
-@router.patch("/{name}", summary="Change an agency")
-async def change_agency(
-    name: str, by: OperatorCommandRequest, command: commands.ChangeAgency
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.change_agency, name, command)
-
-
 @router.post("/{name}/renewals", summary="Renew an agency's secrets")
 async def renew_agency_secrets(name: str, by: OperatorRequestWithoutDryRun) -> AgencySecretsResponse:
     """Issue a new client secret and webhook secret. The old ones stay valid for a day, or until the next renewal."""
     return await _build_agency_secrets_response(by, name, await by.execute(handlers.renew_secrets, name))
-
-
-@router.post("/{name}/resumption", summary="Resume a paused webhook, and retry failing deliveries at once")
-async def resume_agency_hook(name: str, by: OperatorRequestWithoutDryRun) -> CommandAcceptedResponse:
-    return await by.execute(handlers.resume_hook, name)
-
-
-@router.post("/{name}/end", summary="End an agency's access for good")
-async def end_agency(name: str, by: OperatorRequestWithoutDryRun) -> CommandAcceptedResponse:
-    return await by.execute(handlers.end_agency, name)
 
 
 async def _build_agency_secrets_response(

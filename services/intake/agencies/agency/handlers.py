@@ -3,13 +3,18 @@
 from collections.abc import Iterable
 from datetime import UTC, datetime
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.agencies.agency.commands import AddAgency, ChangeAgency
 from services.intake.agencies.agency.domain import Agency, validate_agency_settings
 from services.intake.agencies.agency.queries import find_agency, load_agency
 from services.intake.agencies.agency.refusals import AgencyNameTaken, UnknownAgencyProcedure
 from shared.case.loading import load_regulation_edition_contents
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
+
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/agencies", tags=["agencies"])
 
 
 async def add_agency(work: UnitOfWork, _: ActorContext, command: AddAgency) -> str:
@@ -27,6 +32,7 @@ async def add_agency(work: UnitOfWork, _: ActorContext, command: AddAgency) -> s
     return str(agency.generation)
 
 
+@router.command("/{name}", "Change an agency", roles=[Role.OPERATOR], method="PATCH")
 async def change_agency(work: UnitOfWork, acting: ActorContext, name: str, command: ChangeAgency) -> str:
     agency = await load_agency(work, name)
     acting.require_current_version(agency)
@@ -52,6 +58,13 @@ async def pause_hook(work: UnitOfWork, name: str, address: str) -> str:
     return name
 
 
+@router.command(
+    "/{name}/resumption",
+    "Resume a paused webhook, and retry failing deliveries at once",
+    roles=[Role.OPERATOR],
+    dry_run=False,
+    name="resume_agency_hook",
+)
 async def resume_hook(work: UnitOfWork, _: ActorContext, name: str) -> str:
     agency = await load_agency(work, name)
     agency.resume_hook()
@@ -59,6 +72,7 @@ async def resume_hook(work: UnitOfWork, _: ActorContext, name: str) -> str:
     return name
 
 
+@router.command("/{name}/end", "End an agency's access for good", roles=[Role.OPERATOR], dry_run=False)
 async def end_agency(work: UnitOfWork, _: ActorContext, name: str) -> str:
     agency = await load_agency(work, name)
     agency.end_access(datetime.now(UTC))

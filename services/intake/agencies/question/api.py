@@ -1,7 +1,6 @@
 """REST routes with which an executor asks other agencies about an applicant, and with which those agencies answer."""
 
 from functools import partial
-from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
@@ -18,27 +17,13 @@ from shared.identity.agencies import AgencyRight
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import EventActor
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
-from shared.web.command_request import CommandRequest, command_request_for_roles
 from shared.web.documents import is_demo_installation
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-ExecutorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.EXECUTOR)]
-
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["questions"])
 answers_router = APIRouter(prefix=AGENCIES_API_PREFIX, tags=["questions"])
-
-
-@router.post("/{application}/questions", summary="Ask a state register or the payment gateway about the applicant")
-async def ask_question(
-    application: UUID, by: ExecutorCommandRequest, command: commands.AskQuestion
-) -> CommandAcceptedResponse:
-    """Ask outside agencies a question about the applicant.
-
-    The answer arrives later and appears in the application's `questions`. The case's deadlines keep running meanwhile.
-    """
-    return await by.execute(handlers.ask_question, application, command)
 
 
 @router.get(

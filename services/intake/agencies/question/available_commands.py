@@ -1,7 +1,7 @@
 """Build the command with which an executor asks outside agencies about an applicant, listing the questions they can answer."""
 
 from services.intake.agencies.agency.queries import list_agencies
-from services.intake.agencies.question import api, rules
+from services.intake.agencies.question import handlers, rules
 from shared.case.case import Case
 from shared.case.questions import accepts_agency_answers
 from shared.identity.roles import Role
@@ -26,7 +26,7 @@ async def list_commands_to_ask_agencies(
     }
     path_params = {"application": case.application}
     return (
-        [CandidateCommand("ask-question", api.ask_question, path_params, choices={"question": titles})]
+        [CandidateCommand("ask-question", handlers.ask_question, path_params, choices={"question": titles})]
         if titles
         else []
     )

@@ -7,6 +7,7 @@ to the same stream. If they run concurrently, one gets a version conflict and is
 from dataclasses import replace
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.agencies.agency.domain import Agency
 from services.intake.agencies.agency.queries import list_agencies
 from services.intake.agencies.question import refusals, rules
@@ -31,9 +32,19 @@ from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.texts.amounts import format_money
 from shared.texts.languages import choose_locale
 from shared.texts.texts import load_display_names
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["questions"])
 
+
+@router.command(
+    "/{application}/questions",
+    "Ask a state register or the payment gateway about the applicant",
+    roles=[Role.EXECUTOR],
+    description="Ask outside agencies a question about the applicant.\n\nThe answer arrives later and appears in the "
+    "application's `questions`. The case's deadlines keep running meanwhile.",
+)
 async def ask_question(work: UnitOfWork, acting: ActorContext, application: UUID, command: AskQuestion) -> str:
     """Ask outside agencies a question about the applicant. Do nothing if the same question is still unanswered in this case."""
     case, code = await load_current_case(work, acting, application), command.question

@@ -5,7 +5,14 @@ from datetime import datetime
 from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.cases.application import api
+from services.intake.cases.application import (
+    api,
+    correction_requests,
+    handlers,
+    later_documents,
+    registering,
+    representatives,
+)
 from services.intake.cases.application.checklist import add_checklist_to_form
 from services.intake.cases.application.consent import build_data_consent_checkbox_schema
 from services.intake.cases.application.counter import (
@@ -58,14 +65,17 @@ def list_available_commands(
     if case.procedure.corrections:
         submitted = {d.code: titles[d.code] for d in package}
         yield CandidateCommand(
-            "ask-for-corrections", api.request_document_corrections, path_params, choices={"documents": submitted}
+            "ask-for-corrections",
+            correction_requests.request_document_corrections,
+            path_params,
+            choices={"documents": submitted},
         )
     yield from _iter_submit_documents_commands(case, caller, language)
     executors = f"{INTAKE_API_PREFIX}/people?role=executor&provider={case.registered.provider}"
     example = {"executor": str(caller.account)}
     yield CandidateCommand(
         "name-executor",
-        api.assign_application_executor,
+        handlers.assign_executor,
         path_params,
         choices={"executor": executors},
         example=example,
@@ -73,10 +83,10 @@ def list_available_commands(
     )
     scans = _build_field_for_scans_of_paper_documents(case, language)
     yield CandidateCommand(
-        "send-materials", api.send_documents_to_institute, path_params, schema=scans, step_kind="send"
+        "send-materials", handlers.send_documents_to_institute, path_params, schema=scans, step_kind="send"
     )
     yield CandidateCommand(
-        "withdraw", api.request_application_withdrawal, path_params, preset_fields_to_stop_applicant_backdating(caller)
+        "withdraw", handlers.request_withdrawal, path_params, preset_fields_to_stop_applicant_backdating(caller)
     )
     yield from _iter_correction_password_and_representative_commands(case, language)
     yield from list_commands_for_benefit_recipients(case, language)
@@ -90,8 +100,8 @@ def _iter_admit_and_refuse_commands(case: Case, language: Language, now: datetim
     """
     path_params, fee = {"application": case.application}, build_warning_if_fee_payment_unconfirmed(case, language)
     choices = {"ground": get_applicable_refusal_ground_titles(case, language, now)}
-    admit = CandidateCommand("admit", api.admit_application, path_params, step_kind="check", summary_values=fee)
-    refuse = CandidateCommand("refuse", api.refuse_application, path_params, choices=choices, step_kind="check")
+    admit = CandidateCommand("admit", handlers.admit_application, path_params, step_kind="check", summary_values=fee)
+    refuse = CandidateCommand("refuse", handlers.refuse_application, path_params, choices=choices, step_kind="check")
     yield add_checklist_to_form(admit, case, language, is_required=True)
     yield add_checklist_to_form(refuse, case, language, is_required=False)
 
@@ -126,7 +136,7 @@ def _iter_correction_password_and_representative_commands(case: Case, language: 
         preset = {"power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE}
         yield CandidateCommand(
             "name-representative",
-            api.set_applicant_representative,
+            representatives.set_representative,
             path_params,
             preset,
             schema=power_of_attorney_schema,
@@ -152,7 +162,7 @@ def _build_registration_correction_command(case: Case, language: Language) -> Ca
     }
     return CandidateCommand(
         "correct-registration",
-        api.correct_application_registration,
+        handlers.correct_registration,
         {"application": case.application},
         {name: None for name, can_change in is_correctable.items() if not can_change},
         schema={"project": {**project, "properties": in_form_order, "required": []}},
@@ -183,7 +193,7 @@ def _iter_submit_documents_commands(case: Case, caller: Caller, language: Langua
     if pending := corrections.find_unanswered_correction_request(case):
         yield CandidateCommand(
             "correct-package",
-            api.submit_corrected_documents,
+            correction_requests.accept_corrected_documents,
             path_params,
             preset,
             **build_document_form_options(pending[1].documents),
@@ -192,14 +202,17 @@ def _iter_submit_documents_commands(case: Case, caller: Caller, language: Langua
         required_codes = case.get_current_step(BRING_DOCUMENTS_STEP_KIND).documents
         yield CandidateCommand(
             "bring-documents",
-            api.submit_requested_documents,
+            later_documents.submit_documents,
             path_params,
             preset,
             step_kind=BRING_DOCUMENTS_STEP_KIND,
             **build_document_form_options(required_codes),
         )
         yield CandidateCommand(
-            "record-missed", api.record_documents_not_submitted, path_params, step_kind=BRING_DOCUMENTS_STEP_KIND
+            "record-missed",
+            later_documents.record_documents_not_submitted,
+            path_params,
+            step_kind=BRING_DOCUMENTS_STEP_KIND,
         )
 
 
@@ -218,7 +231,7 @@ def build_register_application_command(
     asked_choices = {name: choices for name, choices in optional_choices.items() if choices and name != "counter"}
     return CandidateCommand(
         "register",
-        api.register_paper_application,
+        registering.register_application,
         {},
         preset_fields=_build_values_for_fields_not_on_form(edition, optional_choices),
         choices={"kind": get_choice_titles(procedure.applicants, language), **optional_choices},

@@ -5,6 +5,7 @@ at the counter.
 from collections.abc import Collection
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import submission
 from services.intake.cases.application.commands import (
     RequestDocumentCorrections,
@@ -29,14 +30,23 @@ from shared.calendar.deadline import compute_applicant_deadline
 from shared.case import corrections
 from shared.case.case import Case
 from shared.case.refusals import OperationNotAllowedByProcedure
-from shared.identity.roles import Role
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.procedure.time_limit_changes import DocumentCorrectionRule
 from shared.refusal import raise_combined_request_errors
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
+
+@router.command(
+    "/{application}/correction-requests",
+    "Request corrected documents; time limits are paused",
+    roles=OFFICIAL_ROLES,
+    name="ask_for_corrections",
+)
 async def request_document_corrections(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: RequestDocumentCorrections
 ) -> str:
@@ -59,6 +69,12 @@ async def request_document_corrections(
     return save_application(work, application)
 
 
+@router.command(
+    "/{application}/corrected-documents",
+    "Submit the corrected documents",
+    roles=[Role.APPLICANT, Role.CHANCELLERY],
+    name="correct_package",
+)
 async def accept_corrected_documents(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: SubmitCorrectedDocuments
 ) -> str:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import submission
 from services.intake.cases.application.checklist import record_checklist_answers
 from services.intake.cases.application.commands import (
@@ -52,18 +53,24 @@ from shared.contracts.intake import ExecutorAssigned
 from shared.documents.decisions import build_refusal_document
 from shared.documents.hearing import add_objection_answers_to_refusal
 from shared.documents.issuing import DocumentIssuer, build_document_location
-from shared.identity.roles import Role
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.refusal import raise_combined_request_errors
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 from shared.web.etag import require_expected_version
 
 APPLICANT_NAME_FIELD = "applicant.name"
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
+
+@router.command(
+    "/{application}/admission", "Admit the application after checking its documents", roles=OFFICIAL_ROLES, name="admit"
+)
 async def admit_application(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: AdmitApplication
 ) -> str:
@@ -74,6 +81,7 @@ async def admit_application(
     return save_application(work, application)
 
 
+@router.command("/{application}/refusal", "Refuse on a ground of the procedure", roles=OFFICIAL_ROLES, name="refuse")
 async def refuse_application(
     work: UnitOfWork,
     acting: ActorContext,
@@ -101,6 +109,12 @@ async def refuse_application(
     return save_application(work, application)
 
 
+@router.command(
+    "/{application}/materials",
+    "Send the materials to the national institute",
+    roles=OFFICIAL_ROLES,
+    name="send_materials",
+)
 async def send_documents_to_institute(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: SendDocumentsForExpertReview
 ) -> str:
@@ -119,6 +133,9 @@ async def send_documents_to_institute(
     return save_application(work, application)
 
 
+@router.command(
+    "/{application}/executor", "Assign or reassign the executor", roles=OFFICIAL_ROLES, name="name_executor"
+)
 async def assign_executor(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: AssignApplicationExecutor
 ) -> str:
@@ -148,6 +165,12 @@ async def assign_executor(
     return save_application(work, application)
 
 
+@router.command(
+    "/{application}/corrections",
+    "Correct a data-entry error in the registration",
+    roles=[Role.CHANCELLERY],
+    name="correct",
+)
 async def correct_registration(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: CorrectRegistration
 ) -> str:
@@ -189,6 +212,12 @@ def _correct_address_and_payment(
     emit_address_and_payment_details_event(work, case, address, payment, at, corrected_by=clerk)
 
 
+@router.command(
+    "/{application}/withdrawal",
+    "Request withdrawal; the service with custody decides",
+    roles=[Role.APPLICANT, Role.CHANCELLERY],
+    name="ask_to_withdraw",
+)
 async def request_withdrawal(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: RequestApplicationWithdrawal
 ) -> str:

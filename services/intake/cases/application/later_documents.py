@@ -4,6 +4,7 @@ certificate.
 
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.commands import RecordMissedDocumentDeadline, SubmitRequestedDocuments
 from services.intake.cases.application.correction_requests import validate_submitted_documents
 from services.intake.cases.application.domain import Application
@@ -15,12 +16,21 @@ from services.intake.cases.application.handlers import (
 )
 from services.intake.cases.application.refusals import ApplicantDeadlineNotYetPassed
 from shared.case.deadlines.total_deadline import BRING_DOCUMENTS_STEP_KIND
-from shared.identity.roles import OFFICIAL_ROLES
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
+
+@router.command(
+    "/{application}/brought-documents",
+    "Submit documents that a later step of the procedure requires",
+    roles=[Role.APPLICANT, Role.CHANCELLERY],
+    name="bring",
+)
 async def submit_documents(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: SubmitRequestedDocuments
 ) -> str:
@@ -38,6 +48,12 @@ async def submit_documents(
     return save_application(work, application)
 
 
+@router.command(
+    "/{application}/missed-documents",
+    "Record that the applicant missed the deadline for documents",
+    roles=OFFICIAL_ROLES,
+    name="record_missed",
+)
 async def record_documents_not_submitted(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, _: RecordMissedDocumentDeadline
 ) -> str:

@@ -6,6 +6,7 @@ from services.intake.cases.application.domain import Application
 from services.intake.cases.application.registration import StoredApplicationRegistration, StoredFiledDocument
 from shared.case.case import Case, encode_deadline_reasons
 from shared.case.deadlines.total_deadline import calculate_overall_case_deadline
+from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
 from shared.contracts.conversation import DocumentRemoved
 from shared.contracts.intake import (
@@ -27,12 +28,19 @@ from shared.contracts.intake import (
 from shared.contracts.personal import known_codes
 from shared.contracts.successors import DecisionCancelled
 from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.format import PROVIDER_OFFICE_CODE
 
 
 def application_event_to_integration_events(
-    event: DomainEvent, application: Application, case: Case
-) -> Iterable[PublicFact]:
+    event: DomainEvent, application: Application, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
+    """The application's case must already be loaded in the unit of work."""
+    subject = str(application.application)
+    return ((subject, published) for published in _translate(event, application, get_loaded_case(work, subject)))
+
+
+def _translate(event: DomainEvent, application: Application, case: Case) -> Iterable[PublicFact]:
     match event:
         case Application.ApplicationCreated():
             yield build_application_registered_event(event.registration, case)

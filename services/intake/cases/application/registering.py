@@ -9,6 +9,7 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import UUID, uuid4
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import submission
 from services.intake.cases.application.commands import RegisterApplication
 from services.intake.cases.application.counter import find_office_where_caller_may_register
@@ -46,14 +47,19 @@ from shared.case.refusals import StatedTimeInFuture
 from shared.case.successors import find_decision_cancelled_event
 from shared.contracts.intake import AnyRegistered
 from shared.contracts.personal import Personal
+from shared.identity.roles import OFFICIAL_ROLES
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.store import documents
 from shared.procedure.editions import PublishedEdition
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
+
+@router.command("", "Receive and register a package", roles=OFFICIAL_ROLES, status_code=201, name="register")
 async def register_application(
     work: UnitOfWork, acting: ActorContext, secret: bytes, command: RegisterApplication
 ) -> str:

@@ -6,6 +6,7 @@ A representative gets their own account and can act until the power of attorney 
 from datetime import date
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import submission
 from services.intake.cases.application.commands import RepresentativeInput, SetApplicantRepresentative
 from services.intake.cases.application.domain import Application
@@ -26,9 +27,18 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.refusal import raise_combined_request_errors
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
+
+@router.command(
+    "/{application}/representative",
+    "Name or remove the applicant's representative",
+    roles=[Role.CHANCELLERY],
+    name="name_representative",
+)
 async def set_representative(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, secret: bytes, command: SetApplicantRepresentative
 ) -> str:

@@ -5,10 +5,8 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.intake.access import INTAKE_API_PREFIX, OfficialCommandRequest
-from services.intake.cases.application.api import ApplicantOrChancelleryCommandRequest
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.queries_api import load_case_without_access_check
-from services.intake.cases.conversation import commands, handlers
 from services.intake.cases.conversation.domain import Conversation
 from services.intake.cases.conversation.schemas import (
     CaseNoteResponse,
@@ -26,21 +24,15 @@ from shared.case.people.read_access import (
 )
 from shared.case.people.representation import can_act_for_applicant
 from shared.contracts.conversation import DocumentRemoved, DocumentReplaced, MessagePosted
-from shared.identity.roles import OFFICIAL_ROLES, Role
+from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
-from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import (
-    CommandRequest,
     begin_unit_of_work_for_reading,
-    command_request_for_roles,
     log_data_access,
 )
 from shared.web.language import RequestLanguage
 
-ApplicantOrOfficialCommandRequest = Annotated[
-    CommandRequest, command_request_for_roles(*OFFICIAL_ROLES, Role.APPLICANT)
-]
 CallerAllowedToReadMessages = Annotated[
     Caller, Depends(allow_roles(Role.APPLICANT, *READER_ROLES_BY_CASE_PART[CasePart.CONVERSATION]))
 ]
@@ -48,26 +40,6 @@ CallerAllowedToReadNotes = Annotated[Caller, Depends(allow_roles(*READER_ROLES_B
 CONVERSATION_EVENT_TYPES = (MessagePosted, DocumentReplaced, DocumentRemoved)
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["conversation"])
-
-
-@router.post("/{application}/messages", summary="Write to the office or to the applicant")
-async def post_message(
-    application: UUID, by: ApplicantOrOfficialCommandRequest, command: commands.PostMessage
-) -> CommandAcceptedResponse:
-    """Add a message to the case, even after it has ended. A message that asks for a document pauses no time limit."""
-    return await by.execute(handlers.post_message, application, command)
-
-
-@router.post("/{application}/replacements", summary="Send again the documents that the office has asked for")
-async def replace_documents(
-    application: UUID, by: ApplicantOrChancelleryCommandRequest, command: commands.ReplaceDocuments
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.replace_documents, application, command)
-
-
-@router.post("/{application}/notes", summary="Leave a note that only officials can read")
-async def add_note(application: UUID, by: OfficialCommandRequest, command: commands.AddNote) -> CommandAcceptedResponse:
-    return await by.execute(handlers.add_note, application, command)
 
 
 @router.get("/{application}/messages", summary="List the messages between the applicant and the office")

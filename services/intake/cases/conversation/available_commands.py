@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from services.intake.cases.application.available_commands import build_documents_form_schema
-from services.intake.cases.conversation import api
+from services.intake.cases.conversation import handlers
 from services.intake.cases.conversation.handlers import list_resubmittable_document_codes
 from shared.case.case import Case
 from shared.case.conversation import list_documents_awaited_from_applicant
@@ -20,23 +20,23 @@ def list_conversation_commands(
 ) -> Iterator[CandidateCommand]:
     path_params, is_applicant = {"application": case.application}, can_act_for_applicant(case, caller, now)
     if is_applicant:
-        yield CandidateCommand("write-to-office", api.post_message, path_params, {"document": None})
+        yield CandidateCommand("write-to-office", handlers.post_message, path_params, {"document": None})
     else:
         names = get_display_names(case.edition).documents
         titles = {code: getattr(names[code].title, language) for code in list_resubmittable_document_codes(case)}
-        yield CandidateCommand("write-to-applicant", api.post_message, path_params, {"document": None})
+        yield CandidateCommand("write-to-applicant", handlers.post_message, path_params, {"document": None})
         if titles:
             schema = {"document": {"type": "string"}}
             yield CandidateCommand(
-                "request-document", api.post_message, path_params, {}, {"document": titles}, schema=schema
+                "request-document", handlers.post_message, path_params, {}, {"document": titles}, schema=schema
             )
-        yield CandidateCommand("add-note", api.add_note, path_params)
+        yield CandidateCommand("add-note", handlers.add_note, path_params)
     if requested := list_documents_awaited_from_applicant(case):
         documents = build_documents_form_schema(case.edition, language, requested, requested, case)
         at_counter = {"compared": bool(case.procedure.originals)}
         yield CandidateCommand(
             "replace-documents",
-            api.replace_documents,
+            handlers.replace_documents,
             path_params,
             schema={"documents": documents | ({"paper": False} if is_applicant else at_counter)},
             example={"documents": [{"code": requested[0], "sheets": 1}]},

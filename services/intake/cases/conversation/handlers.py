@@ -2,6 +2,7 @@
 
 from uuid import UUID, uuid4
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import submission
 from services.intake.cases.application.correction_requests import validate_submitted_documents
 from services.intake.cases.application.refusals import DocumentsNotUploaded, UnknownDocuments
@@ -17,10 +18,20 @@ from shared.case.loading import load_case
 from shared.contracts.personal import Personal
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 from shared.web.etag import require_expected_version
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["conversation"])
 
+
+@router.command(
+    "/{application}/messages",
+    "Write to the office or to the applicant",
+    roles=[*OFFICIAL_ROLES, Role.APPLICANT],
+    description="Add a message to the case, even after it has ended. A message that asks for a document pauses no "
+    "time limit.",
+)
 async def post_message(work: UnitOfWork, acting: ActorContext, application: UUID, command: PostMessage) -> str:
     case, conversation = await _load_case_and_conversation(work, acting, application)
     sender = authorize_message_sender(work, acting.caller, case, OFFICIAL_ROLES)
@@ -33,6 +44,11 @@ async def post_message(work: UnitOfWork, acting: ActorContext, application: UUID
     return case.subject
 
 
+@router.command(
+    "/{application}/replacements",
+    "Send again the documents that the office has asked for",
+    roles=[Role.APPLICANT, Role.CHANCELLERY],
+)
 async def replace_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: ReplaceDocuments
 ) -> str:
@@ -52,6 +68,7 @@ async def replace_documents(
     return case.subject
 
 
+@router.command("/{application}/notes", "Leave a note that only officials can read", roles=OFFICIAL_ROLES)
 async def add_note(work: UnitOfWork, acting: ActorContext, application: UUID, command: AddNote) -> str:
     case, conversation = await _load_case_and_conversation(work, acting, application)
     authorize_involved_official(work, acting.caller, case)

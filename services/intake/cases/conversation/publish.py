@@ -7,12 +7,19 @@ from services.intake.cases.conversation.domain import Conversation
 from shared.contracts.common import PublicFact
 from shared.contracts.conversation import DocumentReplaced, MessagePosted
 from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def conversation_event_to_integration_events(event: DomainEvent) -> Iterator[PublicFact]:
+def conversation_event_to_integration_events(
+    event: DomainEvent, conversation: Conversation, _: UnitOfWork
+) -> Iterator[tuple[str, PublicFact]]:
+    subject = str(conversation.application)
     match event:
         case Conversation.MessageAdded():
-            yield MessagePosted(happened_at=event.at, sender=event.sender, text=event.text, document=event.document)
+            yield (
+                subject,
+                MessagePosted(happened_at=event.at, sender=event.sender, text=event.text, document=event.document),
+            )
         case Conversation.RequestedDocumentsReceived():
             documents = convert_documents_for_integration_event(event.documents)
-            yield DocumentReplaced(happened_at=event.at, documents=documents, handed_in_through=event.through)
+            yield subject, DocumentReplaced(happened_at=event.at, documents=documents, handed_in_through=event.through)

@@ -37,17 +37,8 @@ from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
 ApplicantCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT))]
-ApplicantCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.APPLICANT)]
-ApplicantRequestWithoutDryRun = Annotated[CommandRequest, command_request_without_dry_run(Role.APPLICANT)]
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/drafts", tags=["drafts"])
-
-
-@router.post("", name="begin", status_code=201, summary="Start a draft application, or resume the existing one")
-async def start_draft_application(
-    by: ApplicantCommandRequest, command: commands.StartDraftApplication
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.start_draft, command)
 
 
 @router.get("", name="mine", summary="List the caller's drafts, most recently changed first")
@@ -80,36 +71,6 @@ async def get_draft(
     return build_draft_response(current_draft, scans, call, language)
 
 
-@router.post("/{draft}/own-data", name="give_own_data", summary="Set the applicant's details")
-async def set_draft_applicant_details(
-    draft: UUID, by: ApplicantCommandRequest, command: commands.SetDraftApplicantDetails
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.set_applicant_details, draft, command)
-
-
-@router.post("/{draft}/project", name="give_project", summary="Set the answers to the procedure's form")
-async def set_draft_form_answers(
-    draft: UUID, by: ApplicantCommandRequest, command: commands.SetDraftFormAnswers
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.set_form_answers, draft, command)
-
-
-@router.post("/{draft}/package", name="give_documents", summary="Attach or remove documents")
-async def update_draft_documents(
-    draft: UUID, by: ApplicantCommandRequest, command: commands.UpdateDraftDocuments
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.update_documents, draft, command)
-
-
-@router.post(
-    "/{draft}/representative", name="give_representative", summary="Set or remove the applicant's representative"
-)
-async def set_draft_representative(
-    draft: UUID, by: ApplicantCommandRequest, command: commands.SetDraftRepresentative
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.set_representative, draft, command)
-
-
 @router.post(
     "/{draft}/documents",
     name="upload",
@@ -118,7 +79,7 @@ async def set_draft_representative(
     openapi_extra=declare_upload_size_limit(MAX_DOCUMENT_MEGABYTES),
 )
 async def upload_draft_scan(
-    draft: UUID, by: ApplicantRequestWithoutDryRun, file: UploadFile
+    draft: UUID, by: Annotated[CommandRequest, command_request_without_dry_run(Role.APPLICANT)], file: UploadFile
 ) -> CommandAcceptedResponse:
     content = await file.read()
     await require_readable_scan(content)
@@ -156,7 +117,10 @@ async def download_draft_application(request: Request, draft: UUID, caller: Appl
 
 @router.post("/{draft}/filing", name="file", summary="Sign the application and file it")
 async def sign_and_file_application(
-    request: Request, draft: UUID, by: ApplicantCommandRequest, command: commands.SignAndSubmitApplication
+    request: Request,
+    draft: UUID,
+    by: Annotated[CommandRequest, command_request_for_roles(Role.APPLICANT)],
+    command: commands.SignAndSubmitApplication,
 ) -> CommandAcceptedResponse:
     """Sign and file the application. It normally gets its application number immediately.
 
@@ -194,10 +158,3 @@ async def list_missing_documents(
     The applicant can still edit and file the draft.
     """
     return await by.execute(record_documents_missing_from_draft, get_installation_secret(request), draft)
-
-
-@router.post("/{draft}/end", name="discard", summary="Discard a draft")
-async def discard_draft(
-    draft: UUID, by: ApplicantCommandRequest, command: commands.DiscardDraft
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.discard_draft, draft, command)

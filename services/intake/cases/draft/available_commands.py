@@ -16,7 +16,7 @@ from services.intake.cases.application.consent import build_data_consent_checkbo
 from services.intake.cases.application.details import ADDRESS_FORM_SCHEMA, EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.cases.application.household import needs_household_data
 from services.intake.cases.application.submission import PORTAL_CHANNEL
-from services.intake.cases.draft import api
+from services.intake.cases.draft import api, handlers
 from services.intake.cases.draft.content import list_documents_to_upload
 from services.intake.cases.draft.handlers import LoadedDraftApplication
 from services.intake.identity.account.api import issue_code_to_new_applicant
@@ -39,7 +39,7 @@ def list_start_application_commands(edition: RegulationEdition) -> Iterator[Cand
     example data, not a real account.
     """
     if PORTAL_CHANNEL in edition.procedure.channels:
-        yield CandidateCommand("begin-application", api.start_draft_application, {}, {"procedure": edition.code})
+        yield CandidateCommand("begin-application", handlers.start_draft, {}, {"procedure": edition.code})
         yield CandidateCommand("give-first-code", issue_code_to_new_applicant, {}, example={"identity_seen": False})
 
 
@@ -54,7 +54,7 @@ def list_available_commands(
     project = prefill_schema_defaults(build_application_form_schema(edition, language), content.project)
     yield CandidateCommand(
         "give-project",
-        api.set_draft_form_answers,
+        handlers.set_form_answers,
         path_params,
         {"digest": content.compute_content_digest("project")},
         schema={"project": project},
@@ -77,7 +77,7 @@ def list_available_commands(
             documents_to_sign=previews,
             explain_any_refusal=True,
         )
-    yield CandidateCommand("discard-draft", api.discard_draft, path_params)
+    yield CandidateCommand("discard-draft", handlers.discard_draft, path_params)
 
 
 def _build_set_representative_command(draft: LoadedDraftApplication) -> CandidateCommand:
@@ -86,11 +86,11 @@ def _build_set_representative_command(draft: LoadedDraftApplication) -> Candidat
         "digest": content.compute_content_digest("representative"),
         "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE,
     }
-    field_schemas = get_request_body_schema(api.set_draft_representative)["properties"]["representative"]
+    field_schemas = get_request_body_schema(handlers.set_representative)["properties"]["representative"]
     representative_schema = {**prefill_schema_defaults(field_schemas, content.representative), "required": []}
     return CandidateCommand(
         "give-draft-representative",
-        api.set_draft_representative,
+        handlers.set_representative,
         path_params,
         preset,
         schema={"representative": representative_schema},
@@ -108,7 +108,7 @@ def _build_applicant_details_command(
         "email": email and email.text,
         "language": language,
     }
-    field_schemas = get_request_body_schema(api.set_draft_applicant_details)["properties"]
+    field_schemas = get_request_body_schema(handlers.set_applicant_details)["properties"]
     schema = {
         name: prefill_schema_defaults(field_schemas[name], (entered or defaults).get(name))
         for name in ("kind", "name", "phone", "email", "language")
@@ -124,7 +124,7 @@ def _build_applicant_details_command(
         schema["payment"] = prefill_schema_defaults(PAYMENT_FORM_SCHEMA, (entered or {}).get("payment"))
     return CandidateCommand(
         "give-own-data",
-        api.set_draft_applicant_details,
+        handlers.set_applicant_details,
         {"draft": draft.id},
         {
             "digest": draft.content.compute_content_digest("applicant"),
@@ -158,11 +158,11 @@ def _build_attach_documents_command(draft: LoadedDraftApplication, language: Lan
     titles = get_display_names(edition).documents
     removable = {code: getattr(titles[code].title, language) for code in attached}
     preset: dict[str, Any] = {} if removable else {"removed": []}
-    removed_files = get_request_body_schema(api.update_draft_documents)["properties"]["removed_files"]
+    removed_files = get_request_body_schema(handlers.update_documents)["properties"]["removed_files"]
     path_params, choices = {"draft": draft.id}, {"removed": removable}
     return CandidateCommand(
         "give-documents",
-        api.update_draft_documents,
+        handlers.update_documents,
         path_params,
         preset,
         choices,

@@ -4,6 +4,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import counter, details, household, submission
 from services.intake.cases.application.commands import RegisterApplication
 from services.intake.cases.application.project import check_form_answers
@@ -36,14 +37,18 @@ from services.intake.regulations.edition.editions import (
     load_regulation_editions,
     select_current_edition,
 )
+from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition
 from shared.refusal import NotFound, Refused, raise_combined_request_errors
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 from shared.web.portal_limits import require_portal_may_use_procedure
+
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/drafts", tags=["drafts"])
 
 
 class LoadedDraftApplication(NamedTuple):
@@ -73,6 +78,9 @@ class LoadedDraftApplication(NamedTuple):
         )
 
 
+@router.command(
+    "", "Start a draft application, or resume the existing one", roles=[Role.APPLICANT], status_code=201, name="begin"
+)
 async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraftApplication) -> str:
     """Create or resume a draft and return its id, which will become the application's id.
 
@@ -164,6 +172,7 @@ async def _combine_draft_with_edition(
     )
 
 
+@router.command("/{draft}/own-data", "Set the applicant's details", roles=[Role.APPLICANT], name="give_own_data")
 async def set_applicant_details(
     work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftApplicantDetails
 ) -> str:
@@ -185,6 +194,9 @@ async def set_applicant_details(
     return await save_draft(work, current, applicant=command.model_dump(mode="json", exclude=omitted))
 
 
+@router.command(
+    "/{draft}/project", "Set the answers to the procedure's form", roles=[Role.APPLICANT], name="give_project"
+)
 async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftFormAnswers) -> str:
     """Save the answers to the procedure's form. Raise InvalidApplicationFormAnswers if they do not fit the form."""
     current = await load_editable_draft(work, acting, draft, "project", command.digest)
@@ -193,6 +205,7 @@ async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     return await save_draft(work, current, project=command.project)
 
 
+@router.command("/{draft}/package", "Attach or remove documents", roles=[Role.APPLICANT], name="give_documents")
 async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, command: UpdateDraftDocuments) -> str:
     """Attach and remove the draft's documents. Raise UnknownDocuments, DocumentsNotUploaded or TooManyFiles."""
     current = await load_editable_draft(work, acting, draft)
@@ -214,6 +227,12 @@ async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     return await save_draft(work, current, documents=unwrap_single_digests(files))
 
 
+@router.command(
+    "/{draft}/representative",
+    "Set or remove the applicant's representative",
+    roles=[Role.APPLICANT],
+    name="give_representative",
+)
 async def set_representative(
     work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftRepresentative
 ) -> str:
@@ -234,6 +253,7 @@ async def store_draft_scan(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     return digest
 
 
+@router.command("/{draft}/end", "Discard a draft", roles=[Role.APPLICANT], name="discard")
 async def discard_draft(work: UnitOfWork, acting: ActorContext, draft: UUID, _: DiscardDraft) -> str:
     await load_editable_draft(work, acting, draft)
     await draft_store.delete_draft(work.store.pool, draft, acting.account)

@@ -5,13 +5,12 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from services.intake.access import INTAKE_API_PREFIX, OfficialCommandRequest
-from services.intake.cases.incomplete import handlers
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.incomplete.access import (
     can_applicant_read_incomplete_package,
     can_official_read_incomplete_package,
 )
-from services.intake.cases.incomplete.commands import SearchIncompletePackages, TurnAwayPackage
+from services.intake.cases.incomplete.commands import SearchIncompletePackages
 from services.intake.cases.incomplete.documents import MISSING_DOCUMENTS_LIST_KIND, load_pdf_listing_missing_documents
 from services.intake.cases.incomplete.queries import (
     IncompletePackageWithEdition,
@@ -36,7 +35,6 @@ from shared.pagination import Cursor, Page
 from shared.refusal import NotFound
 from shared.texts.languages import Language
 from shared.web.access import allow_roles
-from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import (
     begin_unit_of_work_for_reading,
     log_data_access,
@@ -52,14 +50,6 @@ CallerAllowedToReadIncompletePackage = Annotated[
 ]
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["incomplete packages"])
-
-
-@router.post("/incomplete-packages", status_code=201, summary="Turn an incomplete package away at the counter")
-async def turn_away_package(
-    request: Request, by: OfficialCommandRequest, command: TurnAwayPackage
-) -> CommandAcceptedResponse:
-    """Record which documents the applicant did not bring. No application is registered, and no time limit starts."""
-    return await by.execute(handlers.record_missing_documents_at_counter, get_installation_secret(request), command)
 
 
 @router.get("/incomplete-packages", summary="List the packages that the caller's offices turned away, newest first")

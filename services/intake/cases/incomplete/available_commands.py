@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from services.intake.cases.application.available_commands import select_form_labels_for_applicant_kinds
 from services.intake.cases.application.submission import PAPER_CHANNEL
-from services.intake.cases.incomplete import api
+from services.intake.cases.incomplete import handlers
 from services.intake.identity.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
 from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
@@ -19,7 +19,7 @@ def list_commands_to_record_missing_documents(
     if titles and PAPER_CHANNEL in edition.procedure.channels:
         yield CandidateCommand(
             "turn-away",
-            api.turn_away_package,
+            handlers.record_missing_documents_at_counter,
             {},
             {"procedure": edition.code},
             choices={"missing": titles},

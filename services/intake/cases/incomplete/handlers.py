@@ -2,6 +2,7 @@
 
 from uuid import uuid4
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application import submission
 from services.intake.cases.application.counter import find_office_where_caller_may_register
 from services.intake.cases.application.refusals import SubmissionChannelNotAllowed
@@ -11,12 +12,25 @@ from services.intake.identity.account import accounts
 from services.intake.identity.account.known_names import require_names_match_those_stored_for_iins
 from services.intake.regulations.edition.editions import load_edition_in_force
 from shared.contracts.personal import Personal
+from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import raise_combined_request_errors
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=INTAKE_API_PREFIX, tags=["incomplete packages"])
 
+
+@router.command(
+    "/incomplete-packages",
+    "Turn an incomplete package away at the counter",
+    roles=OFFICIAL_ROLES,
+    status_code=201,
+    name="turn_away_package",
+    description="Record which documents the applicant did not bring. No application is registered, and no time limit "
+    "starts.",
+)
 async def record_missing_documents_at_counter(
     work: UnitOfWork, acting: ActorContext, secret: bytes, command: TurnAwayPackage
 ) -> str:

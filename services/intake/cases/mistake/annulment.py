@@ -5,11 +5,12 @@ The IIN or BIN determines the applicant's account, encryption key and earlier be
 
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.domain import Application
 from services.intake.cases.application.handlers import load_current_case
 from services.intake.cases.application.schemas import get_corrected_registration_fields
 from services.intake.cases.application.submission import PORTAL_CHANNEL
-from services.intake.cases.mistake.access import authorize_official_to_undo_mistake
+from services.intake.cases.mistake.access import ROLES_THAT_UNDO_DATA_ENTRY_ERRORS, authorize_official_to_undo_mistake
 from services.intake.cases.mistake.commands import AnnulRegistration
 from services.intake.cases.mistake.refusals import AnnulmentTooLate, OnlineApplicationNotAnnullable
 from services.intake.identity.account import accounts
@@ -20,9 +21,19 @@ from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, find_event_that_blocks_annulment
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
+
+@router.command(
+    "/{application}/annulment",
+    "Annul a case that was registered under the wrong IIN or BIN",
+    roles=ROLES_THAT_UNDO_DATA_ENTRY_ERRORS,
+    description="End the case as registered by mistake. It disappears from the wrong person's account, the register "
+    "and all counts.",
+)
 async def annul_registration(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: AnnulRegistration
 ) -> str:

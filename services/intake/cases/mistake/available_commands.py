@@ -5,13 +5,13 @@ from contextlib import suppress
 from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.cases.application import api as applications
 from services.intake.cases.application.available_commands import build_register_application_command
 from services.intake.cases.application.queries_api import is_counter_clerk
+from services.intake.cases.application.registering import register_application
 from services.intake.cases.application.registration import APPLICATION_FORM_DOCUMENT_CODE
 from services.intake.cases.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
 from services.intake.cases.application.submission import PORTAL_CHANNEL
-from services.intake.cases.mistake import api
+from services.intake.cases.mistake import annulment, removal
 from services.intake.regulations.edition.editions import load_edition_in_force
 from services.intake.regulations.edition.refusals import LegalActNotInForce
 from shared.case.annulment import is_annulment_pending_or_done
@@ -43,7 +43,10 @@ async def list_commands_that_undo_mistakes(
         return []
     offers = list(_iter_scan_removal_commands(case, language))
     if not is_annulment_pending_or_done(case):
-        return [*offers, CandidateCommand("annul-registration", api.annul_registration, {"application": case.subject})]
+        return [
+            *offers,
+            CandidateCommand("annul-registration", annulment.annul_registration, {"application": case.subject}),
+        ]
     with suppress(LegalActNotInForce):
         offers += (
             [await _build_register_again_command(work, case, caller, language)]
@@ -61,7 +64,7 @@ def _iter_scan_removal_commands(case: Case, language: Language) -> Iterator[Cand
     for digest, title in _describe_removable_files(case, language).items():
         yield CandidateCommand(
             "remove-scan",
-            api.remove_wrong_scan,
+            removal.remove_wrong_scan,
             {"application": case.application, "digest": digest},
             item=digest,
             summary_values={"document": title},
@@ -111,7 +114,7 @@ async def _build_register_again_command(
     scans = {"copy_from": f"{INTAKE_API_PREFIX}/applications/{case.subject}/documents"}
     return CandidateCommand(
         "register-again",
-        applications.register_paper_application,
+        register_application,
         {},
         blank.preset_fields,
         blank.choices,

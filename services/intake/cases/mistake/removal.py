@@ -2,12 +2,13 @@
 
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.domain import Application
 from services.intake.cases.application.handlers import load_current_case, save_application
 from services.intake.cases.application.queries_api import collect_case_scan_digests
 from services.intake.cases.application.refusals import ScanRemoved
 from services.intake.cases.draft.scan_cleanup import is_scan_used_by_draft
-from services.intake.cases.mistake.access import authorize_official_to_undo_mistake
+from services.intake.cases.mistake.access import ROLES_THAT_UNDO_DATA_ENTRY_ERRORS, authorize_official_to_undo_mistake
 from services.intake.cases.mistake.commands import RemoveWrongScan
 from services.intake.cases.mistake.refusals import SignedFormNotRemovable
 from services.intake.identity.account import accounts
@@ -18,9 +19,19 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.kernel.store.event_store import EventRow
 from shared.refusal import NotFound
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
+
+@router.command(
+    "/{application}/documents/{digest}/removal",
+    "Remove a scan that was attached by mistake",
+    roles=ROLES_THAT_UNDO_DATA_ENTRY_ERRORS,
+    description="Remove the scan permanently. Downloading it then returns 410, and the right file can be sent as a "
+    "replacement.",
+)
 async def remove_wrong_scan(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, digest: str, command: RemoveWrongScan
 ) -> str:

@@ -10,7 +10,7 @@ from fastapi import APIRouter, Depends, File, Query, Request, Response, UploadFi
 
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller, OfficialCommandRequest
 from services.intake.cases.recipient_list import handlers
-from services.intake.cases.recipient_list.commands import CopyRecipientList, ExcludeBenefitRecipient
+from services.intake.cases.recipient_list.commands import CopyRecipientList
 from services.intake.cases.recipient_list.copying import RecipientListCopier
 from services.intake.cases.recipient_list.documents import build_recipient_letters
 from services.intake.cases.recipient_list.queries import (
@@ -124,13 +124,6 @@ async def copy_recipient_list(
     return await RecipientListCopier(
         by, get_installation_secret(request), application
     ).copy_recipients_from_earlier_case()
-
-
-@router.post("/people/struck", name="strike", status_code=201, summary="Strike a person from the list")
-async def exclude_person_from_recipient_list(
-    application: UUID, request: Request, by: OfficialCommandRequest, command: ExcludeBenefitRecipient
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.exclude_recipient, get_installation_secret(request), application, command)
 
 
 @router.get("/people", name="people", summary="Get a page of the people on the list")

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.cases.recipient_list import api
+from services.intake.cases.recipient_list import api, handlers
 from shared.case.case import Case
 from shared.case.money.payment_status import get_titles_of_reasons_to_stop_benefit
 from shared.texts.languages import Language
@@ -33,7 +33,7 @@ def list_commands_for_benefit_recipients(case: Case, language: Language) -> Iter
     grounds = {"ground": get_titles_of_reasons_to_stop_benefit(case, language)}
     yield CandidateCommand(
         "strike-person",
-        api.exclude_person_from_recipient_list,
+        handlers.exclude_recipient,
         path_params,
         choices=grounds,
         example={"number": EXAMPLE_IIN},

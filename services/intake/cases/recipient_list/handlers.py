@@ -5,6 +5,7 @@ from it.
 from collections.abc import Sequence
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.recipient_list.commands import ExcludeBenefitRecipient
 from services.intake.cases.recipient_list.domain import (
     RECIPIENTS_PER_BATCH,
@@ -29,9 +30,12 @@ from shared.identity.digests import compute_person_pseudonym
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
 DOCUMENT_CHECK_STEP_KIND = "check"
+
+router = CommandRouter(prefix=INTAKE_API_PREFIX + "/applications/{application}", tags=["people"])
 
 
 async def create_recipient_list(
@@ -118,6 +122,7 @@ async def import_recipient_batch(
     return str(application)
 
 
+@router.command("/people/struck", "Strike a person from the list", roles=OFFICIAL_ROLES, status_code=201, name="strike")
 async def exclude_recipient(
     work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: ExcludeBenefitRecipient
 ) -> str:

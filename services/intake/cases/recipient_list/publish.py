@@ -9,10 +9,11 @@ from services.intake.cases.recipient_list.domain import BenefitRecipientList, Re
 from shared.contracts.common import PublicFact
 from shared.contracts.people import ListedPerson, PeopleListed, PeopleProposed, PersonStruck, part_of
 from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def recipient_event_to_integration_events(
-    event: DomainEvent, aggregate: BenefitRecipientList | RecipientListBatch
+    event: DomainEvent, aggregate: BenefitRecipientList | RecipientListBatch, _: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
     application = aggregate.application
     match event:

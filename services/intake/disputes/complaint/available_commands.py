@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any, get_args
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.disputes.complaint import api
+from services.intake.disputes.complaint import handlers
 from services.intake.disputes.complaint.subjects import list_subjects_allowed_for_new_complaint
 from shared.case.case import Case
 from shared.case.disputes.complaints import CaseComplaint, list_complaints
@@ -31,13 +31,13 @@ def list_complaint_commands(
         target = _build_common_command_arguments(case, complaint, language)
         if is_applicant and complaint.is_open:
             preset = {"at": None, "scans": ()}
-            yield CandidateCommand("withdraw-complaint", api.withdraw_complaint, preset_fields=preset, **target)
+            yield CandidateCommand("withdraw-complaint", handlers.withdraw_complaint, preset_fields=preset, **target)
         if is_head and complaint.is_open:
             summary = target["summary_values"] | {
                 "consequence": _get_complaint_form_label(f"effect-on-{complaint.about}", language)
             }
             arguments = target | {"summary_values": summary, "explain_any_refusal": True}
-            yield CandidateCommand("satisfy-complaint", api.satisfy_complaint, **arguments)
+            yield CandidateCommand("satisfy-complaint", handlers.satisfy_complaint, **arguments)
         if is_clerk and not is_applicant and complaint.outcome != "cancelled":
             yield from _iter_clerk_commands(case, complaint, language)
 
@@ -63,9 +63,9 @@ def _iter_file_complaint_command(
         "example": {"text": "–", "scans": []},
     }
     if is_online:
-        yield CandidateCommand("complain", api.file_complaint, **form)
+        yield CandidateCommand("complain", handlers.file_complaint, **form)
     else:
-        yield CandidateCommand("register-complaint", api.file_complaint, **form)
+        yield CandidateCommand("register-complaint", handlers.file_complaint, **form)
 
 
 def _iter_clerk_commands(case: Case, complaint: CaseComplaint, language: Language) -> Iterator[CandidateCommand]:
@@ -75,18 +75,18 @@ def _iter_clerk_commands(case: Case, complaint: CaseComplaint, language: Languag
     if not complaint.is_open:
         by_court = {"decided_by": "court"}
         yield CandidateCommand(
-            "record-court-decision", api.record_complaint_decision, preset_fields=by_court, **decision
+            "record-court-decision", handlers.record_complaint_decision, preset_fields=by_court, **decision
         )
         latest = target | {"path_params": target["path_params"] | {"ordinal": max(complaint.decisions_by_ordinal)}}
-        yield CandidateCommand("retract-complaint-decision", api.retract_complaint_decision, **latest)
+        yield CandidateCommand("retract-complaint-decision", handlers.retract_complaint_decision, **latest)
         return
     if complaint.passed_on is None:
-        yield CandidateCommand("pass-complaint-on", api.pass_complaint_on, **target)
-    yield CandidateCommand("record-complaint-decision", api.record_complaint_decision, **decision)
+        yield CandidateCommand("pass-complaint-on", handlers.pass_complaint_on, **target)
+    yield CandidateCommand("record-complaint-decision", handlers.record_complaint_decision, **decision)
     if complaint.extended is None:
-        yield CandidateCommand("extend-complaint", api.extend_complaint, **target)
+        yield CandidateCommand("extend-complaint", handlers.extend_complaint, **target)
     schema = {"scans": _build_scan_upload_field_schema(case, "withdrawal", language, is_needed=False)}
-    yield CandidateCommand("record-complaint-withdrawal", api.withdraw_complaint, schema=schema, **target)
+    yield CandidateCommand("record-complaint-withdrawal", handlers.withdraw_complaint, schema=schema, **target)
 
 
 def _build_common_command_arguments(case: Case, complaint: CaseComplaint, language: Language) -> dict[str, Any]:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID, uuid5
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.handlers import authorize_applicant_request
 from services.intake.cases.application.schemas import get_case_version, get_corrected_registration_fields
 from services.intake.disputes.complaint import commands, documents, refusals
@@ -29,10 +30,21 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.documents import find_document_metadata_by_digest
 from shared.procedure.general_law import ComplaintRule, find_complaint_time_limits
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 from shared.web.etag import require_expected_version
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}/complaints", tags=["complaints"])
 
+
+@router.command(
+    "",
+    "Complain of a decision, a stopped benefit or an overdue answer",
+    roles=[Role.APPLICANT, Role.CHANCELLERY],
+    status_code=201,
+    description="Register a complaint, even after the time to complain has passed. The response's `id` is the "
+    "complaint's id.",
+)
 async def file_complaint(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: commands.FileComplaint, issuer: DocumentIssuer
 ) -> str:
@@ -64,6 +76,9 @@ async def file_complaint(
     return str(complaint)
 
 
+@router.command(
+    "/{complaint}/passing-on", "Record that the complaint was sent to the higher body", roles=[Role.CHANCELLERY]
+)
 async def pass_complaint_on(
     work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, command: commands.PassComplaintOn
 ) -> str:
@@ -74,6 +89,9 @@ async def pass_complaint_on(
     return str(complaint)
 
 
+@router.command(
+    "/{complaint}/extension", "Record that the time to answer the complaint was extended", roles=[Role.CHANCELLERY]
+)
 async def extend_complaint(
     work: UnitOfWork, acting: ActorContext, application: UUID, complaint: UUID, command: commands.ExtendComplaint
 ) -> str:
@@ -87,6 +105,14 @@ async def extend_complaint(
     return str(complaint)
 
 
+@router.command(
+    "/{complaint}/satisfaction",
+    "Satisfy the complaint in full",
+    roles=[Role.HEAD],
+    description="Uphold the complaint. The effect depends on what the complaint is about.\n\nA decision is cancelled, "
+    "and a new case is registered to decide the application again. A stopped benefit is resumed. For an "
+    "overdue answer, the delay is only acknowledged.",
+)
 async def satisfy_complaint(
     work: UnitOfWork,
     acting: ActorContext,
@@ -101,6 +127,14 @@ async def satisfy_complaint(
     return await _record_decision_and_store_notice(work, issuer, case, aggregate, decision, work.now)
 
 
+@router.command(
+    "/{complaint}/decisions",
+    "Record the higher body's or a court's decision",
+    roles=[Role.CHANCELLERY],
+    status_code=201,
+    description="Record the decision of the higher body or a court on the complaint.\n\nThe outcome `cancelled` upholds"
+    " the complaint, with the same effects as when the provider upholds it.",
+)
 async def record_complaint_decision(
     work: UnitOfWork,
     acting: ActorContext,
@@ -121,6 +155,13 @@ async def record_complaint_decision(
     )
 
 
+@router.command(
+    "/{complaint}/decisions/{ordinal}/retraction",
+    "Retract a decision that was recorded by mistake",
+    roles=[Role.CHANCELLERY],
+    description="Undo a decision on a complaint that was recorded by mistake.\n\nThe complaint gets back its earlier "
+    "state and deadlines, and the correct decision can then be recorded.",
+)
 async def retract_complaint_decision(
     work: UnitOfWork,
     acting: ActorContext,
@@ -136,6 +177,7 @@ async def retract_complaint_decision(
     return str(complaint)
 
 
+@router.command("/{complaint}/withdrawal", "Take the complaint back", roles=[Role.APPLICANT, Role.CHANCELLERY])
 async def withdraw_complaint(
     work: UnitOfWork,
     acting: ActorContext,

@@ -12,9 +12,16 @@ from shared.contracts.complaints import (
     ComplaintRegistered,
 )
 from shared.kernel.commands.aggregate import DomainEvent
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def complaint_event_to_integration_events(event: DomainEvent, aggregate: Complaint) -> Iterator[PublicFact]:
+def complaint_event_to_integration_events(
+    event: DomainEvent, complaint: Complaint, _: UnitOfWork
+) -> Iterator[tuple[str, PublicFact]]:
+    return ((str(complaint.application), published) for published in _translate(event, complaint))
+
+
+def _translate(event: DomainEvent, aggregate: Complaint) -> Iterator[PublicFact]:
     complaint = aggregate.complaint
     match event:
         case Complaint.ComplaintFiled(filing=filing, deadlines=deadlines, at=at):

@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.disputes.hearing import api
+from services.intake.disputes.hearing import handlers
 from shared.case.case import Case
 from shared.case.disputes.hearing import find_latest_hearing
 from shared.case.people.representation import can_act_for_applicant
@@ -30,23 +30,23 @@ def list_hearing_reply_commands(
     can_waive = now < hearing.earliest_refusal_time
     if can_act_for_applicant(case, caller, now):
         scans = _build_scan_upload_field_schema(case, language, is_required=False)
-        yield CandidateCommand("object", api.object_to_refusal, path_params, {"at": None}, schema=scans)
+        yield CandidateCommand("object", handlers.object_to_refusal, path_params, {"at": None}, schema=scans)
         if can_waive:
             presets: dict[str, Any] = {**announcement, "at": None, "scans": []}
-            yield CandidateCommand("waive-hearing", api.waive_hearing, path_params, presets)
+            yield CandidateCommand("waive-hearing", handlers.waive_hearing, path_params, presets)
     else:
         scans = _build_scan_upload_field_schema(case, language, is_required=True)
-        yield CandidateCommand("record-objection", api.object_to_refusal, path_params, schema=scans)
+        yield CandidateCommand("record-objection", handlers.object_to_refusal, path_params, schema=scans)
         if can_waive:
-            yield CandidateCommand("record-waiver", api.waive_hearing, path_params, announcement, schema=scans)
+            yield CandidateCommand("record-waiver", handlers.waive_hearing, path_params, announcement, schema=scans)
 
 
 def build_announce_refusal_commands(case: Case) -> RefusalAnnouncementCommands:
     path_params = {"application": case.application}
     return RefusalAnnouncementCommands(
         "check",
-        CandidateCommand("intend-refusal", api.announce_refusal, path_params),
-        CandidateCommand("intend-refusal-again", api.announce_refusal, path_params),
+        CandidateCommand("intend-refusal", handlers.announce_refusal, path_params),
+        CandidateCommand("intend-refusal-again", handlers.announce_refusal, path_params),
     )
 
 

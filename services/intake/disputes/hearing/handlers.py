@@ -6,6 +6,7 @@ They announce a refusal that is planned at the document check, and record replie
 from datetime import datetime
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.handlers import authorize_procedure_step, load_current_case
 from services.intake.cases.conversation.access import authorize_message_sender
 from services.intake.disputes.hearing import refusals
@@ -28,15 +29,19 @@ from shared.documents.hearing import (
     record_refusal_announcement,
 )
 from shared.documents.issuing import DocumentIssuer
-from shared.identity.roles import Role
+from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.documents import find_document_metadata_by_digest
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 from shared.web.hearing_routes import AnnounceRefusal, announce_refusal_in_step
 
 MAX_OBJECTIONS_PER_ANNOUNCEMENT = 5
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications/{{application}}/hearing", tags=["hearing"])
 
+
+@router.command("/announcements", "Announce that the check is going to refuse the application", roles=OFFICIAL_ROLES)
 async def announce_refusal(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: AnnounceRefusal, issuer: DocumentIssuer
 ) -> str:
@@ -62,6 +67,7 @@ async def announce_refusal_by_system(
         )
 
 
+@router.command("/objections", "Object to the announced refusal", roles=[Role.APPLICANT, Role.CHANCELLERY])
 async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application: UUID, command: ObjectToRefusal) -> str:
     """Record the applicant's objection to an announced refusal. A late objection is accepted until the refusal is made."""
     case = await load_current_case(work, acting, application)
@@ -85,6 +91,9 @@ async def object_to_refusal(work: UnitOfWork, acting: ActorContext, application:
     return case.subject
 
 
+@router.command(
+    "/waiver", "Waive the hearing, so that the office may decide at once", roles=[Role.APPLICANT, Role.CHANCELLERY]
+)
 async def waive_hearing(work: UnitOfWork, acting: ActorContext, application: UUID, command: WaiveHearing) -> str:
     """Record that the applicant waives the hearing, so that the office may decide at once. A repeat changes nothing."""
     case = await load_current_case(work, acting, application)

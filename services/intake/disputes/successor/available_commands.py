@@ -1,6 +1,6 @@
 """Builds the command with which an office's head cancels a refusal, so that the application is decided again."""
 
-from services.intake.disputes.successor import api
+from services.intake.disputes.successor import handlers
 from shared.case.case import Case
 from shared.case.successors import find_decision_cancelled_event
 from shared.identity.roles import Role
@@ -14,6 +14,6 @@ def list_commands_to_cancel_refusal(case: Case, caller: Caller) -> list[Candidat
         return []
     return [
         CandidateCommand(
-            "cancel-refusal", api.cancel_refusal, {"application": case.subject}, preset_fields={"at": None}
+            "cancel-refusal", handlers.cancel_refusal, {"application": case.subject}, preset_fields={"at": None}
         )
     ]

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from uuid import UUID, uuid5
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.cases.application.domain import Application
 from services.intake.cases.application.handlers import load_current_case
 from services.intake.cases.application.publish import registration_to_integration_event
@@ -33,9 +34,19 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
+
+@router.command(
+    "/{application}/cancellation",
+    "Cancel a refusal unasked, and have the application decided again",
+    roles=[Role.HEAD],
+    description="Cancel a refusal and register a new case for the same application. The response's `id` is the new "
+    "case's id.\n\nThe refused case stays ended.",
+)
 async def cancel_refusal(work: UnitOfWork, acting: ActorContext, application: UUID, command: CancelRefusal) -> str:
     """Cancel a refusal on the initiative of the provider's head, and return the id of the new case that replaces it."""
     case = await load_current_case(work, acting, application)

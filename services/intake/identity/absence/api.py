@@ -4,28 +4,13 @@ from uuid import UUID
 
 from fastapi import APIRouter, Request
 
-from services.intake.access import INTAKE_API_PREFIX, OfficeHeadCaller, OfficeHeadCommandRequest
-from services.intake.identity.absence import commands, handlers
+from services.intake.access import INTAKE_API_PREFIX, OfficeHeadCaller
 from services.intake.identity.absence.domain import ExecutorAbsences
 from services.intake.identity.absence.schemas import ExecutorAbsenceResponse
 from shared.identity.roles import Role
-from shared.web.command_execution import CommandAcceptedResponse, get_service_node
+from shared.web.command_execution import get_service_node
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/executors/{{executor}}", tags=["executors"])
-
-
-@router.post("/absences", name="absence", summary="Record that an executor is away, and who acts for them")
-async def record_absence(
-    executor: UUID, by: OfficeHeadCommandRequest, command: commands.RecordExecutorAbsence
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.record_absence, executor, command)
-
-
-@router.post("/return", name="back", summary="Record that an executor returned earlier than planned")
-async def end_absence_early(
-    executor: UUID, by: OfficeHeadCommandRequest, command: commands.RecordExecutorReturn
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.record_executor_return, executor, command)
 
 
 @router.get("/absences", name="absences", summary="List an executor's absences")

@@ -5,15 +5,26 @@ The head of the office sends these commands and names a deputy, who acts on beha
 
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.identity.absence.commands import RecordExecutorAbsence, RecordExecutorReturn
 from services.intake.identity.absence.domain import ExecutorAbsences, validate_absence
 from services.intake.identity.account.accounts import load_account_by_id
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/executors/{{executor}}", tags=["executors"])
 
+
+@router.command(
+    "/absences",
+    "Record that an executor is away, and who acts for them",
+    roles=[Role.HEAD],
+    dry_run=False,
+    name="absence",
+)
 async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordExecutorAbsence) -> str:
     """Record an executor's absence and deputy.
 
@@ -33,6 +44,9 @@ async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID,
     return str(executor)
 
 
+@router.command(
+    "/return", "Record that an executor returned earlier than planned", roles=[Role.HEAD], dry_run=False, name="back"
+)
 async def record_executor_return(
     work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordExecutorReturn
 ) -> str:

@@ -348,36 +348,11 @@ async def issue_code_to_new_applicant(
     )
 
 
-@router.post("/accounts/{account}/grants", name="grant", summary="Grant a role")
-async def grant_account_role(
-    account: UUID, by: OperatorCommandRequest, command: AccountRoleGrant
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.grant_role, account, command)
-
-
-@router.post(
-    "/accounts/{account}/revocations",
-    name="revoke",
-    summary="Revoke a role; issued tokens lose it within five seconds",
-)
-async def revoke_account_role(
-    account: UUID, by: OperatorCommandRequest, command: AccountRoleGrant
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.revoke_role, account, command)
-
-
 @router.post("/accounts/{account}/contact", name="give_contact", summary="Set an official's email address and language")
 async def set_account_contact_details(
     account: UUID, by: OperatorCommandRequest, command: commands.SetContactDetails
 ) -> CommandAcceptedResponse:
     return await by.execute(handlers.set_contact_details, account, command)
-
-
-@router.post("/accounts/{account}/password", summary="Set a new password; all sessions end")
-async def set_password(
-    account: UUID, by: OperatorCommandRequest, command: commands.SetPassword
-) -> CommandAcceptedResponse:
-    return await by.execute(handlers.set_password, account, command)
 
 
 @router.post("/persons/{account}/erasure", name="erase", summary="Permanently erase a person's data")

@@ -7,6 +7,7 @@ official must confirm.
 
 from uuid import UUID, uuid4
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.identity.account import accounts
 from services.intake.identity.account.commands import DecideCounterRequest, IssuePasswordCodeAtCounter
 from services.intake.identity.account.domain import Account
@@ -28,6 +29,7 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
 ROLES_THAT_CONFIRM_CLERK_REQUESTS = (Role.HEAD, Role.CHANCELLERY)
@@ -35,6 +37,8 @@ ROLES_THAT_CONFIRM_CLERK_REQUESTS = (Role.HEAD, Role.CHANCELLERY)
 ACCOUNTS_WITH_CLERK_REQUESTS_SQL = """select distinct stream from events
   where type = 'account.counter-asked' and data::jsonb ->> 'office' = any($1::text[])
     and (data::jsonb ->> 'until')::timestamptz >= $2"""
+
+router = CommandRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 
 
 def get_office_that_registered_case(case: Case) -> str:
@@ -125,6 +129,12 @@ async def issue_password_code_at_counter(
     return case.subject
 
 
+@router.command(
+    "/applications/{application}/counter-requests/confirmations",
+    "Confirm a colleague's request to replace an account's password or name",
+    roles=ROLES_THAT_CONFIRM_CLERK_REQUESTS,
+    name="confirm_counter_request",
+)
 async def confirm_request(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: DecideCounterRequest
 ) -> str:
@@ -140,6 +150,12 @@ async def confirm_request(
     return case.subject
 
 
+@router.command(
+    "/applications/{application}/counter-requests/refusals",
+    "Decline or withdraw a request to replace an account's password or name",
+    roles=ROLES_THAT_CONFIRM_CLERK_REQUESTS,
+    name="decline_counter_request",
+)
 async def decline_request(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: DecideCounterRequest
 ) -> str:

@@ -2,13 +2,11 @@
 
 from collections.abc import Iterator
 from typing import Annotated
-from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
 from services.intake.identity.account import accounts, counter, notices, sessions
-from services.intake.identity.account.commands import DecideCounterRequest
 from services.intake.identity.account.domain import Account
 from services.intake.identity.account.password_codes import CounterRequest
 from services.intake.identity.account.schemas import (
@@ -25,14 +23,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.texts import get_display_name_for_code
 from shared.web.access import allow_roles
 from shared.web.available_commands.offer import CandidateCommand
-from shared.web.command_execution import CommandAcceptedResponse
-from shared.web.command_request import CommandRequest, begin_unit_of_work_for_reading, command_request_for_roles
+from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 
 ConfirmingOfficialCaller = Annotated[Caller, Depends(allow_roles(*counter.ROLES_THAT_CONFIRM_CLERK_REQUESTS))]
-ConfirmingCommandRequest = Annotated[
-    CommandRequest, command_request_for_roles(*counter.ROLES_THAT_CONFIRM_CLERK_REQUESTS)
-]
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 
@@ -80,26 +74,6 @@ async def list_counter_requests(request: Request, caller: ConfirmingOfficialCall
     ]
 
 
-@router.post(
-    "/applications/{application}/counter-requests/confirmations",
-    summary="Confirm a colleague's request to replace an account's password or name",
-)
-async def confirm_counter_request(
-    application: UUID, by: ConfirmingCommandRequest, command: DecideCounterRequest
-) -> CommandAcceptedResponse:
-    return await by.execute(counter.confirm_request, application, command)
-
-
-@router.post(
-    "/applications/{application}/counter-requests/refusals",
-    summary="Decline or withdraw a request to replace an account's password or name",
-)
-async def decline_counter_request(
-    application: UUID, by: ConfirmingCommandRequest, command: DecideCounterRequest
-) -> CommandAcceptedResponse:
-    return await by.execute(counter.decline_request, application, command)
-
-
 async def list_commands_to_decide_clerk_requests(
     work: UnitOfWork, case: Case, caller: Caller
 ) -> list[CandidateCommand]:
@@ -120,12 +94,12 @@ def _iter_confirm_and_decline_commands(
     path_params, preset, item = {"application": case.application}, {"request": str(asked.id)}, str(asked.id)
     if asked.name:
         yield CandidateCommand(
-            "confirm-account-name", confirm_counter_request, path_params, preset, item=item, summary_values=summary
+            "confirm-account-name", counter.confirm_request, path_params, preset, item=item, summary_values=summary
         )
     else:
         yield CandidateCommand(
-            "confirm-code", confirm_counter_request, path_params, preset, item=item, summary_values=summary
+            "confirm-code", counter.confirm_request, path_params, preset, item=item, summary_values=summary
         )
     yield CandidateCommand(
-        "decline-counter-request", decline_counter_request, path_params, preset, item=item, summary_values=summary
+        "decline-counter-request", counter.decline_request, path_params, preset, item=item, summary_values=summary
     )

@@ -2,6 +2,7 @@
 
 from uuid import UUID, uuid4
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.identity.account import accounts, credentials, sessions
 from services.intake.identity.account.commands import (
     BecomeFirstOperator,
@@ -35,7 +36,10 @@ from shared.identity.passwords import hash_password, verify_password
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
+
+router = CommandRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 
 
 async def open_account(
@@ -90,6 +94,7 @@ async def open_account_by_certificate(
     return str(account.account)
 
 
+@router.command("/accounts/{account}/grants", "Grant a role", roles=[Role.OPERATOR], name="grant")
 async def grant_role(work: UnitOfWork, acting: ActorContext, account: UUID, grant: AccountRoleGrant) -> str:
     """Grant a role. Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody if the grant's
     scope is invalid.
@@ -103,6 +108,12 @@ async def grant_role(work: UnitOfWork, acting: ActorContext, account: UUID, gran
     return str(account)
 
 
+@router.command(
+    "/accounts/{account}/revocations",
+    "Revoke a role; issued tokens lose it within five seconds",
+    roles=[Role.OPERATOR],
+    name="revoke",
+)
 async def revoke_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: AccountRoleGrant) -> str:
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.revoke_role(grant)
@@ -124,6 +135,7 @@ async def set_contact_details(work: UnitOfWork, acting: ActorContext, account: U
     return str(account)
 
 
+@router.command("/accounts/{account}/password", "Set a new password; all sessions end", roles=[Role.OPERATOR])
 async def set_password(work: UnitOfWork, _: ActorContext, account: UUID, command: SetPassword) -> str:
     aggregate = await accounts.load_account_by_id(work, account)
     await store_password(work, aggregate, command.password, IdentifiedBy.OPERATOR)

@@ -4,16 +4,12 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request
 
-from services.intake.access import INTAKE_API_PREFIX, OperatorRequestWithoutDryRun
-from services.intake.identity.policy import handlers
-from services.intake.identity.policy.commands import SwitchPolicy
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.identity.policy.queries import list_provider_policies
 from services.intake.identity.policy.schemas import ProviderPolicyResponse
-from shared.case.policies import Policy
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
-from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 
@@ -31,14 +27,3 @@ async def list_policies(
     if caller.has_role(Role.OPERATOR) or caller.has_role(Role.AUDITOR):
         return policies
     return [policy for policy in policies if caller.has_role(Role.HEAD, provider=policy.provider)]
-
-
-@router.put("/providers/{provider}/policies/{name}", summary="Switch a provider's policy on or off")
-async def switch_policy(
-    provider: str, name: Policy, by: OperatorRequestWithoutDryRun, command: SwitchPolicy
-) -> CommandAcceptedResponse:
-    """Switch one of a provider's policies on or off. The change also applies to cases in progress.
-
-    When a policy is switched off, the provider's head and the auditors are notified.
-    """
-    return await by.execute(handlers.switch_policy, provider, name, command)

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.identity.account.accounts import list_role_holders
 from services.intake.identity.policy.commands import SwitchPolicy
 from shared.case.loading import load_regulation_edition_contents
@@ -12,15 +13,27 @@ from shared.contracts.intake import PolicySet
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.security_log import SecurityEntryKind
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=INTAKE_API_PREFIX, tags=["policies"])
 
-async def switch_policy(work: UnitOfWork, _: ActorContext, provider: str, policy: Policy, command: SwitchPolicy) -> str:
+
+@router.command(
+    "/providers/{provider}/policies/{name}",
+    "Switch a provider's policy on or off",
+    roles=[Role.OPERATOR],
+    dry_run=False,
+    method="PUT",
+    description="Switch one of a provider's policies on or off. The change also applies to cases in progress.\n\nWhen a"
+    " policy is switched off, the provider's head and the auditors are notified.",
+)
+async def switch_policy(work: UnitOfWork, _: ActorContext, provider: str, name: Policy, command: SwitchPolicy) -> str:
     """Switch one policy of a service provider. Raise UnknownServiceProvider if no procedure names that provider."""
     known = {edition.procedure.provider.code for edition in await load_regulation_edition_contents(work.store)}
     if provider not in known:
         raise UnknownServiceProvider(known=sorted(known))
-    await record_policy_changes(work, [provider], [policy], on=command.on)
+    await record_policy_changes(work, [provider], [name], on=command.on)
     return provider
 
 

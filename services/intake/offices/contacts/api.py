@@ -2,22 +2,16 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Path, Query, Request
+from fastapi import APIRouter, Depends, Query, Request
 
 from services.intake.access import INTAKE_API_PREFIX
-from services.intake.offices.contacts import handlers
-from services.intake.offices.contacts.commands import SetOfficeDetails
 from services.intake.offices.contacts.directory import load_office, load_offices
+from services.intake.offices.contacts.handlers import OfficeCode
 from services.intake.offices.contacts.schemas import OfficeDetailsResponse, build_office_response
 from shared.case.people.offices import load_details_of_offices, load_office_details
-from shared.identity.roles import Role
 from shared.web.access import allow_anyone
-from shared.web.command_execution import CommandAcceptedResponse, get_service_node
-from shared.web.command_request import CommandRequest, command_request_without_dry_run
+from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
-
-OfficeCode = Annotated[str, Path(description="A provider's code, or an office's, such as `akimat` or `akim/shu`")]
-HeadOrOperatorRequest = Annotated[CommandRequest, command_request_without_dry_run(Role.HEAD, Role.OPERATOR)]
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/offices", tags=["offices"])
 
@@ -41,11 +35,3 @@ async def get_office_details(request: Request, office: OfficeCode, language: Req
     work = await get_service_node(request).begin_unit_of_work()
     known_office = await load_office(work.store, office)
     return build_office_response(known_office, await load_office_details(work, office), language)
-
-
-@router.put("/{office:path}/details", summary="Set an office's address, hours and telephone")
-async def set_office_details(
-    office: OfficeCode, by: HeadOrOperatorRequest, command: SetOfficeDetails
-) -> CommandAcceptedResponse:
-    """Set the details that pages, letters and new documents show for this office. Existing documents do not change."""
-    return await by.execute(handlers.set_office_details, office, command)

@@ -1,5 +1,10 @@
 """The command handler that sets an office's details."""
 
+from typing import Annotated
+
+from fastapi import Path
+
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.offices.contacts.commands import OfficeTextInput, SetOfficeDetails
 from services.intake.offices.contacts.directory import load_office
 from services.intake.offices.contacts.refusals import ServiceOfAnotherOffice
@@ -8,16 +13,31 @@ from shared.contracts.offices import OfficeDetailsSet, TranslatedText
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+OfficeCode = Annotated[str, Path(description="A provider's code, or an office's, such as `akimat` or `akim/shu`")]
+router = CommandRouter(prefix=f"{INTAKE_API_PREFIX}/offices", tags=["offices"])
 
-async def set_office_details(work: UnitOfWork, acting: ActorContext, code: str, command: SetOfficeDetails) -> str:
+
+@router.command(
+    "/{office:path}/details",
+    "Set an office's address, hours and telephone",
+    roles=[Role.HEAD, Role.OPERATOR],
+    dry_run=False,
+    method="PUT",
+    description="Set the details that pages, letters and new documents show for this office. Existing documents do "
+    "not change.",
+)
+async def set_office_details(
+    work: UnitOfWork, acting: ActorContext, office_id: OfficeCode, command: SetOfficeDetails
+) -> str:
     """Publish an office's address, hours and other details if they have changed. Only its head or the operator may do so."""
     if acting.caller.has_role(Role.OPERATOR):
         work.actor = build_event_actor(acting.caller, Role.OPERATOR)
     else:
-        work.actor = build_event_actor(acting.caller, Role.HEAD, provider=code)
-    office, current = await load_office(work.store, code), await load_office_details(work, code)
+        work.actor = build_event_actor(acting.caller, Role.HEAD, provider=office_id)
+    office, current = await load_office(work.store, office_id), await load_office_details(work, office_id)
     if command.eligibility is None:
         eligibility = current.eligibility if current else {}
     elif command.eligibility.keys() - office.services.keys():
@@ -26,7 +46,7 @@ async def set_office_details(work: UnitOfWork, acting: ActorContext, code: str, 
         eligibility = {service: _fill_missing_languages(text) for service, text in command.eligibility.items()}
     details = OfficeDetailsSet(
         happened_at=work.now,
-        office=code,
+        office=office_id,
         address=_fill_missing_languages(command.address),
         hours=_fill_missing_languages(command.hours),
         telephone=command.telephone,
@@ -34,8 +54,8 @@ async def set_office_details(work: UnitOfWork, acting: ActorContext, code: str, 
         eligibility=eligibility,
     )
     if current is None or details != current.model_copy(update={"happened_at": work.now}):
-        work.record_integration_event(build_subject_id_for_office(code), details)
-    return code
+        work.record_integration_event(build_subject_id_for_office(office_id), details)
+    return office_id
 
 
 def _fill_missing_languages(text: OfficeTextInput) -> TranslatedText:

@@ -13,6 +13,7 @@ from services.intake.identity.account.login import get_installation_secret
 from services.intake.identity.account.password_codes import PASSWORD_CODE_LIFETIME
 from services.intake.identity.account.schemas import PasswordSetupCodeResponse
 from services.intake.offices.staff import commands, handlers
+from services.intake.offices.staff.handlers import ACCOUNT_PATH
 from services.intake.offices.staff.lookup import (
     build_official_summaries,
     must_hide_name_and_email_of_account,
@@ -34,14 +35,11 @@ from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.lookups import find_application_numbers
 from shared.pagination import Cursor, Page, PageSize
-from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import is_demo_installation
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
-
-ACCOUNT_PATH = "/accounts/{account}"
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["staff"])
 
@@ -133,22 +131,6 @@ async def get_account(
     if await must_hide_name_and_email_of_account(work, caller, aggregate):
         return person.model_copy(update={"name": None, "email": None, "withheld": True})
     return person
-
-
-@router.put(f"{ACCOUNT_PATH}/grants", name="hold_roles", summary="Replace an account's roles")
-async def set_account_roles(
-    account: UUID, by: OperatorCommandRequest, command: commands.ReplaceAccountRoles
-) -> CommandAcceptedResponse:
-    """Set the full list of the account's roles. Tokens already issued lose a removed role within five seconds."""
-    return await by.execute(handlers.replace_roles, account, command)
-
-
-@router.post(f"{ACCOUNT_PATH}/name", name="call", summary="Correct the name on an account")
-async def correct_account_holder_name(
-    account: UUID, by: OperatorCommandRequest, command: commands.Call
-) -> CommandAcceptedResponse:
-    """Change the name of the account's holder."""
-    return await by.execute(handlers.rename_account, account, command)
 
 
 @router.post(

@@ -8,8 +8,9 @@ from typing import Any
 
 from services.intake.identity.account import api as accounts
 from services.intake.identity.account.domain import Account
+from services.intake.identity.account.handlers import grant_role
 from services.intake.identity.account.strong_login.api import reset_second_factor
-from services.intake.offices.staff import api
+from services.intake.offices.staff import api, handlers
 from services.intake.offices.staff.handlers import APPLICANT_AND_REPRESENTATIVE_ROLES
 from services.intake.offices.staff.importing import api as importing
 from services.intake.offices.staff.posts import list_required_staff_positions
@@ -64,7 +65,7 @@ def list_account_commands(
     choices = {"body": f"{EVALUATED_STATE_BODIES_URL}/options"}
     yield CandidateCommand(
         "name-reporter",
-        accounts.grant_account_role,
+        grant_role,
         path_params,
         reporter,
         choices,
@@ -75,7 +76,7 @@ def list_account_commands(
     yield CandidateCommand(
         "reset-second-factor", reset_second_factor, path_params, summary_values=code_command.summary_values
     )
-    yield CandidateCommand("call-otherwise", api.correct_account_holder_name, path_params)
+    yield CandidateCommand("call-otherwise", handlers.rename_account, path_params)
     yield CandidateCommand("give-contact", accounts.set_account_contact_details, path_params)
 
 
@@ -96,7 +97,7 @@ def _build_set_roles_command(
     example_grants = next(([*held, grant] for grant in selectable if grant not in held), [])
     return CandidateCommand(
         "hold-roles",
-        api.set_account_roles,
+        handlers.replace_roles,
         path_params,
         schema={
             "grants": _build_role_selection_schema(selectable, editions, language)

@@ -2,6 +2,7 @@
 
 from uuid import UUID
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.identity.account import accounts
 from services.intake.identity.account.grants import require_no_self_grant, validate_role_grant_scope
 from services.intake.identity.account.handlers import (
@@ -14,12 +15,25 @@ from services.intake.offices.staff.refusals import CannotRevokeOwnOperatorRole
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
 APPLICANT_AND_REPRESENTATIVE_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 """Roles that come from filing an application. The operator cannot grant or revoke them."""
 
+ACCOUNT_PATH = "/accounts/{account}"
+router = CommandRouter(prefix=INTAKE_API_PREFIX, tags=["staff"])
 
+
+@router.command(
+    f"{ACCOUNT_PATH}/grants",
+    "Replace an account's roles",
+    roles=[Role.OPERATOR],
+    method="PUT",
+    name="hold_roles",
+    description="Set the full list of the account's roles. Tokens already issued lose a removed role within five "
+    "seconds.",
+)
 async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, command: ReplaceAccountRoles) -> str:
     """Replace an account's official roles.
 
@@ -42,6 +56,13 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
     return str(account)
 
 
+@router.command(
+    f"{ACCOUNT_PATH}/name",
+    "Correct the name on an account",
+    roles=[Role.OPERATOR],
+    name="call",
+    description="Change the name of the account's holder.",
+)
 async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, command: Call) -> str:
     """Correct or change the name of the account's holder."""
     aggregate = await accounts.load_account_by_id(work, account)

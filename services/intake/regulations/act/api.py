@@ -9,8 +9,6 @@ from services.intake.access import INTAKE_API_PREFIX, OperatorCaller, OperatorCo
 from services.intake.regulations.act import handlers
 from services.intake.regulations.act.commands import (
     AnnounceCallForApplications,
-    CopyLegalActForRegion,
-    SetStatutoryReferenceAmount,
 )
 from services.intake.regulations.act.domain import LegalActAggregate
 from services.intake.regulations.act.parsing import parse_act_archive
@@ -134,23 +132,6 @@ async def download_act_archive(act: str, request: Request, caller: OperatorCalle
 
 
 @router.post(
-    "/procedures/{act}/{procedure}/takeover",
-    name="take_over",
-    summary="Publish a region's own act as an adapted copy of this procedure",
-)
-async def publish_regional_copy_of_act(
-    act: str, procedure: str, by: OperatorCommandRequest, command: CopyLegalActForRegion
-) -> CommandAcceptedResponse:
-    """Copy a legal act for another region, replace the details given in the request, and publish the copy.
-
-    `values` replaces the original's amounts, time limits and documents; what it leaves out stays as in the original.
-    The copy can then be downloaded as a ZIP archive. Comments in its files mark every place that has still to be
-    compared with the region's own legal text.
-    """
-    return await by.execute(handlers.adapt_act_for_region, act, procedure, command)
-
-
-@router.post(
     "/procedures/{act}/{procedure}/calls", name="announce_call", summary="Announce a call for applications, or move one"
 )
 async def announce_call_for_applications(
@@ -161,17 +142,3 @@ async def announce_call_for_applications(
     Cases filed earlier keep their edition.
     """
     return await by.execute(handlers.announce_call_for_applications, f"{act}/{procedure}", command)
-
-
-@router.post(
-    "/acts/{act}/figures", name="set_figure", summary="Set a statutory figure that the act uses, from a given day"
-)
-async def set_reference_amount(
-    act: str, by: OperatorCommandRequest, command: SetStatutoryReferenceAmount
-) -> CommandAcceptedResponse:
-    """Set a statutory reference amount, such as the monthly calculation index (MCI).
-
-    It also applies to cases in progress, but sums already calculated do not change. To correct a value, send another
-    value for the same day.
-    """
-    return await by.execute(handlers.set_reference_amount, act, command)

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from services.intake.regulations.act import api
+from services.intake.regulations.act import api, handlers
 from services.intake.regulations.act.calls import list_calls_for_applications
 from services.intake.regulations.act.examples import list_example_editions
 from services.intake.regulations.act.figures import find_missing_reference_amount_date, list_reference_amount_codes
@@ -46,7 +46,7 @@ def list_available_commands(
         since = find_missing_reference_amount_date(edition.act, code, local_now.date(), entered) or local_now.date()
         yield CandidateCommand(
             "set-figure",
-            api.set_reference_amount,
+            handlers.set_reference_amount,
             {"act": act},
             {"figure": code},
             item=code,
@@ -98,7 +98,7 @@ def _build_copy_act_for_region_command(
     schemas = _build_optional_fields_of_act_copy_form(edition.act, bool(others), language)
     return CandidateCommand(
         "take-over-act",
-        api.publish_regional_copy_of_act,
+        handlers.adapt_act_for_region,
         {"act": act, "procedure": procedure},
         preset_fields={name: default for name, default in ACT_COPY_FORM_FIELD_DEFAULTS.items() if name not in schemas},
         choices={
@@ -115,7 +115,7 @@ def _build_optional_fields_of_act_copy_form(act: LegalAct, has_others: bool, lan
 
     These are the fields of the `CopyLegalActForRegion` request that apply only to some acts.
     """
-    fields = get_request_body_schema(api.publish_regional_copy_of_act)["properties"]
+    fields = get_request_body_schema(handlers.adapt_act_for_region)["properties"]
     offices = {
         code: fields["name"] | {"title": getattr(office.title, language)}
         for code, office in act.offices.items()

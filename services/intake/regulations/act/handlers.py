@@ -8,6 +8,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from zoneinfo import ZoneInfo
 
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.identity.policy.handlers import record_policy_changes
 from services.intake.numbers import list_providers_that_issued_numbers
 from services.intake.regulations.act.archive import ACT_FILE_NAME, pack_act_archive, unpack_act_bytes
@@ -60,6 +61,7 @@ from shared.documents.published import (
     parse_contract_party_details,
 )
 from shared.documents.templates import find_legal_act_folder
+from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.act import RegulationEdition
 from shared.procedure.calls import Call
@@ -73,9 +75,22 @@ from shared.procedure.editions import (
 from shared.refusal import NotFound
 from shared.texts.languages import LANGUAGES
 from shared.texts.sentences import message_in_language, translate_message
+from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext
 
+router = CommandRouter(prefix=INTAKE_API_PREFIX, tags=["acts"])
 
+
+@router.command(
+    "/procedures/{act}/{procedure}/takeover",
+    "Publish a region's own act as an adapted copy of this procedure",
+    roles=[Role.OPERATOR],
+    name="take_over",
+    description="Copy a legal act for another region, replace the details given in the request, and publish the copy."
+    "\n\n`values` replaces the original's amounts, time limits and documents; what it leaves out stays as "
+    "in the original. The copy can then be downloaded as a ZIP archive. Comments in its files mark every "
+    "place that has still to be compared with the region's own legal text.",
+)
 async def adapt_act_for_region(
     work: UnitOfWork, acting: ActorContext, act: str, procedure: str, command: CopyLegalActForRegion
 ) -> str:
@@ -343,6 +358,15 @@ async def _publish_editions_with_application_period(
         )
 
 
+@router.command(
+    "/acts/{act}/figures",
+    "Set a statutory figure that the act uses, from a given day",
+    roles=[Role.OPERATOR],
+    name="set_figure",
+    description="Set a statutory reference amount, such as the monthly calculation index (MCI).\n\nIt also applies to "
+    "cases in progress, but sums already calculated do not change. To correct a value, send another value"
+    " for the same day.",
+)
 async def set_reference_amount(
     work: UnitOfWork, _: ActorContext, act: str, command: SetStatutoryReferenceAmount
 ) -> str:

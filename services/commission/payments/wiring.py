@@ -1,0 +1,24 @@
+"""Pay lists, payment orders and their oversight."""
+
+from services.commission.payments.order import api as order_api
+from services.commission.payments.order import domain as order_domain
+from services.commission.payments.oversight import api as oversight_api
+from services.commission.payments.payment import api as payment_api
+from services.commission.payments.payment import available_commands_api as payment_available_commands_api
+from services.commission.payments.payment import confirmation_api, confirming
+from services.commission.payments.payment import domain as payment_domain
+from services.commission.payments.payment.projections import ENTITLEMENTS_PROJECTION
+from shared.web.area import Area
+
+AREA = Area(
+    routers=(
+        payment_api.router,
+        payment_available_commands_api.router,
+        confirmation_api.router,
+        confirming.router,
+        *order_api.ROUTERS,
+        oversight_api.router,
+    ),
+    event_classes=(payment_domain.EVENT_CLASSES_BY_STORED_NAME, order_domain.EVENT_CLASSES_BY_STORED_NAME),
+    projections=(ENTITLEMENTS_PROJECTION,),
+)
