@@ -65,7 +65,7 @@ class Refused(Exception):
 
     @classmethod
     def text_key(cls) -> str:
-        """Return the key of the refusal's texts in `shared/texts/problems`."""
+        """Return the key of the refusal's texts under `problems` in `shared/texts`."""
         return cls.code()
 
     def __reduce__(self) -> tuple[Any, ...]:

@@ -30,7 +30,7 @@ from services.portal.payments.budgets import BUDGETS_API_PATH
 from services.portal.payments.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
-from shared.texts.texts import load_display_names
+from shared.texts.commands import load_command_texts
 
 DRY_RUN_MODE_BY_QUERY_PARAMETER = {"check": "1", "text": "text"}
 """Maps a query parameter of a form submission to the API's dry-run mode, in which nothing is saved.
@@ -293,8 +293,8 @@ def _build_success_message(visit: PortalRequestContext, offer: Mapping[str, Any]
     if any(line["format"] == "pending" for line in offer.get("says", ())):
         return visit.translate("passed-for-confirmation")
     if "organisations" not in result:
-        texts = load_display_names("command-results")
-        return texts[offer["name"]].render(visit.language, {}) if offer["name"] in texts else visit.translate("done")
+        text = load_command_texts().commands.get(offer["name"])
+        return text.done.render(visit.language, {}) if text else visit.translate("done")
     return (
         visit.translate("taken-before")
         if result["again"]

@@ -13,6 +13,7 @@ from pydantic import BaseModel, ConfigDict, StringConstraints, TypeAdapter
 
 from shared.texts.amounts import format_money
 from shared.texts.bundled_yaml import load_bundled_yaml
+from shared.texts.features import load_feature_texts
 from shared.texts.languages import Language
 
 _TEXTS_DIR = Path(__file__).parent
@@ -90,17 +91,8 @@ def get_display_name_for_code(kind: str, code: str, language: Language) -> str:
 
 @cache
 def load_problem_texts() -> dict[str, ProblemText]:
-    """Load the texts of API error responses from all files, by error code.
-
-    Raise ValueError if two files define the same code.
-    """
-    merged: dict[str, ProblemText] = {}
-    for file in sorted((_TEXTS_DIR / "problems").glob("*.yaml")):
-        area = TypeAdapter(dict[str, ProblemText]).validate_python(load_bundled_yaml(file))
-        if duplicates := merged.keys() & area.keys():
-            raise ValueError(f"{file.name} defines again: {sorted(duplicates)}")
-        merged |= area
-    return merged
+    """Load the texts of API error responses, by error code."""
+    return TypeAdapter(dict[str, ProblemText]).validate_python(load_feature_texts()["problems"])
 
 
 @cache

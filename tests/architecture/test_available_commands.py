@@ -12,7 +12,7 @@ from fastapi.routing import iter_route_contexts
 from shared.procedure.editions import load_all_editions
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES
-from shared.texts.texts import TrilingualText, load_display_names
+from shared.texts.texts import TrilingualText
 from shared.web.available_commands.form import get_request_body_schema
 from shared.web.command_router import get_declared_function
 from tests.architecture.sources import list_sources
@@ -97,9 +97,6 @@ class TestCommandTexts:
     def test_command_texts_match_the_available_commands_exactly(self) -> None:
         assert {name for name, _ in OFFERS} == set(load_command_texts().commands)
 
-    def test_every_command_has_a_sentence_that_confirms_it(self) -> None:
-        assert set(load_display_names("command-results")) == set(load_command_texts().commands)
-
     @pytest.mark.parametrize(("name", "endpoint"), OFFERS, ids=lambda v: v if isinstance(v, str) else "")
     def test_every_input_field_has_a_title(self, name: str, endpoint: Callable[..., Any]) -> None:
         titled = {*load_command_texts().commands[name].fields, *load_command_texts().fields, *PREFILLED_FIELDS}
@@ -143,7 +140,7 @@ def all_command_texts() -> Iterator[TrilingualText]:
     ]
     all_texts = [
         *command_texts.values.values(),
-        *(t for c in command_texts.commands.values() for t in (c.title, c.effect)),
+        *(t for c in command_texts.commands.values() for t in (c.title, c.effect, c.done)),
     ]
     all_texts += [text for f in field_entries for text in (f.title, f.hint, f.wrong) if text]
     assert all(getattr(text, language).strip() for text in all_texts for language in LANGUAGES)

@@ -181,6 +181,13 @@ class TestUserFacingTexts:
             sentence for sentence in sentences if TECHNICAL_WORD_PATTERN.search(re.sub(r"{[^}]*}", "", sentence))
         ] == []
 
+    def test_errors_of_sittings_and_benefits_have_no_latin_letters_in_kazakh_or_russian(self) -> None:
+        codes = [r.text_key() for r in find_all_refusals() if r.__module__.startswith("services.commission.")]
+        parts = [part for code in codes for _, part in load_problem_texts()[code] if part]
+        sentences = [re.sub(r"{[^}]*}", "", sentence) for part in parts for sentence in (part.kk, part.ru)]
+        assert len(sentences) > 100
+        assert [sentence for sentence in sentences if re.search("[A-Za-z]", sentence)] == []
+
 
 class TestTextCatalog:
     def test_every_text_differs_in_each_language(self) -> None:

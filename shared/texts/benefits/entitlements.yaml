@@ -1,0 +1,236 @@
+commands:
+  set-budget:
+    title: {kk: "Жылдық бюджетті белгілеу", ru: "Установить бюджет года", en: "Set the year's budget"}
+    effect:
+      kk: Осы жылы көмек осы сомадан артық тағайындалмайды.
+      ru: В этом году помощь назначат только в пределах этой суммы.
+      en: Grants in that year cannot exceed this amount.
+    done: {kk: "Жылдық бюджет белгіленді", ru: "Бюджет года установлен", en: "The year's budget is set"}
+    fields:
+      amount:
+        title: {kk: "Жылға бекітілген сома, теңге", ru: "Утверждено на год, тенге", en: "Approved for the year, tenge"}
+        format: money
+  record-payment:
+    title: {kk: "Төлем тізімінен тыс төленді деп белгілеу", ru: "Отметить выплату вне платёжного списка", en: "Record a payment outside the pay lists"}
+    effect:
+      kk: Бүгінге дейін төленуге тиістінің бәрін бөлім өзі жіберіп қойған болса ғана белгілеңіз. Алушыға хабарланады.
+      ru: Отмечайте, только если отдел уже сам отправил всё, что причиталось по сегодняшний день. Получателю сообщат.
+      en: Use this only if the office has already sent everything due by today in another way. The recipient is notified.
+    done: {kk: "Төлем белгіленді", ru: "Выплата отмечена", en: "The payment is recorded"}
+  record-sent-back:
+    title: {kk: "Банк ақшаны қайтарды", ru: "Банк вернул выплату", en: "Record a payment returned by the bank"}
+    effect:
+      kk: Бұл айдың ақшасы қайтадан төленуге тиіс болады. Ол шот қайта енгізілгеннен кейін жіберіледі.
+      ru: Этот месяц снова подлежит выплате. Деньги отправят, когда счёт введут заново.
+      en: The payment for that month becomes due again. It is sent once the account has been entered again.
+    done: {kk: "Банктің ақшаны қайтарғаны жазылды", ru: "Возврат из банка записан", en: "The bank's return is recorded"}
+    fields:
+      month: {title: {kk: "Қай айдікі", ru: "За какой месяц", en: "For which month"}}
+      reason: {title: {kk: "Себебі", ru: "Причина", en: "Why"}}
+  record-return:
+    title: {kk: "Артық төленген ақша қайтарылды", ru: "Излишне выплаченное вернули", en: "Record a repayment"}
+    effect:
+      kk: Қалған қарыз азаяды.
+      ru: Остаток долга уменьшится.
+      en: The amount still owed is reduced.
+    done: {kk: "Ақшаның қайтарылғаны жазылды", ru: "Возврат денег записан", en: "The repayment is recorded"}
+    fields:
+      sum:
+        title: {kk: "Қайтарылған сома, теңге", ru: "Сколько вернули, тенге", en: "Amount repaid, tenge"}
+        format: money
+  choose-cash:
+    title: {kk: "Қолма-қол ақшамен төлеу", ru: "Платить наличными", en: "Pay in cash from now on"}
+    effect:
+      kk: Келесі төлем тізімдерінде шоттың орнына қолма-қол ақша көрсетіледі. Алушыға хабарланады.
+      ru: В следующих платёжных списках вместо счёта будет указана выдача наличными. Получателю сообщат.
+      en: Pay lists from now on say cash instead of an account. The recipient is notified.
+    done: {kk: "Қолма-қол ақшамен төлеу таңдалды", ru: "Выбрана выплата наличными", en: "Payment in cash is chosen"}
+  draw-pay-list:
+    rare: [most]
+    title: {kk: "Төлем тізімін жасау", ru: "Составить платёжный список", en: "Draw up the pay list"}
+    effect:
+      kk: Бүгінге дейін төленуге тиістінің бәрі тізімге кіреді, алушыларға ақшаның банкке жіберілгені хабарланады. Деректемесі жарамсыз адамдар тізімге кірмейді, олардың ақшасы сақталады. Содан кейін кестені жүктеп алып, банкке беріңіз. Төлем саны мен жалпы сома оның екінші парағында. Бір тізімге мың алушыға дейін кіреді.
+      ru: Всё, что причитается по сегодняшний день, войдёт в список; получателям сообщат, что деньги отправлены в банк. Люди без годных реквизитов в список не войдут, их деньги сохранятся. Затем скачайте таблицу и передайте её в банк. Число платежей и итог указаны на её втором листе. В один список входит до тысячи получателей.
+      en: Everything due by today goes on the list, and the recipients are told that it was sent to the bank. People without usable payment details are left off and stay due. Then download the table and give it to the bank. Its count and total are on its second sheet. One list holds up to a thousand recipients.
+    done: {kk: "Төлем тізімі жасалды", ru: "Платёжный список составлен", en: "The pay list is drawn up"}
+    fields:
+      most: {title: {kk: "Ең көп дегенде", ru: "Не больше", en: "At most"}}
+      recipients: {title: {kk: "Алушылар саны", ru: "Получателей", en: "Recipients"}}
+      unbanked: {title: {kk: "Кірмейді: шоты көрсетілмеген", ru: "Не войдут: счёт не указан", en: "Left off: no bank account"}}
+      returned: {title: {kk: "Кірмейді: банк ақшаны қайтарған", ru: "Не войдут: банк вернул выплату", en: "Left off: the bank returned a payment"}}
+      returned_cases:
+        title: {kk: "Алдымен шотты тексеріңіз: банк одан басқа төлемді қайтарған", ru: "Сначала проверьте счёт: с него банк вернул другую выплату", en: "Check the account first: the bank has returned another payment from it"}
+  take-return-back:
+    title: {kk: "Қате жазылған қайтарудың күшін жою", ru: "Отменить ошибочную запись о возврате", en: "Undo a wrongly entered repayment"}
+    effect:
+      kk: Соңғы жазылған қайтару есептелмейді, қарыз сонша өседі. Содан кейін дұрыс соманы жазыңыз.
+      ru: Последний записанный возврат не считается, долг вырастет на эту сумму. Затем запишите верную.
+      en: The last repayment entered no longer counts, and that amount is owed again. Then enter the correct amount.
+    done: {kk: "Қайтару туралы жазбаның күші жойылды", ru: "Запись о возврате отменена", en: "The repayment entry is undone"}
+  name-account:
+    title: {kk: "Банк шотын көрсету", ru: "Указать счёт в банке", en: "Enter the bank account"}
+    effect:
+      kk: Келесі төлем тізімдерінде осы шот тұрады, алушыға оның соңғы таңбалары хабарланады. Банк ақшаны қайтарған шот дұрыс болса, оны қайта енгізіп растаңыз.
+      ru: Этот счёт будет в следующих платёжных списках, получателю сообщат его последние знаки. Если банк вернул выплату, а счёт верен, подтвердите его, введя ещё раз.
+      en: This account is used on pay lists from now on, and the recipient is told its last digits. To confirm an account from which a payment came back, enter it again.
+    done: {kk: "Банк шоты жазылды", ru: "Счёт в банке записан", en: "The bank account is recorded"}
+    fields:
+      iban:
+        title: {kk: "Алушының шоты", ru: "Счёт получателя", en: "The recipient's account"}
+        hint: {kk: "Банк анықтамасындағыдай 20 таңба", ru: "20 знаков, как в справке банка", en: "20 characters, as in the bank's letter"}
+  hand-over:
+    title: {kk: "Заттай берілді деп белгілеу", ru: "Отметить выдачу в натуральной форме", en: "Record that the goods were handed over"}
+    effect:
+      kk: Шешімде аталған зат берілді деп саналады. Ол үшін ақша төленбейді.
+      ru: Названное в решении считается выданным. Деньги за него не выплачивают.
+      en: The goods named in the decision count as handed over. No money is paid for them.
+    done: {kk: "Заттай берілгені белгіленді", ru: "Выдача отмечена", en: "The handover is recorded"}
+
+fields:
+  sent_on:
+    title: {kk: "Қайтқан төлем жіберілген күн", ru: "Когда была отправлена вернувшаяся выплата", en: "When the returned payment was sent"}
+    hint: {kk: "Күнді банктің құжатынан алыңыз: бір айдың ақшасы бірнеше рет жіберілген.", ru: "Возьмите дату из документа банка: за один месяц деньги отправляли не один раз.", en: "Take the date from the bank's paper, because a month was sent more than once."}
+  takes_effect: {title: {kk: "Қашан күшіне енеді", ru: "Когда вступит в силу", en: "Takes effect"}, format: pending}
+  payment:
+    title: {kk: "Ақшаны қалай алады", ru: "Как получить деньги", en: "How the money is to be paid"}
+    hint: {kk: "Көмек тағайындалса. Шотты көрсетіңіз немесе қолма-қол ақшаны таңдаңыз.", ru: "Если помощь назначат. Укажите счёт или выберите наличные.", en: "If money is granted. Enter an account or choose cash."}
+  iban:
+    title: {kk: "Өтініш берушінің банк шоты", ru: "Счёт заявителя в банке", en: "The applicant's bank account"}
+    hint: {kk: "Банк анықтамасындағыдай 20 таңба. Карта нөмірі емес.", ru: "20 знаков, как в справке банка. Не номер карты.", en: "20 characters, as in the bank's letter. Not the card number."}
+  cash: {title: {kk: "Шотсыз, қолма-қол ақшамен", ru: "Наличными, без счёта", en: "In cash, without an account"}}
+  each: {title: {kk: "Алушыға", ru: "Получателю", en: "To the recipient"}}
+  for_months: {title: {kk: "Қай айлар үшін", ru: "За какие месяцы", en: "For the months"}}
+  for_day: {title: {kk: "Қай күнге", ru: "К какому дню", en: "For the day"}}
+  recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground for stopping payments is recorded for the applicant"}}
+  other_name:
+    title:
+      kk: "Тізілімде осы ЖСН басқа аты-жөнімен көрсетілген. Тізілімді берген органнан нақтылаңыз. Қате болса, орындаушы төлемдер бетінде тоқтату негізін «Қате жазылған» деп алып тастайды"
+      ru: "В реестре этот ИИН указан с другим именем. Уточните у органа, приславшего реестр. Если это ошибка, исполнитель на странице выплат снимает основание прекращения как записанное по ошибке"
+      en: "A registry gave this IIN with another name. Ask the registry's office. If it was a mistake, the executor lifts the ground as a mistake on the payments page"
+  budget_year: {title: {kk: "Қай жылға", ru: "На какой год", en: "For the year"}}
+
+values:
+  once-confirmed: {kk: "Екінші қызметкер растағаннан кейін ғана", ru: "Только после подтверждения вторым сотрудником", en: "Only when a second official confirms it"}
+  cash: {kk: "Қолма-қол ақшамен", ru: "Наличными", en: "In cash"}
+  stay-due: {kk: "Шоты көрсетілгенше күтеді", ru: "Ждут, пока не укажут счёт", en: "They stay due until an account is entered"}
+  mistaken: {kk: "Қате жазылған: тоқтатылғаны қайта төленеді", ru: "Записано по ошибке: прекращённое выплатят", en: "It was a mistake: the stopped payments are made"}
+  no-longer-so: {kk: "Жағдай өзгерді: тоқтатылғаны сол күйі қалады", ru: "Больше не так: прекращённое не возобновляется", en: "It no longer applies: the stopped payments stay stopped"}
+
+problems:
+  unknown-help:
+    title: {kk: Бұл қызмет ондай көмек бермейді, ru: Эта услуга такой помощи не даёт, en: This service does not provide that benefit}
+    fix: {kk: Тізімнен таңдаңыз., ru: Выберите из списка., en: Choose one from the list.}
+  amount-missing:
+    title: {kk: Мөлшері көрсетілмеген, ru: Не указан размер, en: The amount is missing}
+    detail: {kk: "Ең көбі: {most}.", ru: "Не больше: {most}.", en: "At most {most}."}
+    fix: {kk: Мөлшерін жазыңыз., ru: Укажите размер., en: Enter the amount.}
+  more-than-allowed:
+    title: {kk: Рұқсат етілгеннен көп, ru: "Больше, чем допускают правила", en: More than the rules allow}
+    detail: {kk: "Ең көбі: {most}.", ru: "Не больше: {most}.", en: "At most {most}."}
+    fix: {kk: Мөлшерін азайтыңыз., ru: Уменьшите размер., en: Lower the amount.}
+  amount-printed:
+    title: {kk: Мөлшері қағиданың өзінде жазылған, ru: Размер напечатан в самих правилах, en: The amount is fixed by the rules}
+    detail: {kk: "Мөлшері: {count}.", ru: "Размер: {count}.", en: "It is {count}."}
+    fix: {kk: Өрісті бос қалдырыңыз., ru: Оставьте поле пустым., en: Leave the field empty.}
+  nothing-proposed:
+    title: {kk: Не берілетіні әлі ұсынылмаған, ru: "Ещё не предложено, что дать", en: Nothing is proposed yet}
+    fix:
+      kk: Алдымен хатшы көмектің түрі мен мөлшерін жазады, содан кейін дауыс беріледі.
+      ru: Сначала секретарь записывает вид и размер помощи, потом голосуют.
+      en: The secretary first proposes the benefit. Then the members vote.
+  proposed-before:
+    title: {kk: Ұсынысқа дауыс беріліп қойған, ru: За предложение уже голосуют, en: Members have voted on the proposal}
+    fix:
+      kk: Дауыс беруді аяқтаңыз.
+      ru: Завершите голосование.
+      en: Close the vote.
+  found-unneeded:
+    title: {kk: Комиссия көмек қажет емес деп қорытындылады, ru: "Комиссия сочла, что помощь не нужна", en: The commission found no need}
+    fix:
+      kk: Комиссияның қорытындысын негіз етіп, бас тартыңыз.
+      ru: Откажите на основании заключения комиссии.
+      en: Refuse it on the commission's conclusion.
+  given-already:
+    title: {kk: Бұл көмек осы жылы берілген, ru: Такая помощь в этом году уже оказана, en: The same benefit was already granted this year}
+    detail: {kk: "Көмек: {what}. Өтінім нөмірі: {number}.", ru: "Помощь: {what}. Номер заявки: {number}.", en: "Benefit: {what}. In application {number}."}
+    fix:
+      kk: Осы негізбен бас тартыңыз; көмекті келесі жылы қайта сұрауға болады.
+      ru: Откажите на этом основании; в следующем году помощь можно попросить снова.
+      en: Refuse it on that ground. The applicant can apply again next year.
+  no-budget:
+    title: {kk: Бұл жылдың бюджеті енгізілмеген, ru: Бюджет этого года не внесён, en: There is no budget for this year yet}
+    detail: {kk: "Жылы: {year}.", ru: "Год: {year}.", en: "The year: {year}."}
+    fix:
+      kk: Алдымен жылға бекітілген соманы енгізіңіз.
+      ru: Сначала внесите сумму, утверждённую на год.
+      en: First enter the sum approved for the year.
+  budget-spent:
+    title: {kk: Бюджетте мұндай қаражат қалмаған, ru: В бюджете столько не осталось, en: Not enough of the budget is left}
+    detail: {kk: "{year} ж. қалғаны: {left:money} теңге. Керегі: {needed:money} теңге.", ru: "Остаток {year} г.: {left:money} тенге. Нужно: {needed:money} тенге.", en: "Left for {year}: {left:money} tenge. Needed: {needed:money} tenge."}
+    fix:
+      kk: Бюджет толықтырылғанша күтіңіз; іс ашық қалады. Комиссия одан аз сомаға қайта дауыс бере де алады.
+      ru: Дождитесь пополнения бюджета; дело остаётся открытым. Комиссия может также переголосовать за меньшую сумму.
+      en: Wait until the budget is raised; the case stays open. A commission can also vote again on a lower sum.
+  less-than-reserved:
+    title: {kk: Бұдан көп сома тағайындалып қойған, ru: Уже назначено больше, en: More than that is granted already}
+    detail: {kk: "Тағайындалғаны: {reserved:money} теңге.", ru: "Назначено: {reserved:money} тенге.", en: "Granted: {reserved:money} tenge."}
+    fix: {kk: Үлкенірек сома енгізіңіз., ru: Внесите сумму не меньше этой., en: Enter at least that much.}
+  nothing-due:
+    title: {kk: Қазір төлейтін ештеңе жоқ, ru: Сейчас нечего выплачивать, en: Nothing is due now}
+    fix: {kk: Келесі айды күтіңіз., ru: Дождитесь следующего месяца., en: Wait for the next month.}
+  not-told-yet:
+    title: {kk: Өтініш берушіге шешім әлі хабарланған жоқ, ru: Заявителю ещё не сообщили о решении, en: The applicant has not been notified of the decision yet}
+    fix: {kk: "Алдымен оған хабарлау керек. Жаңа ғана хабарланса, сәлден соң қайталаңыз.", ru: "Сначала его нужно уведомить. Если это только что сделано, повторите чуть позже.", en: "Notify the applicant first. If that was done just now, try again in a moment."}
+  return-already-recorded:
+    title: {kk: Бұл қайтару бұрын жазылған, ru: Этот возврат уже записан, en: This return is already recorded}
+    detail:
+      kk: "Бұл төлемнің қайтқаны бұрын жазылған. Ол жіберілген күн: {sent}."
+      ru: "Возврат этой выплаты уже записан. День её отправки: {sent}."
+      en: "The return of the payment that was sent on {sent} is already recorded."
+    fix:
+      kk: Банк кейінгі төлемді де қайтарса, оны алушының бетінде сол төлемнің күнімен жазыңыз. Екеуі бір күні жіберілсе, келесі күнді көрсетіңіз.
+      ru: Если банк вернул и повторную выплату, запишите это на странице получателя с её датой. Если обе отправлены в один день, укажите следующий день.
+      en: If the bank has returned the later payment too, record that on the recipient's page with its date. If both were sent on one day, enter the next day.
+  never-paid:
+    title: {kk: Бұл ай үшін төлем жасалмаған, ru: За этот месяц не платили, en: Nothing was paid for this month}
+    fix: {kk: Басқа айды таңдаңыз., ru: Выберите другой месяц., en: Choose another month.}
+  stopped-already:
+    title: {kk: Бұл тоқтатылған, ru: Это уже прекращено, en: It is stopped already}
+    detail: {kk: "Тоқтатылған күні: {since}.", ru: "Прекращено с этого дня: {since}.", en: "Since: {since}."}
+    fix: {kk: Ертерек күнді ғана көрсетуге болады., ru: Указать можно только более ранний день., en: Only an earlier day can be given.}
+  nothing-to-stop:
+    title: {kk: Ол күні тоқтататын ештеңе қалмайды, ru: К этому дню прекращать уже нечего, en: By that day nothing is left to stop}
+    fix: {kk: Күнді тексеріңіз., ru: Проверьте день., en: Check the day.}
+  returned-too-much:
+    title: {kk: Артық төленгені бұдан аз, ru: Излишне выплачено меньше, en: The repayment is larger than the amount owed}
+    detail: {kk: "Қайтарылуға тиісі: {owed:money} теңге.", ru: "Осталось вернуть: {owed:money} тенге.", en: "Still owed: {owed:money} tenge."}
+    fix: {kk: Соманы тексеріңіз., ru: Проверьте сумму., en: Check the sum.}
+  not-stopped:
+    title: {kk: "Бұл негіз жазылмаған", ru: "Такое основание не записано", en: "No such ground is recorded"}
+    fix: {kk: "Адамды және негізді тексеріңіз.", ru: "Проверьте, тот ли это человек и то ли основание.", en: "Check the person and the ground."}
+  given-back-already:
+    title: {kk: "Осы тоқтату бойынша ақша қайтарылып қойған", ru: "По этому прекращению уже вернули деньги", en: "Money was already repaid because of this stop"}
+    fix: {kk: "Оның күшін жою мүмкін емес: жаңа шешім қажет.", ru: "Отменить его нельзя: нужно новое решение.", en: "The stop can't be undone. A new decision is needed."}
+  not-arisen-yet:
+    title: {kk: "Бұл күн әлі келген жоқ", ru: "Этот день ещё не наступил", en: "This day is in the future"}
+    fix: {kk: "Күнін құжатпен салыстырыңыз.", ru: "Сверьте дату с документом.", en: "Compare the date with the document."}
+  months-given-anew:
+    title: {kk: "Бұл айлар жаңа өтініш бойынша тағайындалып қойған", ru: "Эти месяцы уже назначены по новому заявлению", en: "These months were granted on a later application"}
+    detail: {kk: "Өтінім нөмірі: {number}.", ru: "Номер заявки: {number}.", en: "In application {number}."}
+    fix: {kk: "Бір ай екі рет төленбейді: тоқтатуды сол күйі қалдырыңыз немесе алдымен жаңасын тоқтатыңыз.", ru: "Один месяц дважды не платят: оставьте прекращение в силе или сначала прекратите новые выплаты.", en: "No month is paid twice: leave the stop as it is, or stop the later payments first."}
+  not-in-kind:
+    title: {kk: "Мұны заттай беруге болмайды", ru: "Это нельзя выдать в натуральной форме", en: "This benefit can't be given as goods"}
+    fix: {kk: "Бұл жерді бос қалдырыңыз.", ru: "Оставьте это поле пустым.", en: "Leave this field empty."}
+  before-applying:
+    title: {kk: "Бұл күн өтініш берілген күннен бір жылдан астам ерте", ru: "Этот день раньше обращения больше чем на год", en: "This day is more than a year before the application"}
+    fix: {kk: "Жылын тексеріңіз. Негіз одан бұрын туындаса, өтініш берілген күнді жазыңыз.", ru: "Проверьте год. Если основание возникло ещё раньше, укажите день обращения.", en: "Check the year. If the ground arose earlier still, enter the day of the application."}
+  nothing-returned:
+    title: {kk: "Қайтару жазылмаған", ru: "Возврат не записан", en: "No repayment is recorded"}
+    fix: {kk: "Істі тексеріңіз.", ru: "Проверьте, то ли это дело.", en: "Check that this is the right case."}
+  payment-came-back-from-account:
+    title: {kk: "Банк осы шотқа жіберілген ақшаны қайтарған", ru: "Банк вернул выплату с этого счёта", en: "The bank returned a payment from this account"}
+    fix: {kk: "Шотты алушыдан нақтылап, қайта енгізіңіз.", ru: "Уточните счёт у получателя и введите его заново.", en: "Check the account with the recipient, and enter it again."}
+  nobody-can-be-paid:
+    title: {kk: "Алушылардың ешқайсысында жарамды деректеме жоқ", ru: "Ни у кого из получателей нет годных реквизитов", en: "None of the recipients has usable payment details"}
+    detail: {kk: "Күтіп тұрған алушылар саны: {people}.", ru: "Ждут выплаты: {people}.", en: "Recipients who stay due: {people}."}
+    fix: {kk: "Әрқайсысының шотын енгізіңіз немесе қолма-қол ақшаны таңдаңыз.", ru: "Укажите каждому счёт или выберите наличные.", en: "Enter an account or choose cash for each of them."}

@@ -1,0 +1,78 @@
+commands:
+  stop-right:
+    title: {kk: "Құқықты тоқтату", ru: "Прекратить действие", en: "End the entitlement"}
+    effect:
+      kk: Негіз туындаған күннен бастап берілген құқық жарамсыз. Алушыға хабарланады.
+      ru: Выданное не действует со дня, в который возникло основание. Получатель об этом узнает.
+      en: The entitlement is no longer valid from the day on which the ground arose, and the recipient is notified.
+    done: {kk: "Құқық тоқтатылды", ru: "Действие прекращено", en: "The entitlement is ended"}
+    fields:
+      ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground"}}
+      since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
+  stop-payments:
+    title: {kk: "Төлеуді тоқтату", ru: "Прекратить выплаты", en: "Stop the payments"}
+    effect:
+      kk: Негіз туындаған айдан бастап төленбейді. Артық төленгені есептеліп, алушыға хабарланады. Қайтыс болу сияқты түпкілікті негіз оның барлық төлемін тоқтатады.
+      ru: Выплаты прекращаются с месяца, в котором возникло основание. Излишне выплаченное посчитают и сообщат получателю. Окончательное основание, такое как смерть, прекращает все его выплаты.
+      en: Payments stop from the month in which the ground arose. Any overpayment is calculated, and the recipient is notified. A permanent ground, such as death, stops all of this person's payments.
+    done: {kk: "Төлемдер тоқтатылды", ru: "Выплаты прекращены", en: "The payments are stopped"}
+    fields:
+      ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground"}}
+      since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
+  tell-circumstance:
+    title: {kk: "Бір адамның барлық төлемін тоқтату", ru: "Прекратить все выплаты человеку", en: "Stop all payments to a person"}
+    effect:
+      kk: Негіз туындаған айдан бастап оған өтініштері бойынша да, тізімдер бойынша да, кейінгілерін қоса, төленбейді. Бұл қағидасында осы негіз бар көмекке қатысты. Артық төленгені есептеледі.
+      ru: С месяца, в котором возникло основание, ему не платят ни по заявлениям, ни по спискам, в том числе будущим, если их правила знают это основание. Излишне выплаченное посчитают.
+      en: From the month in which the ground arose, this person is not paid under any application or list whose rules include this ground, including later ones. Any overpayment is calculated.
+    done: {kk: "Тоқтату негізі жазылды", ru: "Основание прекращения записано", en: "The ground for stopping payments is recorded"}
+    fields:
+      ground: &ground {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground for stopping"}}
+      since: {title: {kk: "Қай күні туындады", ru: "Когда оно возникло", en: "Day on which the ground arose"}}
+  send-registry:
+    rare: [same_people]
+    title: {kk: "Тізілім кестесі бойынша тоқтату", ru: "Прекратить по таблице из реестра", en: "Stop payments from a registry's table"}
+    effect:
+      kk: Кестедегі әр адамның барлық төлемі тоқтатылады; бекітілген тізімдерден, кейінгілерінен де, олар сызылады. Бір қате болса да ештеңе өзгермейді.
+      ru: Каждому в таблице прекратят все выплаты; из утверждённых списков, в том числе будущих, их вычеркнут. Если есть хоть одна ошибка, ничего не изменится.
+      en: All payments to everybody in the table stop, and they are removed from approved lists, including later ones. If the table has a mistake, nothing changes.
+    done: {kk: "Тізілім кестесі өңделді", ru: "Таблица из реестра обработана", en: "The registry's table is processed"}
+    fields:
+      ground: *ground
+      table:
+        title: {kk: "Кесте (XLSX немесе CSV)", ru: "Таблица (XLSX или CSV)", en: "Table (XLSX or CSV)"}
+        hint: {kk: "Бағандары: ЖСН, күні, аты-жөні (бар болса, алушының аты-жөнімен салыстырылады)", ru: "Столбцы: ИИН, дата, ФИО (если есть, сверяется с именем получателя)", en: "Columns: IIN, date, name (if given, it is compared with the recipient's)"}
+  lift-circumstance:
+    title: {kk: "Адамнан тоқтату негізін алып тастау", ru: "Снять с человека основание прекращения", en: "Lift a ground for stopping payments"}
+    effect:
+      kk: Ол бұдан былай тізімдерден сызылмайды.
+      ru: Его больше не будут вычёркивать из списков.
+      en: This person is no longer removed from lists.
+    done: {kk: "Тоқтату негізі алып тасталды", ru: "Основание прекращения снято", en: "The ground for stopping payments is lifted"}
+    fields:
+      ground: *ground
+      why: {title: {kk: "Не болды", ru: "Что произошло", en: "What happened"}}
+  take-stop-back:
+    title: {kk: "Қате тоқтатудың күшін жою", ru: "Отменить ошибочное прекращение", en: "Undo a mistaken stop"}
+    effect:
+      kk: Осы іс бойынша тағайындалғанның бәрі, өткізіп алған айларды қоса, қайта күшіне енеді.
+      ru: Всё назначенное по этому делу снова в силе, включая пропущенные месяцы.
+      en: Everything granted in this case is valid again, including the missed months.
+    done: {kk: "Тоқтатудың күші жойылды", ru: "Прекращение отменено", en: "The stop is undone"}
+    fields:
+      ground: *ground
+
+problems:
+  too-long-ago:
+    title: {kk: "Күні тым ерте", ru: "Дата слишком ранняя", en: "The date is too early"}
+    fix: {kk: "Жылын тексеріңіз: бұл туған күні емес пе?", ru: "Проверьте год: не дата ли это рождения?", en: "Check the year: could it be the date of birth?"}
+  wrong-registry:
+    title: {kk: "Кестеде қате бар, ештеңе тоқтатылған жоқ", ru: "В таблице есть ошибки, ничего не прекращено", en: "The table has mistakes, and nothing was stopped"}
+    detail: {kk: "Қате саны: {problems}.", ru: "Ошибок: {problems}.", en: "Mistakes: {problems}."}
+    fix: {kk: "Көрсетілген ұяшықтарды түзетіп, кестені қайта жіберіңіз.", ru: "Исправьте названные ячейки и отправьте таблицу снова.", en: "Correct the cells that are named and send the table again."}
+  of-another-ground:
+    title: {kk: "Күн бағанының тақырыбы таңдалған негізге сай емес", ru: "Заголовок столбца с датой говорит о другом основании", en: "The heading of the date column refers to another ground"}
+    fix: {kk: "Файлды және таңдалған негізді тексеріңіз.", ru: "Проверьте, тот ли это файл и то ли выбрано основание.", en: "Check the file, and the ground that you chose."}
+  ground-is-permanent:
+    title: {kk: "Бұл негіз өздігінен жойылмайды", ru: "Это основание не может отпасть", en: "This ground cannot cease to apply"}
+    fix: {kk: "Қайтыс болу сияқты түпкілікті негізді тек қате жазылған болса ғана алып тастауға болады.", ru: "Окончательное основание, такое как смерть, можно снять, только если оно записано по ошибке.", en: "A permanent ground, such as death, can be lifted only if it was recorded by mistake."}

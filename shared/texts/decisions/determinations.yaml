@@ -1,0 +1,67 @@
+commands:
+  grant-service:
+    rare: [in_kind]
+    title: {kk: "Қызмет көрсету туралы шешім қабылдау", ru: "Принять положительное решение", en: "Grant the service"}
+    effect:
+      kk: Шешім құжаты жасалады, оған сіздің қолыңыз қойылады. Іс келесі әрекетке өтеді.
+      ru: Будет составлено решение с вашей подписью. Дело перейдёт к следующему действию.
+      en: The decision is issued with your signature. The case continues with its next action.
+    done: {kk: "Оң шешім қабылданды", ru: "Положительное решение принято", en: "The service is granted"}
+  grant-instead:
+    rare: [in_kind]
+    title: {kk: "Шешімді түзету: қызмет көрсету", ru: "Исправить решение: оказать услугу", en: "Correct the decision: grant"}
+    effect: &instead
+      kk: Бұрынғы шешім мен оның құжаты күшін жояды. Өтініш берушіге жаңасы хабарланады.
+      ru: Прежнее решение и его документ утратят силу. Заявителю сообщат новое.
+      en: The earlier decision and its document are no longer valid. The applicant will be notified of the new decision.
+    done: {kk: "Шешім түзетілді, қызмет көрсетіледі", ru: "Решение исправлено на положительное", en: "The decision is corrected to a grant"}
+  refuse-instead:
+    title: {kk: "Шешімді түзету: бас тарту", ru: "Исправить решение: отказать", en: "Correct the decision: refuse"}
+    effect: *instead
+    done: {kk: "Шешім бас тартуға өзгертілді", ru: "Решение исправлено на отказ", en: "The decision is corrected to a refusal"}
+  refuse-service:
+    title: {kk: "Қызмет көрсетуден бас тарту", ru: "Отказать в оказании услуги", en: "Refuse the service"}
+    effect:
+      kk: Негізі мен сіздің түсіндірмеңіз жазылған дәлелді жауап жасалады. Енді өтініш берушіге хабарлау қалады.
+      ru: Будет составлен мотивированный ответ с основанием и вашим объяснением. Останется сообщить о нём заявителю.
+      en: The refusal is issued with its ground and your explanation. The applicant must then be notified.
+    done: {kk: "Бас тарту туралы шешім қабылданды", ru: "Решение об отказе принято", en: "The service is refused"}
+  send-back:
+    title: {kk: "Комиссияға қайтару", ru: "Вернуть в комиссию", en: "Send back to the commission"}
+    effect:
+      kk: Өтінім жаңа отырыста қайта қаралады. Хаттама мен басқа өтінімдер бойынша қорытындылар күшінде қалады. Шешім қабылдау мерзімі өзгермейді.
+      ru: Заявку рассмотрят заново на другом заседании. Протокол и заключения по остальным заявкам останутся в силе. Срок принятия решения не изменится.
+      en: The application is heard again at another sitting. The protocol and the conclusions on other applications stand. The deadline for the decision does not move.
+    done: {kk: "Іс комиссияға қайтарылды", ru: "Дело возвращено в комиссию", en: "The case is sent back to the commission"}
+    fields:
+      reason:
+        title: {kk: "Комиссия нені қайта қарауы керек", ru: "Что комиссии нужно пересмотреть", en: "What the commission should reconsider"}
+        hint: {kk: "Мұны хатшы мен комиссия мүшелері оқиды", ru: "Это прочтут секретарь и члены комиссии", en: "The secretary and the members read this"}
+
+problems:
+  nothing-determined:
+    title: {kk: Шешім әлі қабылданбаған, ru: Решение ещё не принято, en: Nothing was decided yet}
+    fix: {kk: Алдымен шешім қабылдаңыз., ru: Сначала примите решение., en: Decide first.}
+  determination-stands:
+    title: {kk: Шешім хабарланып не орындалып жатыр, ru: Решение уже сообщено или исполняется, en: The decision was already announced or is being carried out}
+    fix:
+      kk: Оны енді түзетуге болмайды. Берілгенді қағидадағы негіз бойынша тоқтатуға болады; бас тартылған адам қайта өтініш береді.
+      ru: Исправить его уже нельзя. Назначенное можно прекратить по основанию из правил; после отказа подают новое заявление.
+      en: It can't be corrected any more. A benefit can be stopped on a ground in the rules. After a refusal, the applicant can apply again.
+  which-right-is-renewed:
+    title: {kk: Ненің мерзімі ұзартылатыны белгісіз, ru: "Неясно, что продлевается", en: It isn't clear which entitlement is renewed}
+    detail: {kk: "Ұзартуға болатыны: {numbers}.", ru: "Можно продлить: {numbers}.", en: "What can be renewed: {numbers}."}
+    fix:
+      kk: Біреуін таңдаңыз не бұл бөлек құқық екенін көрсетіңіз.
+      ru: Выберите одно из них или укажите, что это отдельное право.
+      en: Choose one, or state that this is a separate entitlement.
+  sum-changed:
+    title: {kk: "Сома сіз көргеннен бері өзгерді", ru: "Сумма изменилась с тех пор, как вы её видели", en: "The sum has changed since you read it"}
+    detail: {kk: "Қазір: {total:money} теңге.", ru: "Теперь это {total:money} тенге.", en: "It is {total:money} tenge now."}
+    fix: {kk: "Іс бетінен шешімді қайта ашып, соманы тексеріңіз.", ru: "Откройте решение заново со страницы дела и проверьте сумму.", en: "Open the decision again from the case's page, and check the sum."}
+  no-conclusion-to-send-back:
+    title: {kk: Бұл өтінімді комиссия қараған жоқ, ru: Эту заявку комиссия не рассматривала, en: No commission has heard this application}
+    fix:
+      kk: Өтінім бойынша шешімді өзіңіз қабылдаңыз.
+      ru: Примите решение по заявке сами.
+      en: Decide on the application yourself.

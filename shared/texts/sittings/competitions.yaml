@@ -1,0 +1,97 @@
+commands:
+  score:
+    title: {kk: "Балл қою", ru: "Выставить баллы", en: "Give points"}
+    effect:
+      kk: Қорытынды шығарылғанша балдарыңызды тек хатшы көреді. Оған дейін оларды өзгертуге болады.
+      ru: До подведения итогов ваши баллы видит только секретарь. До этого их можно изменить.
+      en: Until the ranking is closed, only the secretary sees your points, and you can change them.
+    done: {kk: "Балдарыңыз жазылды", ru: "Ваши баллы записаны", en: "Your points are recorded"}
+  close-ranking:
+    title: {kk: "Конкурс қорытындысын шығару", ru: "Подвести итоги конкурса", en: "Close the ranking"}
+    effect:
+      kk: Барлық өтінім балы бойынша сараланып, әрқайсысы бойынша шешім жазылады.
+      ru: Все заявки будут расставлены по баллам, и по каждой будет записано решение.
+      en: All applications are ranked by their points, and a decision is recorded on each.
+    done: {kk: "Конкурс қорытындысы шығарылды", ru: "Итоги конкурса подведены", en: "The ranking is closed"}
+    fields:
+      silent:
+        title: {kk: "Бағалаудан қалыс қалғандар", ru: "Воздержались от оценки", en: "Abstaining from scoring"}
+        hint: {kk: "Олар қойып үлгерген балдар есепке алынады", ru: "Баллы, которые они уже выставили, учитываются", en: "The points that they have already given count"}
+  add-points:
+    title: {kk: "Қосымша балл қосу", ru: "Добавить дополнительные баллы", en: "Add prescribed points"}
+    effect:
+      kk: Балл комиссия мүшелерінің орташа балына қосылады. Қорытынды шығарылған болса, бүкіл конкурс қайта сараланады.
+      ru: Баллы прибавятся к среднему баллу членов комиссии. Если итоги уже подведены, весь конкурс будет пересчитан.
+      en: The points are added to the members' mean. If the ranking is closed, the whole call is ranked again.
+    done: {kk: "Қосымша балл жазылды", ru: "Дополнительные баллы записаны", en: "The added points are recorded"}
+    fields:
+      points:
+        title: {kk: "Қосымша балл", ru: "Дополнительные баллы", en: "Added points"}
+        hint: {kk: "Бұрын қосылғанын алып тастау үшін 0 енгізіңіз", ru: "Введите 0, чтобы убрать добавленные ранее", en: "Enter 0 to remove those added earlier"}
+      reason: {title: {kk: "Қай ереже бойынша және не үшін", ru: "По какому правилу и за что", en: "Under which rule, and for what"}}
+  correct-points:
+    title: {kk: "Жазылған балды түзету", ru: "Исправить записанные баллы", en: "Correct recorded points"}
+    effect:
+      kk: Қорытынды шығарылған болса, бүкіл конкурс қайта сараланады, ал хаттама қайта ресімделіп, оған қайта қол қойылады.
+      ru: Если итоги уже подведены, весь конкурс будет пересчитан, а протокол оформят и подпишут заново.
+      en: If the ranking is closed, the whole call is ranked again, and the protocol must be drawn up and signed again.
+    done: {kk: "Балдар түзетілді", ru: "Баллы исправлены", en: "The points are corrected"}
+
+problems:
+  not-a-competition:
+    title: {kk: "Бұл отырыста балл қойылмайды", ru: "На этом заседании баллы не выставляются", en: "This sitting gives no points"}
+    fix: {kk: "Өтінімдер дауыс беру арқылы шешіледі. Отырыс бетін ашыңыз.", ru: "Заявки решаются голосованием. Откройте страницу заседания.", en: "Its applications are decided by vote. Open the sitting's page."}
+  decided-by-points:
+    title: {kk: "Бұл конкурс балл бойынша шешіледі", ru: "Этот конкурс решается по баллам", en: "This competition is decided by points"}
+    fix: {kk: "Дауыс берудің орнына балл қойыңыз немесе оны түзетіңіз. Шешім мен оның негізін рейтинг анықтайды.", ru: "Вместо голосования выставьте или исправьте баллы. Решение и его основание следуют из рейтинга.", en: "Give or correct points instead of votes. The decision and its ground follow from the ranking."}
+  calls-differ:
+    title: {kk: "Өтінімдер әртүрлі конкурсқа жатады", ru: "Заявки относятся к разным конкурсам", en: "The applications belong to different calls"}
+    fix: {kk: "Бір отырыста бір ғана конкурс қаралады. Әрқайсысына жеке отырыс шақырыңыз.", ru: "На одном заседании рассматривается один конкурс. Созовите для каждого отдельное заседание.", en: "One sitting ranks one call. Convene a separate sitting for each."}
+  points-do-not-match-criteria:
+    title: {kk: "Балдар өлшемшарттарға сәйкес келмейді", ru: "Баллы не соответствуют критериям", en: "The points do not match the criteria"}
+    detail: {kk: "Өлшемшарттар: {criteria}.", ru: "Критерии: {criteria}.", en: "The criteria are: {criteria}."}
+    fix: {kk: "Әр өлшемшарт бойынша балл қойыңыз.", ru: "Выставьте балл по каждому критерию.", en: "Give points for each criterion, and for no other."}
+  points-out-of-range:
+    title: {kk: "Балл тым көп", ru: "Слишком много баллов", en: "Too many points"}
+    detail: {kk: "Ең жоғары балл: {most}.", ru: "Наибольший балл: {most}.", en: "The most that can be given is {most}."}
+    fix: {kk: "Осы шектен аспайтын бүтін сан енгізіңіз.", ru: "Введите целое число не больше этого.", en: "Enter a whole number that is not above it."}
+  points-already-given:
+    title: {kk: "Бұл мүшенің басқа балдары жазылған", ru: "У этого члена комиссии уже записаны другие баллы", en: "This member has other points on record"}
+    fix: {kk: "Жазылған балдар қате болса, себебін көрсетіп түзетіңіз.", ru: "Если записанные баллы неверны, исправьте их, указав причину.", en: "If the recorded points are wrong, correct them and give the reason."}
+  points-are-kept:
+    title: {kk: "Өтінімнің бұрынғы балдары сақталады", ru: "Заявка сохраняет прежние баллы", en: "The application keeps its earlier points"}
+    detail: {kk: "Балдар № {number} іс бойынша қойылған.", ru: "Баллы выставлены по делу № {number}.", en: "They were given in case {number}."}
+    fix: {kk: "Оны бағалаудың қажеті жоқ. Тек өтініш берушінің шағымынан кейін ғана қайта бағаланады.", ru: "Оценивать её не нужно. Заново оценивают только после жалобы заявителя.", en: "It needs no points. An application is scored anew only after its applicant's complaint."}
+  call-still-open:
+    title: {kk: "Өтінім қабылдау әлі аяқталған жоқ", ru: "Приём заявок ещё не закончился", en: "The call is still open"}
+    detail: {kk: "Қабылдаудың аяқталуы: {closes}.", ru: "Окончание приёма: {closes}.", en: "It closes on {closes}."}
+    fix: {kk: "Қорытындыны қабылдау аяқталғаннан кейін шығарыңыз.", ru: "Подведите итоги после окончания приёма.", en: "Close the ranking after that."}
+  applications-missing:
+    title: {kk: "Конкурстың барлық өтінімі күн тәртібінде емес", ru: "Не все заявки конкурса в повестке", en: "Not all applications of the call are on the agenda"}
+    detail: {kk: "Қарауға жіберілген, бірақ күн тәртібінде жоқ: {admitted}. Әлі тексерілуде: {coming}.", ru: "Допущены, но не включены в повестку: {admitted}. Ещё проверяются: {coming}.", en: "Admitted, but not on the agenda: {admitted}. Still being checked: {coming}."}
+    fix: {kk: "Тексеру аяқталғанша күтіңіз. Отырысты шақырған қызметкер қарауға жіберілген өтінімдерді күн тәртібіне отырыс кезінде де қоса алады.", ru: "Дождитесь окончания проверки. Сотрудник, созвавший заседание, может включить допущенные заявки в повестку и во время заседания.", en: "Wait until all are checked. The official who convenes the sitting can add the admitted ones even while it is under way."}
+  points-missing:
+    title: {kk: "Қатысушылардың бәрі балл қойған жоқ", ru: "Не все присутствующие выставили баллы", en: "Not all of those present have given points"}
+    detail: {kk: "Балдары толық емес өтінімдер: {numbers}.", ru: "Не хватает баллов по заявкам: {numbers}.", en: "Points are missing for: {numbers}."}
+    fix: {kk: "Балдарды күтіңіз немесе оларды қағаздан енгізіңіз. Ереже рұқсат етсе, кімнің қалыс қалғанын белгілеңіз.", ru: "Дождитесь баллов или внесите их с бумаги. Если правила позволяют, отметьте, кто воздержался.", en: "Wait for them, or enter them from paper. If the rules allow it, mark who abstains."}
+  items-without-quorum:
+    title: {kk: "Кейбір өтінімдер бойынша кворум жоқ", ru: "По некоторым заявкам нет кворума", en: "Some items have no quorum"}
+    detail: {kk: "Бағалауға қатысатын мүшелер жеткіліксіз: {numbers}.", ru: "В оценке участвует слишком мало членов комиссии: {numbers}.", en: "Too few members take part in scoring: {numbers}."}
+    fix: {kk: "Тағы бір мүше келсе, қатысушылар тізімін түзетіңіз. Әйтпесе конкурсты басқа отырысқа ауыстырыңыз.", ru: "Если пришёл ещё кто-то из членов, исправьте список присутствующих. Иначе перенесите конкурс на другое заседание.", en: "If another member has come, correct the roll call. Otherwise move the call to another sitting."}
+  call-money-exceeded:
+    title: {kk: "Конкурс қаражаты жетпейді", ru: "Не хватает средств конкурса", en: "The call's money is not enough"}
+    detail: {kk: "Конкурс қаражаты – {money:money} теңге, ал бөлінетін сома – {needed:money} теңге.", ru: "Средства конкурса – {money:money} тенге, а выделить нужно {needed:money} тенге.", en: "The call has {money:money} tenge, and its grants would take {needed:money} tenge."}
+    fix: {kk: "Қаражат азайтылған болса, хатшы қорытындыны қайта шығаруға тиіс. Дауыс беру кезінде азырақ сома ұсыныңыз.", ru: "Если средства сократили, секретарь должен заново подвести итоги. При голосовании предложите меньшую сумму.", en: "If the money was lowered, the secretary must close the ranking again. In a vote, propose a lower sum."}
+  call-code-already-used:
+    title: {kk: "Бұл код басқа конкурсқа берілген", ru: "Этот код уже был у другого конкурса", en: "Another call had this code"}
+    detail: {kk: "{call} коды бұрынғы конкурста қолданылған. Екеуінің қаражаты мен рейтингі ортақ болып кетер еді.", ru: "Код {call} был у прежнего конкурса. Их средства и рейтинг оказались бы общими.", en: "An earlier call had the code {call}. The two would share their money and their ranking."}
+    fix: {kk: "Жаңа конкурсқа жаңа код беріңіз.", ru: "Дайте новому конкурсу новый код.", en: "Give the new call a new code."}
+  opened-call-keeps-its-code:
+    title: {kk: "Басталған конкурстың коды өзгермейді", ru: "Код начавшегося конкурса не меняется", en: "A call that has opened keeps its code"}
+    fix: {kk: "Бұрынғы кодты қалдырыңыз: {call}.", ru: "Оставьте прежний код: {call}.", en: "Keep the code {call}."}
+  call-money-required:
+    title: {kk: "Конкурс қаражаты көрсетілмеген", ru: "Не указаны средства конкурса", en: "The call's money is not stated"}
+    fix: {kk: "Барлық жеңімпазға бөлінетін соманы теңгемен енгізіңіз.", ru: "Введите сумму в тенге на всех победителей.", en: "Enter the sum in tenge for all winners together."}
+  call-has-no-money-to-share:
+    title: {kk: "Бұл қызметте комиссия қаражат бөлмейді", ru: "В этой услуге комиссия не распределяет средства", en: "No commission shares out money in this service"}
+    fix: {kk: "Соманы көрсетпеңіз.", ru: "Не указывайте сумму.", en: "Leave the sum out."}
