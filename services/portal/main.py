@@ -43,8 +43,8 @@ from services.portal.offices.operator import pages as operator
 from services.portal.offices.overview import pages as overview
 from services.portal.offices.register import pages as register
 from services.portal.offices.selection import pages as selection
-from services.portal.payments import budgets as award
-from services.portal.payments import pages as money
+from services.portal.payments import budgets
+from services.portal.payments import pages as payments
 from services.portal.regulations.catalogue import catalogue_page, expired_services_page, public_service_page
 from services.portal.regulations.diagrams import pages as diagrams
 from services.portal.regulations.region import pages as region
@@ -81,8 +81,8 @@ ROUTES: tuple[PageRoute, ...] = (
     *operator.ROUTES,
     *agencies.ROUTES,
     *evaluation.ROUTES,
-    *money.ROUTES,
-    *award.ROUTES,
+    *payments.ROUTES,
+    *budgets.ROUTES,
     *selection.ROUTES,
     *offices.ROUTES,
     *overview.ROUTES,

@@ -8,7 +8,7 @@ from fastapi import APIRouter, Depends, Request
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.sitting.access import load_sitting_as_secretary
 from services.commission.sitting.commands import RecordSittingResults
-from services.commission.sitting.results_table import handlers as results
+from services.commission.sitting.results_table import handlers
 from services.commission.sitting.results_table.table import (
     SittingTableResponse,
     load_table_for_entering_sitting_results,
@@ -48,6 +48,6 @@ async def preview_sitting_results(
     The request body and the errors are the same as for `POST /results`.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
-    previewed = await results.apply_results_table_to_sitting(work, ActorContext(caller), sitting, command, language)
+    previewed = await handlers.apply_results_table_to_sitting(work, ActorContext(caller), sitting, command, language)
     await log_data_access(request, caller, previewed.items)
     return await load_table_for_entering_sitting_results(work, previewed, language)
