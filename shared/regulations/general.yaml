@@ -1,5 +1,5 @@
 # The general law, which binds every provider: the Administrative Procedural and Process-Related Code ("Code") and the Law on State
-# Services ("Law"). It belongs to no edition, so a change here changes no digest. docs/law/general-law.md says which wording was read.
+# Services ("Law"). It belongs to no edition, so a change here changes no digest. docs/handbook/disputes.md says which wording was read.
 # Each entry holds from its day on and repeats only what changes. The law of the day of the decision applies, not of the application.
 hearing:
   2021-07-01: {before: {working_days: 3}, object: {working_days: 2}, not_under: {days: 3}, paragraph: "Code 73"}

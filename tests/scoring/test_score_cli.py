@@ -103,12 +103,12 @@ class TestScoreWithCompleteFacts:
 
 
 class TestReadmeExample:
-    """The example of a facts file in the README of the evaluation act."""
+    """The example of a facts file in the handbook."""
 
     def test_readme_example_produces_the_documented_sheet(self, folder: Path) -> None:
         (example,) = re.findall(
             r"```json\n(.*?)```",
-            (BUILT_IN_LEGAL_ACTS_DIR.parents[1] / "docs/services/evaluation-scoring.md").read_text(),
+            (BUILT_IN_LEGAL_ACTS_DIR.parents[1] / "docs/handbook/scoring.md").read_text(),
             re.S,
         )
         path = folder / "facts.json"
