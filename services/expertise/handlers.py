@@ -33,13 +33,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_router import CommandRouter
 from shared.web.commands import ActorContext, BackdatableCommand
 
-EXAMINATION_URL_PATH = "/{application}"
 router = CommandRouter(prefix=f"{API_PREFIX}/expertises", tags=["expertises"])
 
 
-@router.command(
-    f"{EXAMINATION_URL_PATH}/experts", "Assign the experts and their lead", roles=[Role.INSTITUTE_HEAD], name="name"
-)
+@router.command("/{application}/experts", "Assign the experts and their lead", roles=[Role.INSTITUTE_HEAD], name="name")
 async def assign_experts(work: UnitOfWork, acting: ActorContext, application: UUID, command: AssignExperts) -> str:
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_HEAD, command
@@ -61,7 +58,7 @@ async def declare_conflict_of_interest(
 
 
 @router.command(
-    f"{EXAMINATION_URL_PATH}/experts/{{expert}}/replacement",
+    "/{application}/experts/{expert}/replacement",
     "Replace an expert",
     roles=[Role.INSTITUTE_HEAD],
     name="replace",
@@ -78,9 +75,7 @@ async def replace_expert(
     return _save_examination(work, examination)
 
 
-@router.command(
-    f"{EXAMINATION_URL_PATH}/opinions", "Give or replace my opinion", roles=[Role.INSTITUTE_EXPERT], name="opine"
-)
+@router.command("/{application}/opinions", "Give or replace my opinion", roles=[Role.INSTITUTE_EXPERT], name="opine")
 async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID, command: SubmitExpertFindings) -> str:
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
@@ -90,7 +85,7 @@ async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID
 
 
 @router.command(
-    f"{EXAMINATION_URL_PATH}/conclusion",
+    "/{application}/conclusion",
     "File the conclusion, as the expert who leads",
     roles=[Role.INSTITUTE_EXPERT],
     name="conclude",
@@ -110,7 +105,7 @@ async def file_conclusion(
 
 
 @router.command(
-    f"{EXAMINATION_URL_PATH}/conclusion/corrections",
+    "/{application}/conclusion/corrections",
     "Correct the filed conclusion by a later version with a reason",
     roles=[Role.INSTITUTE_EXPERT],
     name="correct",

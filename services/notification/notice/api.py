@@ -1,4 +1,4 @@
-"""HTTP routes through which an official notifies the applicant, and finds out whether that is possible now."""
+"""Routes to list the available commands about an application's notices."""
 
 from typing import Annotated
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""HTTP routes for approved lists of benefit recipients: pay a list and download its table of payees for the bank."""
+"""Routes to read the payment of an approved list of recipients, and its table for the bank."""
 
 from typing import Annotated
 from uuid import UUID

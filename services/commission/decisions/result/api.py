@@ -1,4 +1,4 @@
-"""HTTP routes to prepare, sign, register, issue and read the result documents of an application."""
+"""Routes to read the result documents of an application."""
 
 from typing import Annotated
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""HTTP routes with which a second official finds, reads, confirms and rejects queued commands about money."""
+"""Routes to read the commands about money that wait for a second official."""
 
 from typing import Annotated
 from uuid import UUID

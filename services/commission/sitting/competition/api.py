@@ -1,4 +1,4 @@
-"""HTTP routes for competitions: give points to applications, read and close the ranking, and read a call's budget."""
+"""Routes to read a competition's points and ranking, and a call's budget."""
 
 from typing import Annotated
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""HTTP routes to draft, sign and approve a sitting's protocol, and to correct its record before the approval."""
+"""Routes to read a protocol, and to record signatures on paper with their scans."""
 
 from dataclasses import replace
 from typing import Annotated

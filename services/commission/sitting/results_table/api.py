@@ -1,4 +1,4 @@
-"""HTTP routes with which the secretary previews and records the results of a whole sitting in one table."""
+"""Routes to read and preview the table of a sitting's results."""
 
 from typing import Annotated
 from uuid import UUID

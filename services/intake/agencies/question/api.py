@@ -1,4 +1,4 @@
-"""REST routes with which an executor asks other agencies about an applicant, and with which those agencies answer."""
+"""Routes to read and answer the questions that an executor has put to other agencies."""
 
 from functools import partial
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""REST routes for commands on applications and for uploading scans."""
+"""Routes to upload scans, and to give an applicant a one-time code at the counter."""
 
 from typing import Annotated
 from uuid import UUID

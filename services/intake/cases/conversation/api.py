@@ -1,4 +1,4 @@
-"""REST routes for a case's conversation: messages, documents sent again, and the officials' notes."""
+"""Routes to read a case's messages and the officials' notes."""
 
 from typing import Annotated
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""REST routes to create a draft application, fill it in section by section, upload scans, preview it and file it."""
+"""Routes to read a draft, upload its scans, preview it and file it."""
 
 from contextlib import suppress
 from functools import partial

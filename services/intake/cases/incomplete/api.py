@@ -1,4 +1,4 @@
-"""REST routes to record that an application was turned away for missing documents, and to find and print such records."""
+"""Routes to find and print the records of packages that were turned away for missing documents."""
 
 from typing import Annotated
 from uuid import UUID

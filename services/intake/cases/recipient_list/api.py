@@ -1,6 +1,4 @@
-"""HTTP routes for an application's list of benefit recipients: upload it, read it, exclude people from it, and get the
-template.
-"""
+"""Routes to upload and read an application's list of recipients, and to get its documents."""
 
 import asyncio
 from typing import Annotated

@@ -1,4 +1,4 @@
-"""REST routes for recording and listing the absences of executors (the officials who handle cases)."""
+"""Routes to list an executor's absences."""
 
 from uuid import UUID
 

@@ -1,4 +1,4 @@
-"""REST routes that list a service provider's policies (optional, stricter rules) and switch them on or off."""
+"""Routes to list the providers' policies."""
 
 from typing import Annotated
 

@@ -1,4 +1,4 @@
-"""REST routes to read and set an office's public details: its address, opening hours and telephone number."""
+"""Routes to read an office's address, opening hours and telephone number."""
 
 from typing import Annotated
 
