@@ -83,14 +83,17 @@ def _validate_calendar_name(name: str) -> str:
 class LegalAct(RegulationModel):
     """The legal act that defines one or more procedures.
 
-    - `registered`: omit it for an act that needs no state registration.
     - `example`: the act is invented. Its names and documents say so, and only a demonstration publishes it by itself.
+    - `registered`: omit it for an act that needs no state registration.
+    - `repealed_by`: the act that repeals this one, if any.
+    - `zone`: a tzdata time zone, such as `Asia/Almaty`.
+    - `calendar`: the name of the calendar of working days and hours, such as `kz-2015`.
     - `working_time`: the hours of each service provider or office whose hours differ from the calendar's.
     - `offices`: other organisations that take part in cases, by code.
     - `units`: the settlements (towns or villages), if some offices exist once per settlement.
     - `paragraphs`: the number of paragraphs in each part of the act (the main text or an annex).
-    - `sections`: the paragraphs that contain a list, each with its number of items.
     - `unnamed_part`: the part that is meant when a paragraph is cited by its number alone.
+    - `sections`: the paragraphs that contain a list, each with its number of items.
     """
 
     code: Code

@@ -97,9 +97,10 @@ class StepPrecondition(StepReference):
 class TimeLimitStartPoint(RegulationModel):
     """The starting point of a time limit. Set exactly one field.
 
-    - `first`: a step code. The time limit starts when that step is first completed.
+    - `moment`: an event other than the completion of one step.
+    - `first`: a step code. The time limit starts when that step is first completed, and repeating the step does not
+      move it.
     - `latest`: a step code. The time limit starts at that step's latest completion, such as the last sitting.
-    - `moment`: one of the values below.
 
     The values of `moment`:
 

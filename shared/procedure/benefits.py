@@ -32,7 +32,10 @@ PAYMENT_INTERVAL_MONTHS = {"month": 1, "quarter": 3, "half-year": 6}
 
 @published_as("Threshold")
 class IncomeThreshold(RegulationModel):
-    """An income limit, as a percentage of a reference amount set by law, such as the subsistence minimum."""
+    """An income limit, as a percentage of a reference amount set by law, such as the subsistence minimum.
+
+    - `of`: the figure's code, such as `regional-minimum`.
+    """
 
     percent: int = Field(ge=1, le=1000)
     of: Code
@@ -40,7 +43,10 @@ class IncomeThreshold(RegulationModel):
 
 @published_as("Means")
 class HouseholdIncomeTest(RuleWithLegalSource):
-    """The household income test: monthly income per person over `months` months must not exceed `at_most`."""
+    """The household income test: monthly income per person over `months` months must not exceed `at_most`.
+
+    The household is recorded at registration. An official enters each member's income in the `compute-income` step.
+    """
 
     months: int = Field(ge=1, le=12)
     at_most: IncomeThreshold
@@ -64,14 +70,15 @@ class BenefitDefinition(RuleWithLegalSource):
     """One benefit that can be granted: an amount of money, or a right that is valid for a time.
 
     - `tenge`, `mci`: the amount, in tenge or in monthly calculation indices (MCI).
-    - `up_to`: the amount is a maximum, and the decision sets the actual amount.
-    - `every`: how often the benefit is paid.
-    - `times`: the number of payments. Without it, repeated payments last until the end of the budget year.
-    - `family`: the benefit goes to the household as a whole.
-    - `within`: how soon after the life event the applicant must apply.
-    - `day`: the month and day, such as `05-09`, for which everyone on a list of recipients gets the benefit.
     - `valid`: how long a right is valid.
     - `renew`: how many days before a right expires the applicant can apply again.
+    - `up_to`: the amount is a maximum, and the deciding official enters the amount of each payment.
+    - `every`: how often the benefit is paid.
+    - `times`: the number of payments. Without it, repeated payments last until the end of the budget year.
+    - `family`: the benefit goes to the household, so no other member can get it again.
+    - `within`: how soon the applicant must apply after the date in the form field `happened_on`, written as 15.11.2015.
+      The deciding official is shown if the application came later.
+    - `day`: the month and day, such as `05-09`, for which everyone on a list of recipients gets the benefit.
     """
 
     code: Code
@@ -122,12 +129,11 @@ class PaymentTimeLimit(RuleWithLegalSource):
 class BenefitRules(RegulationModel):
     """The benefits of a procedure and the rules for granting them.
 
-    Each of these rules applies only if its field is set:
-
-    - `once_a_year`: a person cannot receive the same benefit twice in a calendar year.
-    - `budget`: all grants must fit within the provider's yearly budget.
-    - `in_kind`: goods may be provided instead of money.
-    - `recovery`: overpayments must be repaid.
+    - `once_a_year`: if set, a person cannot receive the same benefit twice in a calendar year.
+    - `budget`: if set, all grants must fit within the provider's yearly budget, which the head enters.
+    - `in_kind`: if set, goods may be provided instead of money.
+    - `stops`: the grounds for ending payments or a right early.
+    - `recovery`: the paragraph which says that overpayments must be repaid. They must be repaid without it too.
     - `carry_out`: the time limit for the payment, in place of the general law's.
     """
 

@@ -57,7 +57,12 @@ class QuorumRule(RegulationModel):
 
 @published_as("BodyRules")
 class QuorumAndVotingRules(RuleWithLegalSource):
-    """The quorum and voting rules of a commission or council."""
+    """The quorum and voting rules of a commission or council.
+
+    - `majority`: a proposal needs more votes for than against.
+    - `tie`: with `chair`, the chair decides a tie. With `against`, the proposal fails.
+    - `acting_chair`: who presides if the chair is absent.
+    """
 
     quorum: QuorumRule
     recused_count_for_quorum: bool
@@ -69,8 +74,9 @@ class QuorumAndVotingRules(RuleWithLegalSource):
 
 @published_as("Signers")
 class MinutesSignersRule(RuleWithLegalSource):
-    """Which commission members sign the protocol (minutes): all members as of the sitting's day, or only those
-    present.
+    """Who signs the protocol: `all` who are members on the sitting's day, or only those `present`.
+
+    If a member cannot sign, the secretary records why.
     """
 
     who: Literal["all", "present"]

@@ -16,7 +16,8 @@ from shared.texts.sentences import translate_message
 class ServiceFee(RuleWithLegalSource):
     """The fee for the service, either in monthly calculation indices (`mci`) or in `tenge`.
 
-    - `ground`: the code of the ground on which an unpaid application is refused.
+    - `mci`: indices are converted to tenge on the day that the application is received.
+    - `ground`: the code of the entry in `refusal_grounds` for an unpaid application. Give that entry its own paragraph.
     - `refuses`: the ways of filing for which the payment gateway's "not paid" refuses the application automatically.
       For the others, the official who checks the application decides.
     """

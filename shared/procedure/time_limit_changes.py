@@ -15,10 +15,10 @@ from shared.procedure.basics import Code, RuleWithLegalSource
 class DocumentCorrectionRule(RuleWithLegalSource):
     """The rule that lets an official ask the applicant for corrected documents.
 
-    - `role`: the role that may ask.
     - `during`: the step that must be open at that time.
+    - `role`: the role that may ask.
+    - `term`: the applicant's time limit. All other time limits pause until the applicant answers or this one ends.
     - `times`: the maximum number of requests.
-    - `term`: the applicant's time limit for answering. All other time limits are paused meanwhile.
     """
 
     during: Code
@@ -29,9 +29,9 @@ class DocumentCorrectionRule(RuleWithLegalSource):
 
 @published_as("Suspension")
 class CaseSuspensionRule(RuleWithLegalSource):
-    """The rule that lets an official suspend a case until a stated time, and resume it earlier.
+    """The rule that lets an official with `role` suspend a case until a stated time, and resume it earlier.
 
-    `role` is the role that the official must have.
+    All time limits pause meanwhile.
     """
 
     role: Role
@@ -39,7 +39,7 @@ class CaseSuspensionRule(RuleWithLegalSource):
 
 @published_as("Extension")
 class DeadlineExtensionRule(RuleWithLegalSource):
-    """The rule that lets an official extend the time limits of some actions.
+    """The rule that lets an official extend the time limit of an action while it is open.
 
     - `role`: the role that the official must have.
     - `actions`: the longest allowed time limit, by action code.
