@@ -1,6 +1,7 @@
 # Runs Reglament as separate processes: `.venv/bin/reglament secrets`, then `docker compose up`, then http://127.0.0.1:8000.
 # `make stack` reads this file and starts the same processes, with the same commands and variables, without Docker.
 # The default is a demonstration. Set DEMO=0 (for `secrets` too) for a real installation.
+# The databases keep the kind of their first start, and no process starts on them as the other kind.
 # `docker compose --profile monitoring up` adds Grafana on http://127.0.0.1:3000, with Prometheus and the trace store Tempo.
 name: reglament
 
@@ -102,7 +103,8 @@ services:
     build: {context: ., dockerfile: deploy/image/Dockerfile, args: [HTTP_PROXY, HTTPS_PROXY, NO_PROXY]}
     command: [process, provision]
     environment: {<<: [*surroundings, *database], POSTGRES_ADMIN: "${POSTGRES_ADMIN:-postgres}"}
-    secrets: [postgres-admin, postgres-intake, postgres-expertise, postgres-commission, postgres-notification, postgres-scoring, postgres-demonstration]
+    secrets: [postgres-admin, postgres-intake, postgres-expertise, postgres-commission, postgres-notification, postgres-scoring,
+      postgres-demonstration, demonstration-operator]
     depends_on:
       postgres: {condition: service_healthy}
 

@@ -62,12 +62,13 @@ def run_gateway_command() -> None:
 def _run_process(main: Callable[["Settings"], Coroutine[Any, Any, None]]) -> None:
     from deploy.requirements import RequirementsNotMet
     from reglament.distributed import processes
+    from reglament.storage.home import WrongInstallationKind
     from shared.environment import ConfigurationError
     from shared.procedure.editions import InvalidRegulation
 
     try:
         processes.run_process_main(main)
-    except (ConfigurationError, RequirementsNotMet, InvalidRegulation) as error:
+    except (ConfigurationError, RequirementsNotMet, InvalidRegulation, WrongInstallationKind) as error:
         typer.echo(str(error), err=True)
         raise typer.Exit(2) from None
     except KeyboardInterrupt:

@@ -29,7 +29,9 @@ from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_dem
 from reglament.service_apps import build_portal_app, build_service_apps, build_service_node
 from reglament.settings import Settings
 from reglament.storage import stores
-from reglament.storage.passwords import POSTGRES_SERVICE_ROLES
+from reglament.storage.home import WrongInstallationKind
+from reglament.storage.installation_kind import REAL_STARTED_AS_DEMO, require_stored_kind
+from reglament.storage.passwords import DEMO_OPERATOR_TOKEN_FILE, POSTGRES_SERVICE_ROLES
 from services.intake.agencies.delivery.kafka import KafkaTransport
 from services.intake.main import begin
 from services.notification.settings import check_mail_settings
@@ -71,11 +73,14 @@ def run_process_main(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> N
 async def provision_databases(settings: Settings) -> None:
     """Create databases and roles and apply migrations. Run it before the first start and after every upgrade.
 
-    Raises RequirementsNotMet.
+    Raises RequirementsNotMet or WrongInstallationKind.
     """
+    is_real_home = settings.find_secret(DEMO_OPERATOR_TOKEN_FILE) == ""
+    if is_real_home and settings.demo:
+        raise WrongInstallationKind(f"the secrets in {settings.secrets} belong to {REAL_STARTED_AS_DEMO}")
     enforce_requirements(await check_postgres_requirements(settings, stores.DATABASES))
     passwords = {role: settings.require_secret(f"postgres-{role}") for role in POSTGRES_SERVICE_ROLES}
-    await stores.prepare_databases(settings, settings.demo, passwords)
+    await stores.prepare_databases(settings, settings.demo, passwords, is_real_home=is_real_home)
     log("provisioned")
 
 
@@ -155,9 +160,16 @@ async def run_worker(service: str, settings: Settings) -> None:
 
 
 async def run_gateway(settings: Settings) -> None:
-    """Serve all APIs at one address. In a demo, also serve the API of the simulated clock."""
+    """Serve all APIs at one address. In a demo, also serve the API of the simulated clock.
+
+    A real installation's gateway may have no route to PostgreSQL. So the stored kind is checked only if the variables or
+    the secrets are a demo's.
+    """
+    if settings.demo or settings.find_secret(DEMO_OPERATOR_TOKEN_FILE):
+        with _explain_connection_failure(settings):
+            await require_stored_kind(settings, "demonstration", settings.demo)
     async with _open_clock(settings) as clock, ServiceProxies(read_upstream_urls()) as proxy:
-        operator = partial(settings.require_secret, "demonstration-operator")
+        operator = partial(settings.require_secret, DEMO_OPERATOR_TOKEN_FILE)
         own = dict.fromkeys(
             NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app(clock, settings, proxy.find_unready_services, operator)
         )
@@ -192,6 +204,8 @@ async def find_readiness_problems(node: ServiceNode) -> dict[str, str]:
 
 @asynccontextmanager
 async def _open_service_node(service: str, settings: Settings) -> AsyncIterator[ServiceNode]:
+    with _explain_connection_failure(settings):
+        await require_stored_kind(settings, service, settings.demo)
     async with AsyncExitStack() as exit_stack:
         clock = await exit_stack.enter_async_context(_open_clock(settings))
         with _explain_connection_failure(settings):

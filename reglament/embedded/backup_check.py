@@ -48,7 +48,7 @@ async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, 
         warn_about_skipped_backups(newest)
     backup = BackupFolder.open(newest or folder, key_file)
     dumps = find_restorable_dumps(backup)
-    is_demo, taken_at, prefix = backup.read_description()
+    _, taken_at, prefix = backup.read_description()
     events, differences = {}, []
     with TemporaryDirectory(prefix="reglament-check-") as temporary:
         home = Path(temporary)
@@ -56,7 +56,7 @@ async def check_backup(folder: Path, key_file: Path | None = None) -> dict[str, 
         secret = InstallationHome.open(home / "keys").secret
         with _open_temporary_postgres(home, prefix) as postgres:
             await restore_databases(postgres, backup, dumps, home / "keys")
-            lost_events = await stores.prepare_databases(postgres, is_demo)
+            lost_events = await stores.prepare_databases(postgres, InstallationHome.open(home / "keys").demonstration)
             for service in SERVICES:
                 events[service], problems = await _check_restored_service(postgres, service, secret)
                 if lost := lost_events[service]:

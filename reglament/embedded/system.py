@@ -55,7 +55,7 @@ class EmbeddedSystem:
 
     async def start(self) -> ASGIApp:
         """Prepare the databases, start all background loops, and return the app that serves the APIs and the portal."""
-        await stores.prepare_databases(self.postgres, self.home.demonstration)
+        await stores.prepare_databases(self.postgres, self.home.demonstration, is_real_home=not self.home.demonstration)
         clock = await self._open_clock()
         for service in SERVICES:
             self.nodes[service] = await self._build_service_node(service, clock)

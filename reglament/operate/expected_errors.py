@@ -10,6 +10,7 @@ from deploy.requirements import RequirementsNotMet
 from reglament.client.client import Answered
 from reglament.client.connection import NotServing, UnknownNumber
 from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.home import WrongInstallationKind
 from reglament.storage.home_folder import InstallationHomeUnusable
 from shared.environment import ConfigurationError
 from shared.operator_files import InvalidRegulation
@@ -25,6 +26,7 @@ EXPECTED_ERRORS = (
     PostgresError,
     ConnectionClosed,
     InstallationHomeUnusable,
+    WrongInstallationKind,
     ConfigurationError,
     InvalidRegulation,
     httpx.HTTPError,

@@ -10,7 +10,13 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from reglament.stack.compose import load_compose_services
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
-from reglament.storage.passwords import SECRETS_FOLDER, write_missing_passwords, write_postgres_passwords, write_secret
+from reglament.storage.passwords import (
+    DEMO_OPERATOR_TOKEN_FILE,
+    SECRETS_FOLDER,
+    write_missing_passwords,
+    write_postgres_passwords,
+    write_secret,
+)
 from shared.contracts.topics import SERVICES
 
 SMTP_PASSWORD_FILE = "smtp-password"  # noqa: S105 - a file name
@@ -18,9 +24,6 @@ SMTP_PASSWORD_FILE = "smtp-password"  # noqa: S105 - a file name
 
 PLACEHOLDER_KEYSTORE_FILE = "agencies.pem"
 """An empty placeholder that Compose mounts as the broker's TLS keystore when KAFKA_AGENCIES_PEM is not set."""
-
-DEMO_OPERATOR_TOKEN_FILE = "demonstration-operator"  # noqa: S105 - a file name
-"""The token with which a demo creates its data. The file is empty in a real installation."""
 
 
 def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:

@@ -23,7 +23,7 @@ OPERATOR_TOKEN_LIFETIME = timedelta(days=30)
 
 
 class WrongInstallationKind(Exception):
-    """A demo was requested in the folder of a real installation, or the other way round."""
+    """A demo was requested with the folder, secrets or databases of a real installation, or the other way round."""
 
 
 @dataclass(frozen=True)

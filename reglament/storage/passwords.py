@@ -10,6 +10,8 @@ from shared.environment import read_secret_file
 
 SECRETS_FOLDER = "secrets"
 POSTGRES_SERVICE_ROLES = (*SERVICES, "demonstration")
+DEMO_OPERATOR_TOKEN_FILE = "demonstration-operator"  # noqa: S105 - a file name
+"""The token with which a demo creates its data. The file is empty in a real installation."""
 
 
 def write_postgres_passwords(home: Path) -> dict[str, str]:

@@ -32,6 +32,7 @@ from reglament.storage.external_postgres import (
 )
 from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
+from reglament.storage.installation_kind import find_kind, read_stored_kind, store_kind
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
 from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
@@ -91,11 +92,13 @@ async def restore_service(home: Path, folder: Path, service: str, key_file: Path
             await require_own_databases(home, postgres)
             await _require_stopped_installation(postgres)
         await stores.create_databases(postgres)
-        await _replace_database(postgres, service, backup, file)
+        is_demo, others = InstallationHome.open(home).demonstration, [n for n in stores.DATABASES if n != service]
+        await store_kind(postgres, others, is_demo, is_real_home=not is_demo)
+        await _replace_database(postgres, service, backup, file, is_demo)
         for neighbour in (s for s in SERVICES if s == service or service in READERS[s]):
             async with open_session(postgres.build_database_dsn(get_database_name(neighbour))) as connection:
                 await connection.execute(RESET_DELIVERY_CHECKPOINTS_SQL, f"copy:{service}")
-        return (await stores.prepare_databases(postgres, InstallationHome.open(home).demonstration))[service]
+        return (await stores.prepare_databases(postgres, is_demo))[service]
 
 
 def _require_backup_of_same_installation(backup: BackupFolder, home: Path) -> None:
@@ -117,7 +120,9 @@ async def _require_stopped_installation(server: Settings) -> None:
             raise BackupOrRestoreError(f"{role} is connected to the server; stop all of the installation's processes")
 
 
-async def _replace_database(postgres: PostgresCluster, service: str, backup: BackupFolder, file: str) -> None:
+async def _replace_database(
+    postgres: PostgresCluster, service: str, backup: BackupFolder, file: str, is_demo: bool
+) -> None:
     """Restore the dump into a new database, then swap it with the old one in a single transaction."""
     prefix, owner = postgres.database_name_prefix, get_owner_role(service)
     restored = get_database_name(f"{service}_restored")
@@ -128,6 +133,7 @@ async def _replace_database(postgres: PostgresCluster, service: str, backup: Bac
         await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=prefix + owner))
         try:
             backup.restore_dump(file, postgres.build_database_dsn(restored))
+            await _require_dump_of_same_kind(backup, file, postgres.build_database_dsn(restored), is_demo)
             await repair_event_store_after_cluster_move(postgres.build_database_dsn(restored, owner), prefix + service)
         except BaseException:
             await _drop_unfinished_databases(admin, [staging])
@@ -137,6 +143,34 @@ async def _replace_database(postgres: PostgresCluster, service: str, backup: Bac
         )
         await admin.execute(f"drop database {old}")
         await ensure_database(admin, service, prefix)
+
+
+async def _require_dump_of_same_kind(backup: BackupFolder, file: str, restored_dsn: str, is_demo: bool) -> None:
+    if await read_stored_kind(restored_dsn) not in (None, is_demo):
+        source, target = ("real installation", "demo") if is_demo else ("demo", "real installation")
+        raise BackupOrRestoreError(
+            f"{backup.locate_file(file)} was taken from a {source}, and cannot become part of a {target};"
+            " use a backup of the same installation"
+        )
+
+
+async def _settle_restored_kind(
+    cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str], path: Path
+) -> None:
+    """Give real databases a real home folder, and refuse a backup that mixes both kinds.
+
+    A real installation has a demo's home folder if `reglament secrets` ran without DEMO=0. Its backups must still open.
+    """
+    home = InstallationHome.open(path)
+    if home.demonstration and await find_kind(cluster, is_real_home=False) is False:
+        if "demonstration" not in files:  # Without its clock, an earlier release's demo looks real.
+            raise BackupOrRestoreError(f"missing: {backup.locate_file('services/demonstration.dump')}")
+        home.clear_demo_flag()
+        home = InstallationHome.open(path, demonstration=False)
+    for name, file in files.items():
+        dsn = cluster.build_database_dsn(get_database_name(name))
+        await _require_dump_of_same_kind(backup, file, dsn, home.demonstration)
+    await store_kind(cluster, stores.DATABASES, home.demonstration, is_real_home=not home.demonstration)
 
 
 def find_restorable_dumps(backup: BackupFolder) -> dict[str, str]:
@@ -179,6 +213,7 @@ async def restore_databases(cluster: PostgresCluster, backup: BackupFolder, file
                 progress.title = f"Restoring {name}"
                 backup.restore_dump(file, cluster.build_database_dsn(get_database_name(name)))
                 progress.done += 1
+        await _settle_restored_kind(cluster, backup, files, home)
         for service in SERVICES:
             await repair_event_store_after_cluster_move(
                 cluster.build_database_dsn(get_database_name(service), get_owner_role(service)),

@@ -9,6 +9,7 @@ from deploy.postgres.provision import PostgresCluster, get_database_name, get_ow
 from deploy.postgres.session import open_session
 from reglament.storage.demonstration_start import choose_initial_clock_time
 from reglament.storage.filling_checkpoint import CREATE_FILLING_TABLE_SQL
+from reglament.storage.installation_kind import store_kind
 from reglament.storage.missing_events import record_missing_events
 from reglament.storage.moved_stores import (
     is_restored_from_other_postgres_cluster,
@@ -44,14 +45,22 @@ async def create_databases(cluster: PostgresCluster, passwords: Mapping[str, str
 
 
 async def prepare_databases(
-    cluster: PostgresCluster, demonstration: bool, passwords: Mapping[str, str] | None = None
+    cluster: PostgresCluster,
+    demonstration: bool,
+    passwords: Mapping[str, str] | None = None,
+    *,
+    is_real_home: bool = False,
 ) -> dict[str, int]:
     """Create and migrate the databases, repair event stores moved from another server, and detect events lost in a
     restore.
 
-    Running it again changes only the passwords. Return the number of lost public events for each service.
+    Running it again changes only the passwords. Return the number of lost public events for each service. Raises
+    WrongInstallationKind before it changes any data or password. `is_real_home` is explained at `find_kind`.
     """
-    await create_databases(cluster, passwords)
+    await create_databases(cluster)
+    await store_kind(cluster, DATABASES, demonstration, is_real_home=is_real_home)
+    if passwords:
+        await create_databases(cluster, passwords)
     for service in SERVICES:
         migrations_folder = PACKAGE_ROOT / "services" / service / "migrations"
         await migrate(

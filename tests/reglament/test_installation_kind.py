@@ -1,0 +1,147 @@
+"""A real installation never starts as a demo, nor a demo as a real one."""
+
+from functools import partial
+
+import pytest
+
+from deploy.postgres.provision import get_database_name
+from deploy.postgres.session import open_session
+from deploy.requirements import RequirementsNotMet
+from reglament.distributed import processes
+from reglament.embedded.system import EmbeddedSystem
+from reglament.settings import Settings
+from reglament.stack.compose import load_compose_services
+from reglament.stack.secret_files import copy_selected_secrets, write_secrets
+from reglament.storage import stores
+from reglament.storage.backup import create_backup
+from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.external_postgres import save_server_address_in_data_folder
+from reglament.storage.home import InstallationHome, WrongInstallationKind
+from reglament.storage.installation_kind import read_stored_kind
+from reglament.storage.restore import restore_full_backup, restore_service
+from shared.environment import ConfigurationError
+
+REAL, DEMO = False, True
+REFUSAL = {REAL: "to a real installation.*Set DEMO=0", DEMO: "to a demo.*Set DEMO=1"}
+SERVERS = {
+    "intake-api": partial(processes.run_api, "intake"),
+    "scoring-worker": partial(processes.run_worker, "scoring"),
+    "front": processes.run_gateway,
+}
+PROCESSES = {"provision": processes.provision_databases, **SERVERS}
+
+
+class Deployment:
+    """One set of databases, and a home folder of each kind."""
+
+    def __init__(self, folder, postgres):
+        self.folder = folder
+        self.variables = {"POSTGRES_HOST": str(postgres.socket), "POSTGRES_PREFIX": "kind_"}
+        self.homes = {kind: InstallationHome.open(folder / str(kind), kind) for kind in (REAL, DEMO)}
+        self.secrets = {kind: write_secrets(home) for kind, home in self.homes.items()}
+        self.admin = Settings.from_environment({**self.variables, "SECRETS": str(self.secrets[REAL])})
+
+    async def start(self, process, kind, home, **settings):
+        """Run a process with the secrets that Compose gives it. An invalid port ends it where it would begin to serve."""
+        copy_selected_secrets(self.secrets[home], load_compose_services({})[process].secrets, self.folder / "given")
+        settings |= {"demo": kind, "secrets": self.folder / "given", "listen": "127.0.0.1:99999"}
+        await PROCESSES[process](self.admin.model_copy(update={**settings, "kafka_bootstrap": "127.0.0.1:0"}))
+
+    async def execute(self, sql, names=stores.DATABASES):
+        for name in names:
+            async with open_session(self.admin.build_database_dsn(get_database_name(name))) as connection:
+                await connection.execute(sql)
+
+    async def imitate_earlier_release(self, last_start):
+        await stores.create_databases(self.admin)
+        await self.execute("drop table if exists installation_kind, clock")
+        await self.execute(f"set role kind_vault_owner; {stores.CREATE_KEYS_TABLE_SQL}", ["vault"])
+        if last_start is DEMO:
+            await stores._prepare_demo_clock_database(self.admin)
+
+    async def provision(self, kind):
+        await self.imitate_earlier_release(kind)
+        await self.start("provision", kind, home=kind)
+
+    async def read_kinds(self):
+        return {await read_stored_kind(self.admin.build_database_dsn(get_database_name(n))) for n in stores.DATABASES}
+
+    async def drop_databases(self):
+        async with open_session(self.admin.build_database_dsn("postgres")) as admin:
+            for name in stores.DATABASES:
+                await admin.execute(f"drop database if exists kind_{get_database_name(name)} with (force)")
+
+
+@pytest.fixture
+def deployment(tmp_path, embedded_postgres, monkeypatch):
+    deployment = Deployment(tmp_path, embedded_postgres)
+    for name, value in deployment.variables.items():
+        monkeypatch.setenv(name, value)
+    return deployment
+
+
+@pytest.mark.parametrize("kind", [REAL, DEMO], ids=["real", "demo"])
+async def test_no_process_starts_as_the_other_kind(deployment, kind):
+    await deployment.provision(kind)
+    for process in PROCESSES:
+        with pytest.raises(WrongInstallationKind, match=REFUSAL[kind]):
+            await deployment.start(process, not kind, home=kind)
+    with pytest.raises(WrongInstallationKind, match=REFUSAL[kind]):
+        await EmbeddedSystem(deployment.homes[not kind], deployment.admin).start()
+    assert await deployment.read_kinds() == {kind}
+
+
+async def test_refused_provision_leaves_the_passwords(deployment):
+    await deployment.provision(REAL)
+    query = "select rolpassword from pg_authid where rolname = 'kind_intake'"
+    async with open_session(deployment.admin.build_database_dsn("postgres")) as admin:
+        before = await admin.fetchval(query)
+        with pytest.raises(WrongInstallationKind):
+            await deployment.start("provision", DEMO, home=DEMO)
+        assert await admin.fetchval(query) == before is not None
+
+
+@pytest.mark.parametrize(
+    ("last_start", "home", "kind"),
+    [(REAL, DEMO, REAL), (DEMO, REAL, REAL), (DEMO, DEMO, DEMO)],
+    ids=["real by its databases alone", "real but once started as a demo", "demo"],
+)
+async def test_upgraded_installation_keeps_its_kind(deployment, last_start, home, kind):
+    await deployment.imitate_earlier_release(last_start)
+    with pytest.raises(WrongInstallationKind, match=REFUSAL[kind]):
+        await deployment.start("provision", not kind, home)
+    assert await deployment.read_kinds() == {None}
+    await deployment.start("provision", kind, home)
+    assert await deployment.read_kinds() == {kind}
+
+
+async def test_nothing_is_served_before_the_kind_is_stored(deployment):
+    await deployment.imitate_earlier_release(DEMO)
+    for process in SERVERS:
+        with pytest.raises(RequirementsNotMet, match="real or a demo; run `reglament process provision`"):
+            await deployment.start(process, DEMO, home=REAL)
+
+
+async def test_real_gateway_needs_no_database(deployment, closed_port):
+    with pytest.raises(ConfigurationError, match="LISTEN"):
+        await deployment.start("front", REAL, home=REAL, postgres_host="127.0.0.1", postgres_port=closed_port)
+
+
+async def test_demos_dump_does_not_replace_a_real_service(deployment, tmp_path):
+    await deployment.provision(DEMO)
+    await create_backup(deployment.homes[DEMO].path, tmp_path / "backup", ("scoring",))
+    await deployment.provision(REAL)
+    save_server_address_in_data_folder(deployment.homes[REAL].path, deployment.admin)
+    with pytest.raises(BackupOrRestoreError, match="taken from a demo"):
+        await restore_service(deployment.homes[REAL].path, tmp_path / "backup", "scoring")
+    assert await deployment.read_kinds() == {REAL}
+
+
+async def test_real_databases_are_not_restored_as_a_demo(deployment, tmp_path):
+    await deployment.provision(REAL)
+    await create_backup(deployment.homes[DEMO].path, tmp_path / "backup")
+    await deployment.drop_databases()
+    await restore_full_backup(tmp_path / "restored", tmp_path / "backup")
+    await deployment.execute("comment on database kind_reglament_vault is null", ["vault"])  # Other homes use it next.
+    assert InstallationHome.open(tmp_path / "restored").demonstration is REAL
+    assert await deployment.read_kinds() == {REAL}
