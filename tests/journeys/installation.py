@@ -39,7 +39,7 @@ Json = dict[str, Any]
 
 @dataclass
 class Installation:
-    """One running installation, shared by all tests of a mode. Its legal clock is shared too, so each test sets it."""
+    """One running installation, shared by the tests of an area. Its legal clock is shared too, so each test sets it."""
 
     mode: str
     url: str

@@ -6,7 +6,6 @@ from pathlib import Path
 from uuid import uuid4
 
 import httpx
-import pytest
 
 from reglament.client.client import Client
 from reglament.demo.environment import DemoEnvironment
@@ -17,11 +16,10 @@ from shared.transport.cluster import KafkaCluster
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.links import PartitionableSystem
 from tests.journeys.published_events import assert_events_fit_their_schemas
+from tests.support.prepared_databases import copy_prepared_databases
 from tests.support.stores import run_postgres_without_fsync
 
 PROCEDURE = "karaganda-2019/new-business-ideas"
-EMBEDDED_ONLY = pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
-"""Marks a test in which no event has to travel between services, so running it over Kafka would add nothing."""
 
 
 @asynccontextmanager
@@ -30,6 +28,7 @@ async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> As
 
     Its databases have fixed names, so it gets its own server.
     """
+    await copy_prepared_databases(folder)
     with run_postgres_without_fsync(folder) as postgres:
         home = InstallationHome.open(postgres.home, demonstration=True)
         cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None

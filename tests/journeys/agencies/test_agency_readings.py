@@ -27,7 +27,7 @@ from tests.journeys.payments.test_recipient_lists import MEMORIAL_DAYS_PROCEDURE
 from tests.journeys.payments.test_social_assistance import HARDSHIP_PROCEDURE, play_acts, prepare_hardship_case
 from tests.support.agencies import AGENCIES_API, AddedAgency, add_agency
 from tests.support.identity_provider import add_portal
-from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE
+from tests.support.whole_system import PROCEDURE
 
 SOZAK = [HARDSHIP_PROCEDURE, MEMORIAL_DAYS_PROCEDURE]
 CASES = f"{AGENCIES_API}/cases"
@@ -72,7 +72,6 @@ async def list_told_erasures(installation: Installation, *agencies: AddedAgency)
     return [[event["subject"] for event in feed if event["type"] == "reglament.person.erased.v1"] for feed in feeds]
 
 
-@EMBEDDED_ONLY
 async def test_applicant_and_auditor_see_who_read_the_name_and_on_what_ground(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     await installation.send_ok("clerk", f"{filing.path}/corrections", {"reason": "A typo", "name": "Әлия Бекова"})
@@ -96,7 +95,6 @@ async def test_applicant_and_auditor_see_who_read_the_name_and_on_what_ground(in
         assert [part in text for part in ("Tax office", "Legal ground: Tax Code, 24", reading["number"])] == [True] * 3
 
 
-@EMBEDDED_ONLY
 async def test_agency_without_the_right_or_the_procedure_gets_nothing(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     _, without_right = await connect_agency(installation, "cases", "money", "terms")
@@ -112,7 +110,6 @@ async def test_agency_without_the_right_or_the_procedure_gets_nothing(installati
     assert await list_agency_readings(installation, filing.account) == []
 
 
-@EMBEDDED_ONLY
 async def test_lookup_of_a_stranger_is_shown_once_they_have_an_account(installation: Installation) -> None:
     number, (_, district) = installation.new_iin(), await connect_agency(installation, "lookup")
     assert await look_up(district, number, 2019) == []
@@ -124,7 +121,6 @@ async def test_lookup_of_a_stranger_is_shown_once_they_have_an_account(installat
     assert number not in str(logged)
 
 
-@EMBEDDED_ONLY
 async def test_erasure_reaches_exactly_the_agencies_that_had_the_person(installation: Installation) -> None:
     """A sanatorium is 26 MCI of 2015, once: 26 × 1 982 = 51 532. It is granted on 4 December."""
     case = await prepare_hardship_case(installation, "sanatorium")
@@ -197,7 +193,6 @@ async def test_list_is_read_by_pages_and_one_persons_erasure_is_passed_on(instal
     assert await list_told_erasures(installation, partial_reader, whole_reader) == [[case.application]] * 2
 
 
-@EMBEDDED_ONLY
 async def test_household_members_own_erasure_is_passed_on(installation: Installation) -> None:
     case = await prepare_hardship_case(installation)
     await case.perform_action(case.example_case.acts[0])
@@ -220,7 +215,6 @@ async def test_household_members_own_erasure_is_passed_on(installation: Installa
     assert (after["household"], after["applicant"]["number"]) == ([], case.applicant.number)
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_lookup_follows_a_stop(installation: Installation) -> None:
     """1 MCI a month is granted from November 2015 to January 2016. A move on 20 December stops it from 1 December."""
@@ -242,7 +236,6 @@ async def test_lookup_follows_a_stop(installation: Installation) -> None:
     assert await look_up(district, number, 2016) == []
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_pages_of_a_long_list_cross_its_batches(installation: Installation) -> None:
     people = [(installation.new_iin(), "Айгүл") for _ in range(205)]
@@ -253,7 +246,6 @@ async def test_pages_of_a_long_list_cross_its_batches(installation: Installation
     assert await get_status(client, f"{CASES}/{case.application}/people?cursor=nonsense") == 400
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_online_business_grant_has_its_form_and_its_sum(installation: Installation) -> None:
     case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-granted")[1])
@@ -268,7 +260,6 @@ async def test_online_business_grant_has_its_form_and_its_sum(installation: Inst
     assert await look_up(client, case.applicant.number, year) == [(given["since"], given["since"], False)]
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_annulled_case_is_about_nobody(installation: Installation) -> None:
     filing = await create_registered_application(installation)
@@ -278,7 +269,6 @@ async def test_annulled_case_is_about_nobody(installation: Installation) -> None
     assert await get_status(client, f"{CASES}/{filing.id}/application") == 404
 
 
-@EMBEDDED_ONLY
 async def test_register_reads_the_name_only_while_its_question_is_open(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     agency, register = await connect_agency(installation, "answers", questions=["alive"])
@@ -295,7 +285,6 @@ async def test_register_reads_the_name_only_while_its_question_is_open(installat
     assert len(await list_agency_readings(installation, filing.account)) == 1
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_representative_is_named_in_the_application_and_sees_the_reading(installation: Installation) -> None:
     filing, named = (
@@ -309,7 +298,6 @@ async def test_representative_is_named_in_the_application_and_sees_the_reading(i
     assert len(await list_agency_readings(installation, await find_account(installation, named["number"]))) == 1
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_applicant_sees_a_portal_through_which_their_representative_logs_in(installation: Installation) -> None:
     filing, number = await create_registered_application(installation), installation.new_iin()
@@ -329,7 +317,6 @@ async def test_applicant_sees_a_portal_through_which_their_representative_logs_i
     assert await pool.fetch(DISCLOSURES_SQL, later_portal.agency.name) == []
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_resumption_on_a_list_is_read_and_a_listed_persons_portal_is_told_of_erasure(
     installation: Installation,
@@ -355,7 +342,6 @@ async def test_resumption_on_a_list_is_read_and_a_listed_persons_portal_is_told_
     assert await list_told_erasures(installation, portal.agency) == [[case.application]]
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_benefits_of_a_list_wait_for_its_grants(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
@@ -370,14 +356,12 @@ async def test_benefits_of_a_list_wait_for_its_grants(
     assert response.headers["Retry-After"] == "2"
 
 
-@EMBEDDED_ONLY
 async def test_erasure_finds_the_readings_of_a_person_by_an_index(installation: Installation) -> None:
     pool = installation.system.nodes["intake"].store.pool
     plan = await pool.fetch(f"explain {SELECT_EVENTS_DISCLOSING_PERSON_SQL}", f'["{uuid4()}"]')
     assert "events_disclosed_people" in str([row[0] for row in plan])
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_benefit_in_kind_names_its_goods_once_the_case_has_ended(installation: Installation) -> None:
     """The goods are worth 60 MCI of 2015: 60 × 1 982 = 118 920."""
@@ -397,7 +381,6 @@ async def test_benefit_in_kind_names_its_goods_once_the_case_has_ended(installat
     assert (given["goods"], given["sum"]) == ("Екі тонна көмір", "118920.00")
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_successor_of_an_online_case_links_to_no_signed_form(installation: Installation) -> None:
     case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-refused")[1])

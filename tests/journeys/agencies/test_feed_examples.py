@@ -11,9 +11,6 @@ from tests.journeys.installation import Installation
 from tests.support.agencies import AGENCIES_API, add_agency
 from tests.support.doc_examples import run_code_block
 from tests.support.waiting import eventually
-from tests.support.whole_system import EMBEDDED_ONLY
-
-pytestmark = EMBEDDED_ONLY
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

@@ -10,9 +10,6 @@ from tests.journeys.payments.test_recipient_lists import approve_list, pay_list,
 from tests.journeys.payments.test_social_assistance import prepare_hardship_case
 from tests.support.agencies import AddedAgency, add_agency
 from tests.support.examples import run_example
-from tests.support.whole_system import EMBEDDED_ONLY
-
-pytestmark = EMBEDDED_ONLY
 
 
 async def add_connector(installation: Installation, folder: Path, right: str) -> AddedAgency:

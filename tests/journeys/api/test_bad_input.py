@@ -16,13 +16,11 @@ from tests.journeys.filing import CABINET, COMMISSION, INTAKE, NOTIFICATION, cre
 from tests.journeys.installation import Installation, Json
 from tests.support.agencies import AddedAgency, add_agency
 from tests.support.variations import variations
-from tests.support.whole_system import EMBEDDED_ONLY
 
 EXAMPLES_PER_ROUTE = 1
 """How many valid and how many invalid requests are generated for each route, from a fixed seed."""
 
 
-@EMBEDDED_ONLY
 class TestEveryRoute:
     @pytest.mark.parametrize("prefix", variations([INTAKE, COMMISSION, NOTIFICATION, CABINET], always=[CABINET]))
     async def test_no_route_returns_a_server_error_for_bad_input(self, installation: Installation, prefix: str) -> None:

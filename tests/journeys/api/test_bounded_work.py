@@ -9,9 +9,7 @@ import websockets
 from tests.documents.test_scans import build_pdf
 from tests.journeys.filing import build_registration_request
 from tests.journeys.installation import Installation
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = EMBEDDED_ONLY
 INTAKE = "/api/intake/v1"
 API_NAMES = ("intake", "expertise", "commission", "notification", "cabinet", "scoring", "agencies")
 UNKNOWN_FIELDS = dict.fromkeys(map(str, range(70_000)), 0)

@@ -13,7 +13,6 @@ from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.filing import REGISTERED_AT, ApplicationDriver, build_registration_request
 from tests.journeys.installation import Installation
 from tests.support.service_apps import APPS
-from tests.support.whole_system import EMBEDDED_ONLY
 
 DRY_RUN_HEADERS = {"Reglament-Trial": "1"}
 APPLICATIONS = "/api/intake/v1/applications"
@@ -75,7 +74,6 @@ def list_command_routes() -> list[tuple[str, str]]:
     ]
 
 
-@EMBEDDED_ONLY
 class TestDryRun:
     async def test_dry_run_of_a_registration_uses_no_number_and_no_key(self, installation: Installation) -> None:
         await installation.set_clock(REGISTERED_AT)

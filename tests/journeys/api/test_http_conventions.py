@@ -21,10 +21,8 @@ from tests.journeys.filing import (
 )
 from tests.journeys.installation import Installation, Json
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
-from tests.support.whole_system import EMBEDDED_ONLY
 
 APPLICATIONS = f"{INTAKE}/applications"
-pytestmark = EMBEDDED_ONLY
 PREFIXES = (INTAKE, COMMISSION, NOTIFICATION, CABINET)
 
 

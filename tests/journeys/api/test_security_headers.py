@@ -5,9 +5,7 @@ import re
 import pytest
 
 from tests.journeys.installation import Installation
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = EMBEDDED_ONLY
 DOCS = "/api/intake/v1/docs"
 
 

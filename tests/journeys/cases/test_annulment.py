@@ -9,12 +9,10 @@ from tests.journeys.filing import COMMISSION, INTAKE, NOTIFICATION
 from tests.journeys.households import IBAN, register_household
 from tests.journeys.installation import Installation
 from tests.journeys.officials import HARDSHIP, play_between, prepare_example_case
-from tests.support.whole_system import EMBEDDED_ONLY
 
 REASON = {"reason": "The IIN is the neighbour's"}
 
 
-@EMBEDDED_ONLY
 async def test_annulment_before_the_notice_frees_the_budget_and_the_yearly_claim(installation: Installation) -> None:
     wrong = await prepare_example_case(installation, HARDSHIP)
     await play_between(wrong, "register", "determine")
@@ -45,7 +43,6 @@ async def test_annulment_before_the_notice_frees_the_budget_and_the_yearly_claim
     await installation.send_refused("clerk", late, REASON, code="case-ended", status=409)
 
 
-@EMBEDDED_ONLY
 async def test_annulled_case_shows_neither_the_account_nor_the_history_of_the_wrong_person(
     installation: Installation,
 ) -> None:

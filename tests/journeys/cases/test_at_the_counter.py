@@ -15,7 +15,6 @@ from tests.journeys.filing import (
     create_registered_application,
 )
 from tests.journeys.installation import Installation, format_karaganda_time
-from tests.support.whole_system import EMBEDDED_ONLY
 
 APPLICATIONS = f"{INTAKE}/applications"
 
@@ -65,7 +64,6 @@ class TestPackageRegistration:
         assert (await filing.get_details())["representative"]["name"] == "Марат Оспанов"
 
 
-@EMBEDDED_ONLY
 class TestInvalidPackage:
     @pytest.fixture(autouse=True)
     async def set_clock_to_monday(self, installation: Installation) -> None:

@@ -3,10 +3,9 @@
 import asyncio
 from typing import Any
 
-import pytest
-
 from tests.journeys.filing import NOTIFICATION, ApplicationDriver, create_registered_application
 from tests.journeys.installation import Installation, format_karaganda_time
+from tests.journeys.transports import ALSO_OVER_KAFKA
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 AFTER_CHECK_DEADLINE = "2019-11-28 09:00"
@@ -58,7 +57,7 @@ class TestOverdueCheck:
         assert [e["event"] for e in state["escalations"]] == ["ActionEscalated"]
         assert [a["late"] for a in state["actions"] if a["code"] == "check"] == [True]
 
-    @pytest.mark.both_modes
+    @ALSO_OVER_KAFKA
     async def test_timely_check_entered_late_withdraws_the_escalation(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await installation.set_clock(AFTER_CHECK_DEADLINE)

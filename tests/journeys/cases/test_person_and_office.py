@@ -16,9 +16,6 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.households import EXPERTISE, HARDSHIP, INTAKE, PROVIDER, register_household
 from tests.journeys.installation import Installation
 from tests.journeys.officials import play_between, prepare_example_case
-from tests.support.whole_system import EMBEDDED_ONLY
-
-pytestmark = EMBEDDED_ONLY
 
 
 def make_site_commission(installation: Installation, unit: str) -> Client:

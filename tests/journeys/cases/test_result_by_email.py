@@ -27,6 +27,7 @@ from tests.journeys.filing import (
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, prepare_case
 from tests.journeys.successors import begin_hardship
+from tests.journeys.transports import ALSO_OVER_KAFKA
 from tests.support.waiting import eventually
 
 SETTINGS = MailSettings(host="127.0.0.1", sender="cabinet@reglament.example")
@@ -70,7 +71,7 @@ async def download(reader: Client, path: str) -> bytes:
     return response.content
 
 
-@pytest.mark.both_modes
+@ALSO_OVER_KAFKA
 @pytest.mark.usefixtures("mail_server")
 async def test_refusal_is_attached_as_it_is_downloaded(
     installation: Installation, monkeypatch: pytest.MonkeyPatch

@@ -16,7 +16,7 @@ from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDUR
 from tests.notification.fake_smtp import FakeSmtpServer
 from tests.support.whole_system import run_installation
 
-pytestmark = [pytest.mark.server, pytest.mark.both_modes]
+pytestmark = pytest.mark.server
 
 LANGUAGES = {"head": "kk", "executor": "ru", "institute-head": "en", "expert-1": "kk", "expert-2": "ru", "agency": "en"}
 EMAIL_SUBJECTS = {

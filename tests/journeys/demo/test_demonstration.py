@@ -12,11 +12,11 @@ from reglament.demo.people import DEMO_APPLICANT
 from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, create_registered_application
 from tests.journeys.installation import Installation, Json, parse_karaganda_time
 from tests.support.waiting import eventually
-from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE, run_installation
+from tests.support.whole_system import PROCEDURE, run_installation
 
 DEMONSTRATION = "/api/demonstration/v1"
 RUSSIAN = {"Accept-Language": "ru"}
-pytestmark = [EMBEDDED_ONLY, pytest.mark.own_installation]
+pytestmark = pytest.mark.own_installation
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

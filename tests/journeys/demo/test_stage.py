@@ -6,13 +6,12 @@ from reglament.demo.environment import DemoEnvironment
 from reglament.examples.format import COMMISSION_MEMBER_USERNAMES
 from shared.procedure.editions import load_all_editions
 from tests.journeys.installation import Installation, parse_karaganda_time
-from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE
+from tests.support.whole_system import PROCEDURE
 
 EARLIER = parse_karaganda_time("2018-11-01 09:00")
 """A time before any other seat in this installation begins."""
 
 
-@EMBEDDED_ONLY
 class TestDemoBodyAmongOthers:
     async def test_demo_people_are_appointed_to_their_own_body(self, installation: Installation) -> None:
         published = load_all_editions()[PROCEDURE]

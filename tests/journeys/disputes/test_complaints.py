@@ -11,9 +11,7 @@ from tests.journeys.filing import COMMISSION, INTAKE, create_registered_applicat
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.support.law_today import HARDSHIP_ACTS
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = EMBEDDED_ONLY
 REASONS = {"reasons": "Ауданда тұратыны расталды."}
 
 

@@ -7,9 +7,6 @@ from tests.journeys.filing import NOTIFICATION
 from tests.journeys.installation import Installation
 from tests.journeys.officials import apply_policy
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, prepare_case
-from tests.support.whole_system import EMBEDDED_ONLY
-
-pytestmark = EMBEDDED_ONLY
 
 GRANT = (
     {"do": "determine", "at": "2026-03-10 12:00", "outcome": "granted"},

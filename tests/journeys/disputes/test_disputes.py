@@ -19,9 +19,8 @@ from tests.journeys.installation import Installation
 from tests.support.hearing import REASONS, HeardCase, prepare_heard_case
 from tests.support.law_today import HARDSHIP_ACTS
 from tests.support.waiting import eventually
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = [EMBEDDED_ONLY, pytest.mark.exhaustive]
+pytestmark = pytest.mark.exhaustive
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."
 DECISION_REASONS = "Ауданда тұратыны расталды."
 

@@ -25,9 +25,7 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
 from tests.journeys.other_procedures import EXTRACT_ACTS, StepwiseDriver
 from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship, prepare_case
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = EMBEDDED_ONLY
 HIGHER_BODY = {"kk": "Облыстық басқарма", "ru": "Областное управление", "en": "The region's department"}
 REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "not-as-required"}
 GRANT = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "granted"}

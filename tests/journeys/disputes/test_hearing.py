@@ -11,9 +11,7 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
 from tests.support.hearing import REASONS, HeardCase, prepare_heard_case, switch_hearing
 from tests.support.law_today import HARDSHIP_ACTS, build_grant, build_hardship
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = EMBEDDED_ONLY
 OBJECTION, ANSWER = "Мен Созақта қырық жыл тұрамын.", "Тіркеу туралы анықтама берілмеген."
 GRANT_ACTS = ({"do": "register", "receipt": "2026-03-05 10:00", "at": "2026-03-05 10:10"},)
 

@@ -12,9 +12,8 @@ from shared.case.money.payment_orders import find_payment_order_of_case
 from tests.journeys.installation import Installation
 from tests.journeys.successors import COMMISSION, INTAKE, Chain, begin_hardship, begin_paid_grant, build_hardship_acts
 from tests.support.law_today import build_grant, prepare_case
-from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE
+from tests.support.whole_system import PROCEDURE
 
-pytestmark = EMBEDDED_ONLY
 PROVIDER = "successor"
 REFUSAL = {"do": "determine", "at": "2026-03-11 10:00", "outcome": "refused", "ground": "unreliable-data"}
 

@@ -14,9 +14,8 @@ from tests.journeys.cases.test_representative import POWER_OF_ATTORNEY_DOCUMENTS
 from tests.journeys.installation import Installation
 from tests.journeys.successors import INTAKE, Chain, begin_paid_grant, build_hardship_acts
 from tests.support.law_today import build_grant, prepare_case
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = [EMBEDDED_ONLY, pytest.mark.exhaustive]
+pytestmark = pytest.mark.exhaustive
 REGISTER = {"do": "register", "at": "2026-03-02 10:00"}
 REFUSE = {"do": "check", "at": "2026-03-03 10:00", "outcome": "refused", "ground": "unreliable-data"}
 

@@ -11,7 +11,6 @@ from reglament.examples.loading import load_example_case
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
-from tests.support.whole_system import EMBEDDED_ONLY
 
 HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 EXPERTISE = "/api/expertise/v1"
@@ -31,7 +30,6 @@ async def play_until_income_report(installation: Installation) -> ExampleCaseDri
     return case
 
 
-@EMBEDDED_ONLY
 async def test_reports_are_readable_by_case_readers_and_by_verification_code(installation: Installation) -> None:
     """The income threshold is 60 % of 21 364 tenge, which is 12 818.40."""
     case = await play_until_income_report(installation)

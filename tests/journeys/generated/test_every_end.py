@@ -15,10 +15,8 @@ from tests.journeys.generated.player import CasePlayer, publish_act
 from tests.journeys.generated.procedures import generate_accepted_procedure
 from tests.journeys.installation import Installation
 from tests.support.variations import variations
-from tests.support.whole_system import EMBEDDED_ONLY
 
 
-@EMBEDDED_ONLY
 @pytest.mark.parametrize("seed", variations(range(80), always=[0]))
 async def test_accepted_procedure_can_be_played_to_each_end(
     installation: Installation, tmp_path: Path, seed: int

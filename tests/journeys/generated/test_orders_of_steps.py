@@ -14,9 +14,6 @@ from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.generated.player import CasePlayer, publish_act
 from tests.journeys.generated.procedures import SITTING, Data, assumed, build_chain, lint_procedure_data
 from tests.journeys.installation import Installation
-from tests.support.whole_system import EMBEDDED_ONLY
-
-pytestmark = EMBEDDED_ONLY
 
 
 async def start_case(installation: Installation, folder: Path, procedure: Data, **outcomes: str) -> CasePlayer:

@@ -6,12 +6,10 @@ from tests.access.callers import CALLER_NAMES
 from tests.access.runner import AccessMatrix, fetch_operations
 from tests.access.scenes import CASE_EXAMPLES, approve_evaluation, fill_draft, list_disputed_cases, play_case
 from tests.journeys.installation import Installation
-from tests.support.whole_system import EMBEDDED_ONLY
 
 
 @pytest.mark.exhaustive
 @pytest.mark.timeout(1800)
-@EMBEDDED_ONLY
 async def test_every_operation_serves_only_its_stated_callers(installation: Installation) -> None:
     matrix = AccessMatrix(installation, await fetch_operations(installation), CALLER_NAMES)
     for procedure, example in CASE_EXAMPLES.items():

@@ -47,7 +47,6 @@ from tests.journeys.officials import (
     prepare_example_case,
 )
 from tests.support.service_apps import APPS
-from tests.support.whole_system import EMBEDDED_ONLY
 
 OWN_CASE: dict[str, Any] = {"code": "own-case", "status": 403}
 CASE_ROLES = ("chancellery", "executor", "head", "secretary", "institute-head", "institute-expert")
@@ -184,7 +183,6 @@ async def test_household_member_is_refused_every_command_and_colleagues_pay(inst
     assert (await case.fetch_case_state(done["after"]))["given"]["payments"]
 
 
-@EMBEDDED_ONLY
 class TestAtTheCounter:
     async def test_clerk_cannot_register_own_application_but_acts_in_it_as_the_applicant(
         self, installation: Installation
@@ -249,7 +247,6 @@ async def test_person_on_a_list_neither_uploads_checks_decides_nor_pays_it(insta
     await play_between(case, "pay")
 
 
-@EMBEDDED_ONLY
 class TestAtASitting:
     async def test_chair_is_recused_and_the_deputy_approves(self, installation: Installation) -> None:
         chair = await hire_in_karaganda(installation, "member", "chair")

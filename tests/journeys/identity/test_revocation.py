@@ -4,7 +4,6 @@ import re
 from dataclasses import dataclass
 
 import httpx
-import pytest
 
 from reglament.client.client import Client
 from reglament.demo.people import DEMO_PASSWORD
@@ -19,8 +18,8 @@ from tests.journeys.filing import (
 )
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
+from tests.journeys.transports import ALSO_OVER_KAFKA
 from tests.support.waiting import eventually
-from tests.support.whole_system import EMBEDDED_ONLY
 
 AUDITOR = {"role": "auditor"}
 EXECUTOR = {"role": "executor", "provider": "karaganda-region"}
@@ -61,7 +60,7 @@ async def wait_for_status_everywhere(installation: Installation, client: Client,
     await eventually(is_answered_so)
 
 
-@pytest.mark.both_modes
+@ALSO_OVER_KAFKA
 async def test_taken_role_and_ended_session_stop_working_while_no_events_travel(installation: Installation) -> None:
     filing = await create_registered_application(installation)
     await installation.wait_until_consistent(filing.id)
@@ -85,7 +84,6 @@ async def test_taken_role_and_ended_session_stop_working_while_no_events_travel(
         assert await new_page.wait_closed() == (4401, "token-revoked")
 
 
-@EMBEDDED_ONLY
 async def test_pages_go_on_with_the_remaining_role_and_ask_for_a_login_after_a_new_password(
     installation: Installation,
 ) -> None:
@@ -112,7 +110,6 @@ async def test_pages_go_on_with_the_remaining_role_and_ask_for_a_login_after_a_n
     await other_browser.aclose()
 
 
-@EMBEDDED_ONLY
 async def test_new_login_on_the_pages_ends_the_session_that_it_replaces(installation: Installation) -> None:
     official = await Official.create(installation, AUDITOR)
     browser = await official.open_browser()
@@ -122,7 +119,6 @@ async def test_new_login_on_the_pages_ends_the_session_that_it_replaces(installa
     await browser.aclose()
 
 
-@EMBEDDED_ONLY
 async def test_member_removed_after_the_roll_call_cannot_vote(installation: Installation) -> None:
     body = await form_separate_body(installation, ["chair", "member-1", "member-2"])
     sitting = await (await (await create_convened_sitting(installation, body=body)).call_roll()).discuss()

@@ -12,7 +12,6 @@ from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.filing import COMMISSION, INTAKE, create_registered_application, form_separate_body
 from tests.journeys.identity.test_revocation import AUDITOR, EXECUTOR, Official
 from tests.journeys.installation import Installation
-from tests.support.whole_system import EMBEDDED_ONLY
 
 ADDRESS = "203.0.113.7"
 BEHIND_PROXY = {"X-Forwarded-For": ADDRESS}
@@ -54,7 +53,6 @@ async def test_log_shows_logins_failures_refusals_and_grants_with_their_source(i
     await installation.send_refused(operator, f"{INTAKE}/security-log", method="GET", code="wrong-role", status=403)
 
 
-@EMBEDDED_ONLY
 async def test_auditors_pages_show_roles_and_seats_that_were_given_back(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -27,9 +27,9 @@ from tests.journeys.filing import create_registered_application
 from tests.journeys.installation import Installation
 from tests.journeys.payments.test_recipient_lists import approve_list, pay_list, propose_list
 from tests.journeys.payments.test_social_assistance import prepare_hardship_case
+from tests.journeys.transports import ALSO_OVER_KAFKA
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
-from tests.support.whole_system import EMBEDDED_ONLY
 
 TITLE = "Ауруханадан кейінгі ем"
 CORRECTION_REASON = "The surname is Bekova, not Bekov"
@@ -90,7 +90,7 @@ async def read_kafka_records(cluster: KafkaCluster, topics: tuple[str, ...], app
     return list(records.values())
 
 
-@pytest.mark.both_modes
+@ALSO_OVER_KAFKA
 async def test_no_event_store_or_topic_holds_the_diagnosis(installation: Installation) -> None:
     since = await read_last_positions(installation)
     case = await play_stopped_benefit(installation)
@@ -104,7 +104,6 @@ async def test_no_event_store_or_topic_holds_the_diagnosis(installation: Install
     assert SECRETS.search(state["given"]["stopped"]["title"])
 
 
-@EMBEDDED_ONLY
 async def test_topic_granted_to_an_agency_keeps_its_released_form(
     installation: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -205,7 +204,6 @@ async def test_erased_case_opens_everywhere_and_shows_nothing(
     await assert_read_models_hold_nothing(installation, case.application, SECRETS)
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_reason_to_stop_that_is_recorded_after_an_erasure_counts(installation: Installation) -> None:
     case = await play_stopped_benefit(installation)
@@ -218,7 +216,6 @@ async def test_reason_to_stop_that_is_recorded_after_an_erasure_counts(installat
     await executor.command(f"{PAYMENTS}/circumstances/lifted", reason | {"why": "mistaken", "reason": "-"})
 
 
-@EMBEDDED_ONLY
 async def test_business_keeps_its_title_readable_but_not_a_corrections_reason(installation: Installation) -> None:
     since, filing = await read_last_positions(installation), await create_registered_application(installation)
     correction = {"reason": CORRECTION_REASON, "name": "Әлия Бекова"}
@@ -229,7 +226,6 @@ async def test_business_keeps_its_title_readable_but_not_a_corrections_reason(in
     assert details["corrections"][0]["reason"] == CORRECTION_REASON
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 @pytest.mark.parametrize("form", ["encrypted", "released"])
 async def test_erased_person_on_a_list_keeps_no_ground(installation: Installation, form: str) -> None:
@@ -258,7 +254,6 @@ async def test_erased_person_on_a_list_keeps_no_ground(installation: Installatio
     await assert_read_models_hold_nothing(installation, f"{case.application}:1", SECRETS)
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 @pytest.mark.parametrize("form", ["encrypted", "released"])
 @pytest.mark.parametrize(

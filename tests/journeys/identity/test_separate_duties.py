@@ -26,7 +26,6 @@ from tests.journeys.officials import (
     prepare_example_case,
     separate_duties,
 )
-from tests.support.whole_system import EMBEDDED_ONLY
 
 SOZAK, KARAGANDA = "sozak-social", "karaganda-region"
 SELF_GRANT: dict[str, Any] = {"code": "self-grant", "status": 422}
@@ -52,7 +51,6 @@ async def test_two_people_check_decide_and_pay_a_list(installation: Installation
 
 
 @pytest.mark.exhaustive
-@EMBEDDED_ONLY
 async def test_one_person_may_check_and_decide_while_the_policy_is_off(installation: Installation) -> None:
     case = await prepare_example_case(installation, MEMORIAL_DAYS)
     await play_between(case, "register", "check")
@@ -62,7 +60,6 @@ async def test_one_person_may_check_and_decide_while_the_policy_is_off(installat
         await installation.send_ok(official.client, f"{COMMISSION}/determinations/{case.application}/grant", {})
 
 
-@EMBEDDED_ONLY
 async def test_voter_does_not_pay_but_the_secretary_who_only_signed_may(installation: Installation) -> None:
     case = await prepare_example_case(installation, HARDSHIP)
     async with separate_duties(installation, SOZAK):
@@ -80,7 +77,6 @@ async def test_voter_does_not_pay_but_the_secretary_who_only_signed_may(installa
         await installation.send_ok(secretary, f"{path}/payments", {})
 
 
-@EMBEDDED_ONLY
 async def test_member_who_checked_is_recused_but_signs(installation: Installation) -> None:
     checker = await hire_official(installation, ("executor", "member"), [KARAGANDA])
     await installation.stage.add_user("checker", checker.number, checker.account)
@@ -104,7 +100,6 @@ async def test_member_who_checked_is_recused_but_signs(installation: Installatio
         await sitting.approve()
 
 
-@EMBEDDED_ONLY
 async def test_operator_gives_roles_and_seats_only_to_others(installation: Installation) -> None:
     operator, colleague = [await hire_official(installation, ["operator"], [None]) for _ in range(2)]
     grants, head = f"{INTAKE}/accounts/{operator.account}/grants", {"role": "head", "provider": KARAGANDA}
@@ -125,7 +120,6 @@ async def test_operator_gives_roles_and_seats_only_to_others(installation: Insta
     await installation.send_ok(operator.client, grants, {"role": "auditor"})
 
 
-@EMBEDDED_ONLY
 async def test_body_convenes_and_shrinks_only_with_three_members(installation: Installation) -> None:
     body, filing = (
         await form_separate_body(installation, ["chair", "member-1"]),

@@ -19,9 +19,7 @@ from services.intake.offices.register import api
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.installation import Installation
 from tests.journeys.register_cases import play_register_cases
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = EMBEDDED_ONLY
 REGISTER = "/api/intake/v1/register"
 RECEIVED_DAY = {"from": "2015-11-23", "to": "2015-11-23"}
 

@@ -15,9 +15,7 @@ from tests.journeys.installation import Installation, Json
 from tests.support.agencies import add_agency
 from tests.support.hearing import switch_hearing
 from tests.support.law_today import HARDSHIP_ACTS, build_hardship, local_time, prepare_case
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = EMBEDDED_ONLY
 REGISTER = "/api/intake/v1/register"
 MARCH, MAY = {"from": "2026-03-01", "to": "2026-03-31"}, {"from": "2026-05-01", "to": "2026-05-31"}
 GRANT = ({"do": "determine", "at": "2026-03-11 10:00"}, {"do": "notify", "at": "2026-03-12 10:00"})

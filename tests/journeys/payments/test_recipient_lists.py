@@ -17,7 +17,6 @@ from services.intake.cases.recipient_list import handlers
 from services.intake.cases.recipient_list.refusals import RecipientAlreadyExcluded
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.installation import Installation
-from tests.support.whole_system import EMBEDDED_ONLY
 
 MEMORIAL_DAYS_PROCEDURE = "sozak-2015/memorial-days"
 INTAKE = "/api/intake/v1"
@@ -83,7 +82,6 @@ async def test_person_on_two_lists_is_paid_once_and_the_dead_are_not_paid(instal
     assert [line["number"] for line in search_result["items"]] == [number]
 
 
-@EMBEDDED_ONLY
 async def test_person_listed_twice_is_paid_once_and_shown_as_a_duplicate(installation: Installation) -> None:
     """Four rows, three people: 3 × 10 605 = 31 815."""
     aigul, bekzat, dana = [(installation.new_iin(), name) for name in ("Айгүл", "Бекзат", "Дана")]
@@ -98,7 +96,6 @@ async def test_person_listed_twice_is_paid_once_and_shown_as_a_duplicate(install
     assert [phrase in pdf_text for phrase in ("об утверждении списка", "Человек в списке 3", "31 815 ₸")] == [True] * 3
 
 
-@EMBEDDED_ONLY
 async def test_interrupted_list_import_is_offered_again_until_complete(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -160,7 +157,6 @@ async def test_table_with_an_invalid_cell_is_refused_and_the_cell_is_named(insta
     assert [error["pointer"] for error in refused.value.problem["errors"]] == ["/file/B3"]
 
 
-@EMBEDDED_ONLY
 async def test_list_is_compared_with_known_names_and_the_acts_sum(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -238,7 +234,6 @@ async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(in
     assert (await executor.get(f"{COMMISSION}/entitlements/{share}"))["name"] == ""
 
 
-@EMBEDDED_ONLY
 async def test_list_pages_and_letters_can_be_filtered_by_rural_district(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -261,7 +256,6 @@ async def test_list_pages_and_letters_can_be_filtered_by_rural_district(
     assert [name in pdf_text for name in ("Айгүл", "Бекзат", "Дана")] == [True, False, True]
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_successor_takes_the_list_over_and_pays_who_was_struck_by_mistake(installation: Installation) -> None:
     people = [(installation.new_iin(), "Айгүл") for _ in range(101)]

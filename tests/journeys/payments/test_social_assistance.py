@@ -16,7 +16,6 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.installation import Installation
 from tests.support.variations import variations
-from tests.support.whole_system import EMBEDDED_ONLY
 
 HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 
@@ -95,7 +94,6 @@ class TestMonthlyBenefit:
         )
 
 
-@EMBEDDED_ONLY
 async def test_decision_made_on_paper_last_year_uses_last_years_index(installation: Installation) -> None:
     """60 × 1 982 = 118 920; by the index of 2016 it would be 127 260."""
     case = await prepare_hardship_case(installation)
@@ -109,7 +107,6 @@ async def test_decision_made_on_paper_last_year_uses_last_years_index(installati
     assert received["most"] == "594600.00"  # 300 × 1 982
 
 
-@EMBEDDED_ONLY
 async def test_case_shows_the_household_and_the_receipt_mentions_originals(installation: Installation) -> None:
     case = await prepare_hardship_case(installation)
     state = await play_acts(case, until="report")
@@ -120,7 +117,6 @@ async def test_case_shows_the_household_and_the_receipt_mentions_originals(insta
     assert "оригиналы возвращены" in extract_pdf_text(receipt)
 
 
-@EMBEDDED_ONLY
 @pytest.mark.parametrize("day", ["31.02.2015", "24.11.2015"])
 async def test_impossible_or_future_event_date_is_refused(installation: Installation, day: str) -> None:
     case = await prepare_hardship_case(installation)
@@ -130,7 +126,6 @@ async def test_impossible_or_future_event_date_is_refused(installation: Installa
     assert "no-such-day" in str(refused.value.problem)
 
 
-@EMBEDDED_ONLY
 async def test_refusal_needs_no_proposal_but_cannot_be_corrected_to_a_grant(installation: Installation) -> None:
     """The application would be granted without a benefit to give."""
     case = await prepare_hardship_case(installation)
@@ -158,7 +153,6 @@ async def test_refusal_needs_no_proposal_but_cannot_be_corrected_to_a_grant(inst
     await installation.send_refused(secretary, path, correction, code="nothing-proposed", status=409)
 
 
-@EMBEDDED_ONLY
 async def test_officials_of_other_providers_do_not_learn_the_household_size(installation: Installation) -> None:
     case = await prepare_hardship_case(installation)
     await play_acts(case, until="compute-income")
@@ -167,7 +161,6 @@ async def test_officials_of_other_providers_do_not_learn_the_household_size(inst
     await installation.send_refused(elsewhere, path, request, code="not-your-provider", status=403)
 
 
-@EMBEDDED_ONLY
 class TestConcurrentHouseholdApplications:
     async def test_spouses_are_not_both_granted_the_same_benefit_concurrently(self, installation: Installation) -> None:
         husband, wife = [await prepare_hardship_case(installation) for _ in range(2)]
@@ -192,7 +185,6 @@ class TestConcurrentHouseholdApplications:
         assert await grant((husband, wife)[answers.index("given-already")]) == "granted"
 
 
-@EMBEDDED_ONLY
 async def test_deciding_official_is_told_the_real_last_day_and_why_a_ground_does_not_apply(
     installation: Installation,
 ) -> None:
@@ -209,7 +201,6 @@ async def test_deciding_official_is_told_the_real_last_day_and_why_a_ground_does
     assert problem["paragraph"] == "§24.3"
 
 
-@EMBEDDED_ONLY
 @pytest.mark.parametrize("before", variations(["draw-protocol", "determine"], always=["draw-protocol"]))
 async def test_withdrawal_after_the_vote_is_accepted_once_the_protocol_is_signed(
     installation: Installation, before: str

@@ -20,7 +20,7 @@ from tests.journeys.payments.test_social_assistance import HARDSHIP_PROCEDURE, p
 from tests.support.agencies import AGENCIES_API, AddedAgency
 from tests.support.examples import run_example
 from tests.support.waiting import eventually
-from tests.support.whole_system import EMBEDDED_ONLY, PROCEDURE
+from tests.support.whole_system import PROCEDURE
 
 IBAN = "KZ86125KZT5004100100"
 
@@ -61,7 +61,6 @@ async def run_connector(installation: Installation, agency: AddedAgency, folder:
     await run_example("treasury.py", *arguments, http=installation.http, folder=folder, **credentials)
 
 
-@EMBEDDED_ONLY
 async def test_payment_returned_twice_is_on_the_next_pay_list_once_and_then_paid(installation: Installation) -> None:
     """A sanatorium in 2015 is 26 MCI: 26 × 1,982 = 51,532."""
     case = await prepare_hardship_case(installation, "sanatorium", "26")
@@ -95,7 +94,6 @@ async def test_payment_returned_twice_is_on_the_next_pay_list_once_and_then_paid
     await eventually(are_both_readings_shown)
 
 
-@EMBEDDED_ONLY
 async def test_connector_pays_a_contract_its_corrected_sum(installation: Installation, tmp_path: Path) -> None:
     published, example = load_example_case(PROCEDURE, "granted")
     day = parse_local_time(example.acts[0].receipt or example.acts[0].at, published.edition.act.zone)

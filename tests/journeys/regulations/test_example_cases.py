@@ -108,7 +108,6 @@ async def play_and_compare(published: PublishedEdition, example_case: ExampleCas
     assert result["cabinet"]["status"] == example_case.expect.outcome
 
 
-@pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
 class TestEveryExampleCase:
     @pytest.mark.parametrize(("code", "name"), variations(AT_THE_COUNTER, always=EMBEDDED_SAMPLE), ids=str)
     async def test_case_matches_its_example_case(
@@ -134,7 +133,6 @@ async def check_case_of_today(installation: Installation, code: str, name: str) 
     assert not [policy["name"] for policy in policies if policy["provider"] == stage.provider_code and policy["on"]]
 
 
-@pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
 @pytest.mark.parametrize(
     ("code", "name"),
     variations(
@@ -149,14 +147,13 @@ async def test_case_under_todays_law_matches_and_leaves_no_policy_on(
 
 
 @pytest.mark.exhaustive
-@pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
+@pytest.mark.parametrize("mode", ["kafka"], indirect=True)
 @pytest.mark.parametrize(("code", "name"), CASES_OF_TODAY, ids=str)
 async def test_case_under_todays_law_matches_over_kafka(installation: Installation, code: str, name: str) -> None:
     await check_case_of_today(installation, code, name)
 
 
 @pytest.mark.exhaustive
-@pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
 async def test_unexpected_refusal_names_its_code_and_its_action(installation: Installation) -> None:
     published, example_case = load_example_case("example-2026/hardship", "refused")
     acts = tuple(act.model_copy(update={"refused_with": None}) for act in example_case.acts)
@@ -184,7 +181,6 @@ REPORT_DOCUMENTS_BY_ACT = {"report": "report", "compute-income": "income"}
 TABLE_DOCUMENTS = {"pay-list"}
 
 
-@pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
 @pytest.mark.parametrize(("code", "name"), variations(BASIC_CASES, always=PAPERS_SAMPLE), ids=str)
 async def test_every_document_of_an_ended_case_can_be_rendered(
     installation: Installation, code: str, name: str
@@ -221,7 +217,7 @@ async def test_every_document_of_an_ended_case_can_be_rendered(
 
 
 @pytest.mark.exhaustive
-@pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
+@pytest.mark.parametrize("mode", ["kafka"], indirect=True)
 class TestExampleCaseOverKafka:
     """`make test` plays one example case over Kafka in tests/stack."""
 

@@ -15,9 +15,8 @@ from tests.journeys.competitions import Call
 from tests.journeys.installation import Installation
 from tests.journeys.successors import COMMISSION, INTAKE, Chain
 from tests.support.law_today import build_competition, local_time
-from tests.support.whole_system import EMBEDDED_ONLY
 
-pytestmark = [EMBEDDED_ONLY, pytest.mark.exhaustive]
+pytestmark = pytest.mark.exhaustive
 
 
 async def sign_contract(chain: Chain, day: str) -> None:

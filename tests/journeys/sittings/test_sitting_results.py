@@ -9,7 +9,6 @@ from tests.journeys.filing import COMMISSION
 from tests.journeys.hardship_sitting import HardshipSitting, convene_hardship_sitting, take_to_sitting
 from tests.journeys.installation import Installation, Json
 from tests.journeys.officials import HARDSHIP, play_between, prepare_example_case
-from tests.support.whole_system import EMBEDDED_ONLY
 
 TEN_MCI = {"what": "hardship", "count": "10", "votes": "for"}
 REASON = {"reason": "В протоколе 10 МРП вместо 100."}
@@ -23,7 +22,6 @@ async def send_first_case_back(sitting: HardshipSitting) -> None:
     await sitting.send("head", f"{COMMISSION}/determinations/{sitting.cases[0].application}/referral", REASON)
 
 
-@EMBEDDED_ONLY
 async def test_table_is_recorded_whole_or_not_at_all(installation: Installation) -> None:
     sitting = await convene_hardship_sitting(installation, 4)
     chair, deputy, *others = sitting.members
@@ -58,7 +56,6 @@ async def test_table_is_recorded_whole_or_not_at_all(installation: Installation)
     assert "10 МРП (19 820 тенге)" in " ".join(extract_pdf_text(annex).split())
 
 
-@EMBEDDED_ONLY
 async def test_members_own_vote_is_never_overwritten(installation: Installation) -> None:
     sitting = await convene_hardship_sitting(installation, 1)
     item, results = f"{sitting.path}/items/{sitting.cases[0].application}", f"{sitting.path}/results"
@@ -119,7 +116,6 @@ async def test_case_is_voted_on_again_sent_back_and_granted_after_a_new_sitting(
         assert ended.outcome == "assistance"
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_withdrawal_is_accepted_after_a_revote_and_after_a_case_is_sent_back(installation: Installation) -> None:
     sitting = await convene_hardship_sitting(installation, 2)
@@ -135,7 +131,6 @@ async def test_withdrawal_is_accepted_after_a_revote_and_after_a_case_is_sent_ba
     assert [(await sitting.get_state(case))["status"]["code"] for case in sitting.cases] == ["withdrawn"] * 2
 
 
-@EMBEDDED_ONLY
 @pytest.mark.exhaustive
 async def test_table_flags_help_that_was_already_granted_this_year(installation: Installation) -> None:
     granted = await prepare_example_case(installation, HARDSHIP)
