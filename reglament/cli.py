@@ -107,7 +107,12 @@ def run(
     with track_progress("Loading Reglament"):
         from reglament.embedded import running
 
-    raise typer.Exit(running.run_embedded_installation(demo, mode))
+        if demo:
+            from reglament.embedded.demo_commands import greet_visitor as greet
+        else:
+            from reglament.embedded.running import greet_operator as greet
+
+    raise typer.Exit(running.run_embedded_installation(demo, mode, greet))
 
 
 @app.command()
@@ -129,8 +134,8 @@ def demo(
     Uses a temporary data folder, or REGLAMENT_HOME if it is set. With --url, the case runs on a demo that is already
     running.
     """
-    from reglament.embedded import running
+    from reglament.embedded import demo_commands
 
     if fill is not None:
-        raise typer.Exit(running.fill_demo_office_with_cases(fill, mode, as_json, url))
-    raise typer.Exit(running.run_demo(procedure, channel, case or outcome, mode, as_json, url))
+        raise typer.Exit(demo_commands.fill_demo_office_with_cases(fill, mode, as_json, url))
+    raise typer.Exit(demo_commands.run_demo(procedure, channel, case or outcome, mode, as_json, url))

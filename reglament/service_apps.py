@@ -1,6 +1,6 @@
 """Registry of the services and their ASGI apps, shared by the single-process and distributed modes."""
 
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
 import httpx
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
@@ -8,7 +8,6 @@ from fastapi import FastAPI
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from deploy.kafka.agencies import find_event_types_published_unencrypted
-from reglament.demo.register import when_question_is_asked_then_answer_as_demo_register
 from reglament.operator_files import validate_operator_files
 from services.commission import main as commission
 from services.expertise import main as expertise
@@ -18,14 +17,18 @@ from services.portal import main as portal
 from services.scoring import main as scoring
 from shared.address import is_public_address_https
 from shared.calendar.clock import Clock
-from shared.contracts.questions import QuestionAsked
 from shared.eds.notary import SignatureVerifier
+from shared.eds.trust import load_trust_config
 from shared.kernel.node import ServiceNode
+from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.telemetry.service import use_service_name
 from shared.telemetry.viewer import get_trace_viewer_url
 from shared.web.request_context import RequestContextMiddleware
+
+if TYPE_CHECKING:
+    from reglament.demo.attachment import DemoAttachment
 
 NODE_BUILDER_BY_SERVICE = {
     "intake": intake.build,
@@ -49,14 +52,29 @@ class TokenSigningKeys(Protocol):
     def secret(self) -> bytes: ...
 
 
+def load_demo(clock: Clock, secret: bytes) -> "DemoAttachment | None":
+    """Return what a demo adds to a process. A real installation gets None, and never imports the demo's code."""
+    if not isinstance(clock, DemonstrationClock):
+        return None
+    from reglament.demo.attachment import DemoAttachment
+
+    return DemoAttachment(clock, secret)
+
+
+def build_signature_verifier(node: ServiceNode, secret: bytes) -> SignatureVerifier:
+    """Trust the authorities in the operator's trust file, or in a demo only its own. Raises InvalidRegulation."""
+    demo = load_demo(node.clock, secret)
+    return SignatureVerifier(demo.build_authority().trust_configuration if demo else load_trust_config())
+
+
 def build_service_node(service: str, store: EventStore, vault: KeyVault, clock: Clock, secret: bytes) -> ServiceNode:
     """Build a service's node for this installation, whose `secret` seals documents. Raises InvalidRegulation."""
     validate_operator_files()
     node = NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
     node.unencrypted_events = find_event_types_published_unencrypted()
     node.document_secret = secret
-    if service == "intake" and node.is_demonstration:
-        node.reactions = {**node.reactions, QuestionAsked.name(): when_question_is_asked_then_answer_as_demo_register}
+    if service == "intake" and (demo := load_demo(clock, secret)):
+        demo.add_reactions(node)
     return node
 
 

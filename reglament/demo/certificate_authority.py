@@ -12,9 +12,7 @@ from reglament.demo.certificates import CertificateWithKey, GostKey, create_root
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.people import DEMO_APPLICANT, DEMO_USERS
 from shared.calendar.clock import Clock
-from shared.eds.notary import SignatureVerifier
-from shared.eds.trust import DEMO_EXTENSION_OID, SignatureTrustConfig, load_trust_config
-from shared.kernel.node import ServiceNode
+from shared.eds.trust import DEMO_EXTENSION_OID, SignatureTrustConfig
 
 DEMO_CERTIFICATE_AUTHORITY_NAME = "КӨРСЕТІЛІМНІҢ КУӘЛАНДЫРУШЫ ОРТАЛЫҒЫ"
 INDIVIDUAL_KEY_USAGE_OIDS = ("1.2.398.3.3.4.1.1",)
@@ -75,16 +73,3 @@ class DemoCertificateAuthority:
             )
             self._holders[number, bin_] = issue(subject, GostKey(self.secret, f"{number} {bin_}"))
         return self._holders[number, bin_]
-
-
-def build_signature_verifier(node: ServiceNode, secret: bytes) -> SignatureVerifier:
-    """Build the verifier of digital signatures.
-
-    A demo trusts its own certificate authority. Other installations trust the authorities listed in the operator's
-    trust file. Raises InvalidRegulation if that file is invalid.
-    """
-    return SignatureVerifier(
-        DemoCertificateAuthority(secret, node.clock).trust_configuration
-        if node.is_demonstration
-        else load_trust_config()
-    )

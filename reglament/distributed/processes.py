@@ -17,8 +17,6 @@ from deploy.kafka.feeds import create_feed_topics
 from deploy.kafka.retention import enforce_retention
 from deploy.postgres.requirements import CONNECTION_ERRORS, check_postgres_requirements
 from deploy.requirements import RequirementsNotMet, enforce_requirements
-from reglament.demo.certificate_authority import build_signature_verifier
-from reglament.demo.register import add_simulated_state_register
 from reglament.foreground import stop_on_sigterm
 from reglament.gateway.cors import add_cors
 from reglament.gateway.proxies import ServiceProxies, read_upstream_urls
@@ -26,7 +24,13 @@ from reglament.gateway.router import PrefixRouter
 from reglament.http_server import bind_socket, serve_app
 from reglament.interpreter import tune_interpreter_after_startup
 from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app
-from reglament.service_apps import build_portal_app, build_service_apps, build_service_node
+from reglament.service_apps import (
+    build_portal_app,
+    build_service_apps,
+    build_service_node,
+    build_signature_verifier,
+    load_demo,
+)
 from reglament.settings import Settings
 from reglament.storage import stores
 from reglament.storage.home import WrongInstallationKind
@@ -152,8 +156,8 @@ async def run_worker(service: str, settings: Settings) -> None:
         if service == "intake":
             notary = build_signature_verifier(node, settings.secret)
             await begin(node, settings.secret, notary, KafkaTransport(cluster))
-            if node.is_demonstration:
-                await add_simulated_state_register(node)
+            if demo := load_demo(node.clock, settings.secret):
+                await demo.add_agencies(node)
         await _serve_http(
             settings, build_health_and_demo_app(SystemClock(), settings, partial(find_readiness_problems, node))
         )

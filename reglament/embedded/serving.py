@@ -17,11 +17,11 @@ from deploy.kafka.broker import LocalKafkaBroker
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.home_lock import PostgresAlreadyRunning, find_pid_holding_data_folder_lock, lock_data_folder
 from deploy.postgres.provision import PostgresCluster
-from reglament.demo.register import add_simulated_state_register
 from reglament.embedded.system import EmbeddedSystem
 from reglament.foreground import bind_port, ignore_stop_signals, stop_on_sigterm
 from reglament.http_server import serve_app
 from reglament.interpreter import tune_interpreter_after_startup
+from reglament.service_apps import load_demo
 from reglament.storage.external_postgres import find_external_postgres, prepare_external_postgres
 from reglament.storage.home import InstallationHome
 from reglament.storage.log_files import LogRotator
@@ -95,8 +95,8 @@ async def _serve_embedded_system(
     watchdog = asyncio.ensure_future(_restart_dead_servers(servers, LogRotator(system.home.path)))
     try:
         app = await system.start()
-        if system.home.demonstration:
-            await add_simulated_state_register(system.nodes["intake"])
+        if demo := load_demo(system.nodes["intake"].clock, system.home.secret):
+            await demo.add_agencies(system.nodes["intake"])
         tune_interpreter_after_startup()
         async with serve_app(app, listener) as server:
             system.home.save_running_server_info(url)

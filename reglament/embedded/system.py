@@ -13,12 +13,16 @@ from deploy.kafka.agencies import load_agency_entries
 from deploy.kafka.feeds import create_feed_topics
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.provision import PostgresCluster
-from reglament.demo.certificate_authority import build_signature_verifier
 from reglament.embedded.local_reads import InProcessGetRequestTransport
 from reglament.gateway.cors import add_cors
 from reglament.gateway.router import PrefixRouter
 from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app
-from reglament.service_apps import build_portal_app, build_service_apps, build_service_node
+from reglament.service_apps import (
+    build_portal_app,
+    build_service_apps,
+    build_service_node,
+    build_signature_verifier,
+)
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
 from services.intake.agencies.delivery.kafka import KafkaTransport

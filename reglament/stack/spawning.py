@@ -25,7 +25,6 @@ from reglament.stack.secret_files import copy_selected_secrets
 from reglament.storage.passwords import SECRETS_FOLDER
 from shared.telemetry.log import log_to_file
 
-PRELOADED_MODULE = "reglament.distributed.processes"
 _PRCTL_SET_PROCESS_NAME = 15
 
 
@@ -48,10 +47,16 @@ class ForkedProcess:
             os.kill(self.pid, number)
 
 
+def _import_service_code(demonstration: bool) -> None:
+    importlib.import_module("reglament.distributed.processes")
+    if demonstration:
+        importlib.import_module("reglament.demo.attachment")
+
+
 @contextlib.contextmanager
-def preload_service_code() -> Iterator[None]:
+def preload_service_code(demonstration: bool) -> Iterator[None]:
     """Import the code of all services in a background thread while the `with` block runs."""
-    thread = threading.Thread(target=importlib.import_module, args=(PRELOADED_MODULE,))
+    thread = threading.Thread(target=_import_service_code, args=(demonstration,))
     thread.start()
     try:
         yield

@@ -146,7 +146,7 @@ def _start_stack(
     check_mail_settings({**os.environ, "SMTP_PASSWORD": "", "SECRETS": str(secrets)})  # Fail early.
     servers = LocalServers(home.path, brokers, read_secret_file(secrets / "kafka-admin"), listener)
     exit_stack.callback(servers.stop)
-    with preload_service_code():
+    with preload_service_code(home.demonstration):
         servers.start()
     log_to_file(home.path / "stack.log")
     HOME_DISK_MONITOR.watch(home.path)

@@ -9,7 +9,7 @@ import pytest
 from rich.console import Console
 
 from reglament.client.client import Answered
-from reglament.embedded import running
+from reglament.embedded import demo_commands
 from reglament.storage.home import InstallationHome
 
 
@@ -19,9 +19,9 @@ async def test_interrupted_sample_case_is_reported_and_not_played_again(
     async def raise_refusal(*_: object) -> None:
         raise Answered(httpx.Response(422, json={"code": "before-its-ground", "title": "The time given is too early"}))
 
-    monkeypatch.setattr(running, "_run_and_print_example_case", raise_refusal)
+    monkeypatch.setattr(demo_commands, "_run_and_print_example_case", raise_refusal)
     home, output = InstallationHome.open(tmp_path / "home", demonstration=True), StringIO()
-    await running._play_initial_example_case("http://here", home, Console(file=output))
+    await demo_commands._play_initial_example_case("http://here", home, Console(file=output))
     assert home.has_played_sample_case
     assert "This case was interrupted" in output.getvalue()
 
@@ -32,7 +32,7 @@ def test_demo_command_marks_the_sample_case_as_played(tmp_path: Path, monkeypatc
 
     monkeypatch.setenv("REGLAMENT_HOME", str(tmp_path / "home"))
     monkeypatch.setattr(
-        running, "serve_installation", lambda _home, _mode, _port, work, **_: asyncio.run(work("http://here"))
+        demo_commands, "serve_installation", lambda _home, _mode, _port, work, **_: asyncio.run(work("http://here"))
     )
-    running._run_demo_in_separate_data_folder("embedded", show)
+    demo_commands._run_demo_in_separate_data_folder("embedded", show)
     assert InstallationHome.open(tmp_path / "home", demonstration=True).has_played_sample_case

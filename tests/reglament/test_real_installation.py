@@ -53,7 +53,9 @@ async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("REGLAMENT_REGULATIONS", str(folder / "invented-region"))
         InstallationHome.open(folder / "home", demonstration=False)
+        patch.setenv("PYTHONPROFILEIMPORTTIME", "1")
         with SystemProcess(folder / "home", demonstration=False) as system:
+            patch.delenv("PYTHONPROFILEIMPORTTIME")
             await system.wait_until_ready()
             yield system
 
@@ -80,6 +82,12 @@ def revoke_role(system: SystemProcess, account: str, role: str) -> subprocess.Co
 def run_secrets_command(system: SystemProcess, home: Path) -> subprocess.CompletedProcess[str]:
     environment = {**os.environ, "REGLAMENT_HOME": str(home), "PORT": str(system.port), "DEMO": "0"}
     return subprocess.run([CLI_PATH, "secrets"], env=environment, capture_output=True, text=True)
+
+
+def test_real_start_imports_no_demo_module(installation: SystemProcess) -> None:
+    imported = re.findall(r"^import time:.* (reglament\.\S+)$", installation.read_output(), re.MULTILINE)
+    assert {"reglament.cli", "reglament.service_apps"} <= set(imported)
+    assert [name for name in imported if name.startswith("reglament.demo")] == []
 
 
 class TestFirstOperator:

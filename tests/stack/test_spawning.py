@@ -6,7 +6,7 @@ import sys
 IMPORT_SCRIPT = """
 import os, sys, threading
 before = set(os.listdir("/proc/self/fd"))
-import reglament.cli, reglament.distributed.processes
+import reglament.cli, reglament.distributed.processes, reglament.demo.attachment
 print(threading.active_count(), len(set(os.listdir("/proc/self/fd")) - before))
 """
 

@@ -18,7 +18,7 @@ from reglament.demo import signing
 from reglament.demo.certificate_authority import DemoCertificateAuthority
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.people import DEMO_USERS, EXPERT_USERNAMES
-from reglament.embedded import running
+from reglament.embedded import demo_commands
 from reglament.examples.format import parse_local_time
 from reglament.examples.loading import load_example_case
 from shared.documents.embedded_signatures import verify_embedded_signatures
@@ -126,7 +126,7 @@ async def test_reports_and_decisions_of_single_officials_are_signed(
 async def test_first_demo_case_signs_with_certificates(installation: Installation) -> None:
     """This installation accepts no other signatures, so the demo case would be interrupted otherwise."""
     terminal = StringIO()
-    await running._play_initial_example_case(installation.url, installation.home, Console(file=terminal))
+    await demo_commands._play_initial_example_case(installation.url, installation.home, Console(file=terminal))
     assert "interrupted" not in terminal.getvalue()
 
 
